@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -153,11 +154,13 @@ public final class LockerServer implements AutoCloseable {
 
     private static RaftSettings raft(ServerConfig config) {
         ServerConfig.Cluster cluster = config.cluster();
+        List<String> unqualifiedPeers =
+                cluster.unqualified().stream().map(NodeAddress::peer).toList();
         return new RaftSettings(
                 config.data(),
                 config.self().peer(),
                 config.listen(),
-                new RaftSettings.Group(cluster.name(), cluster.names(), cluster.founded()),
+                new RaftSettings.Group(cluster.name(), cluster.names(), cluster.founded(), unqualifiedPeers),
                 cluster.electionTimeout());
     }
 
@@ -172,7 +175,7 @@ public final class LockerServer implements AutoCloseable {
      */
     public static void restore(Path file, ServerConfig config) {
         Backup.InitialLogState beginning = Files.isDirectory(file)
-                ? NodeDataSalvage.read(machine -> RaftReplicatedLog.read(file, machine))
+                ? NodeDataSalvage.read(machine -> RaftReplicatedLog.read(file, config.data(), machine))
                 : Backup.read(file);
         RaftReplicatedLog.begin(
                 raft(config), beginning.position().index(), beginning.position().term(), beginning.image());
@@ -183,12 +186,23 @@ public final class LockerServer implements AutoCloseable {
     }
 
     /**
-     * Returns a future that completes once this node serves clients or has discovered the leader.
+     * Returns a future that completes once this node is {@linkplain ServerStatus#isReady() ready}.
      *
      * @return the future; it fails with {@link LogException} if the node stops first
      */
     public CompletableFuture<Void> ready() {
-        return engine.ready();
+        return monitor.ready();
+    }
+
+    /**
+     * Returns a future that completes if this node has no data, and its cluster turns out to use the
+     * {@linkplain ServerConfig#qualified unqualified} names. The node then does not join, and must be started again
+     * under such a name.
+     *
+     * @return the future
+     */
+    public CompletableFuture<Void> unqualifiedClusterFound() {
+        return ((RaftReplicatedLog) engine.log()).unqualifiedClusterFound();
     }
 
     /**

@@ -118,6 +118,12 @@ public record NodeAddress(String host, int peerPort, int grpcPort, int httpPort)
         return new NodeAddress(other.host, other.peerPort, grpcPort, httpPort);
     }
 
+    /** Appends a domain to the host, unless that is an IP address or already has the domain. */
+    NodeAddress qualified(String domain) {
+        boolean complete = host.matches("[0-9.]+|.*:.*|.*\\.") || (host + '.').contains('.' + domain + '.');
+        return complete ? this : new NodeAddress(host + '.' + domain, peerPort, grpcPort, httpPort);
+    }
+
     @Override
     public String toString() {
         return peer() + "/" + grpcPort + "/" + httpPort;

@@ -3,6 +3,8 @@ package io.locker.server;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.server.engine.ServerEngine;
 import io.locker.server.engine.ServerStatus;
+import io.locker.server.log.LogException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -11,11 +13,13 @@ import java.util.concurrent.TimeUnit;
 final class NodeMonitor implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(NodeMonitor.class.getName());
     private static final long PERIOD_MILLIS = 500;
+    private static final long STARTING_PERIOD_MILLIS = 20;
 
     private final ServerEngine engine;
     private final ClientEndpoints endpoints;
     private final NodeMetrics metrics;
     private final ClusterEventLog events;
+    private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final ScheduledThreadPoolExecutor executor =
             new ScheduledThreadPoolExecutor(1, NodeMonitor::daemon, new ThreadPoolExecutor.DiscardPolicy());
 
@@ -29,7 +33,21 @@ final class NodeMonitor implements AutoCloseable {
         engine.recordWaitsTo(metrics::waitEnded);
         engine.observe(metrics);
         var unused = executor.scheduleWithFixedDelay(this::poll, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
-        var unusedToo = engine.ready().thenRunAsync(this::poll, executor);
+        var unusedToo = engine.leaderFound().thenRunAsync(this::pollUntilReady, executor);
+        var unusedAlso = engine.failure().thenAccept(ready::completeExceptionally);
+    }
+
+    /** Returns a future that completes when the node is first ready, and fails if the node stops before that. */
+    CompletableFuture<Void> ready() {
+        return ready.copy();
+    }
+
+    private void pollUntilReady() {
+        if (engine.status().isReady()) {
+            poll();
+        } else if (!ready.isDone()) {
+            var unused = executor.schedule(this::pollUntilReady, STARTING_PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        }
     }
 
     private static Thread daemon(Runnable task) {
@@ -42,6 +60,9 @@ final class NodeMonitor implements AutoCloseable {
             endpoints.reportHealth(status.isReady());
             events.observe(status.log(), engine.log().respondingMembers());
             metrics.sample(engine.scanTable(), events.unreachable());
+            if (status.isReady()) {
+                ready.complete(null);
+            }
         } catch (RuntimeException | Error e) {
             // Otherwise the executor would swallow the exception and stop polling.
             if (!executor.isShutdown()) {
@@ -53,5 +74,6 @@ final class NodeMonitor implements AutoCloseable {
     @Override
     public void close() {
         executor.shutdown();
+        ready.completeExceptionally(new LogException("This node was closed before it was ready.", null));
     }
 }

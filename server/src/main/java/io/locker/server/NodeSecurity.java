@@ -111,6 +111,7 @@ final class NodeSecurity implements AutoCloseable {
         names.add(config.self().host());
         names.add(config.listen());
         config.cluster().nodes().forEach(node -> names.add(node.host()));
+        config.cluster().unqualified().forEach(node -> names.add(node.host()));
         return AllowedHosts.of(names, !ListenRules.isLoopback(config.listen()));
     }
 

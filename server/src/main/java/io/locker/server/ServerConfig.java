@@ -1,6 +1,7 @@
 package io.locker.server;
 
 import io.locker.server.engine.ServerLimits;
+import io.locker.server.raft.DataDirectoryCheck;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,8 +29,14 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
      *     once a log exists
      * @param electionTimeout how long the leader may be silent before an election starts; equal on all nodes
      * @param name the name of a restored cluster; empty for the name in the data directory, or else the default
+     * @param unqualified the nodes that {@link ServerConfig#qualified} has renamed, without the domain
      */
-    public record Cluster(List<NodeAddress> nodes, boolean founded, Duration electionTimeout, String name) {
+    public record Cluster(
+            List<NodeAddress> nodes,
+            boolean founded,
+            Duration electionTimeout,
+            String name,
+            List<NodeAddress> unqualified) {
         private static final Pattern NAME = Pattern.compile("[a-zA-Z][a-zA-Z0-9_-]{0,63}");
 
         /**
@@ -39,15 +46,29 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
          * @param founded whether a new cluster begins with them
          * @param electionTimeout how long the leader may be silent before an election starts
          * @param name the name of a cluster that was restored
+         * @param unqualified the renamed nodes, without the domain
          * @throws IllegalArgumentException if the name is invalid
          */
         public Cluster {
             nodes = List.copyOf(nodes);
+            unqualified = List.copyOf(unqualified);
             if (!name.isEmpty() && !NAME.matcher(name).matches()) {
                 throw new IllegalArgumentException(
                         "A cluster name must begin with a letter and consist of letters, digits, - and _. cluster="
                                 + name);
             }
+        }
+
+        /**
+         * Creates the settings of a cluster whose nodes have only the given names.
+         *
+         * @param nodes all nodes
+         * @param founded whether these nodes found the cluster
+         * @param electionTimeout how long the leader may be silent
+         * @param name the name of a restored cluster; otherwise empty
+         */
+        public Cluster(List<NodeAddress> nodes, boolean founded, Duration electionTimeout, String name) {
+            this(nodes, founded, electionTimeout, name, List.of());
         }
 
         /** Returns the names of the nodes. */
@@ -103,6 +124,26 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
      */
     public ServerConfig with(ServerLimits changed) {
         return new ServerConfig(data, self, listen, cluster, changed);
+    }
+
+    /**
+     * Appends a DNS domain to the host names of all nodes. A member cannot be renamed, so this method reads the data
+     * directory, and changes nothing if that belongs to the node without the domain.
+     *
+     * @param domain the domain, without a dot at either end
+     * @return the settings with which to start the node
+     */
+    public ServerConfig qualified(String domain) {
+        NodeAddress renamed = self.qualified(domain);
+        if (!renamed.equals(self) && DataDirectoryCheck.belongsTo(data, self.peer())) {
+            return this;
+        }
+        List<NodeAddress> nodes =
+                cluster.nodes().stream().map(node -> node.qualified(domain)).toList();
+        List<NodeAddress> unqualified =
+                cluster.nodes().stream().filter(node -> !nodes.contains(node)).toList();
+        Cluster named = new Cluster(nodes, cluster.founded(), cluster.electionTimeout(), cluster.name(), unqualified);
+        return new ServerConfig(data, renamed, listen.equals(self.host()) ? renamed.host() : listen, named, limits);
     }
 
     /** Returns the addresses of the node with the given name. */

@@ -63,7 +63,7 @@ public final class WarmUp {
         try (ServerEngine engine = new ServerEngine(settings, WarmUpLog::new, time, LockerServer::timeOfDay);
                 GrpcEndpoint endpoint = listen(engine);
                 WarmUpClient client = new WarmUpClient(loopback(endpoint.port()), rounds)) {
-            CompletableFuture<Void> done = engine.ready().thenComposeAsync(ready -> client.start());
+            CompletableFuture<Void> done = engine.leaderFound().thenComposeAsync(ready -> client.start());
             if (time.await(deadline, done)) {
                 done.join();
             }

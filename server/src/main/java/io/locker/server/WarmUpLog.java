@@ -49,7 +49,7 @@ final class WarmUpLog implements ReplicatedLog {
     @Override
     public LogStatus status() {
         LogStatus.Term term = new LogStatus.Term(TERM, Optional.of(NODE));
-        return new LogStatus(NODE, term, List.of(NODE), applied.get(), Optional.empty());
+        return new LogStatus(NODE, term, List.of(NODE), new LogStatus.Progress(applied.get(), true), Optional.empty());
     }
 
     @Override

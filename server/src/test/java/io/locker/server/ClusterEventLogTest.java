@@ -18,7 +18,9 @@ final class ClusterEventLogTest {
     private void poll(int times, @Nullable String leader, String... responding) {
         LogStatus.Term term = new LogStatus.Term(1, Optional.ofNullable(leader));
         for (int i = 0; i < times; i++) {
-            log.observe(new LogStatus("a", term, List.of("b", "a", "c"), 0, Optional.empty()), List.of(responding));
+            log.observe(
+                    new LogStatus("a", term, List.of("b", "a", "c"), new LogStatus.Progress(0, true), Optional.empty()),
+                    List.of(responding));
         }
     }
 
@@ -50,7 +52,10 @@ final class ClusterEventLogTest {
         List<String> said = new ArrayList<>();
         LogStatus.Term term = new LogStatus.Term(1, Optional.of(members[0]));
         new ClusterEventLog((level, line) -> said.add(line), foundsAlone)
-                .observe(new LogStatus(members[0], term, List.of(members), 0, Optional.empty()), List.of(members));
+                .observe(
+                        new LogStatus(
+                                members[0], term, List.of(members), new LogStatus.Progress(0, true), Optional.empty()),
+                        List.of(members));
         return said.subList(1, said.size());
     }
 

@@ -25,6 +25,10 @@ final class LibraryLogFilter implements Filter {
     private static final int MAX_KINDS = 1_000;
     private static final int MAX_CAUSES = 20;
     private static final String TRANSPORT = "com.alipay.sofa.common.log";
+
+    /** What SOFAJRaft logs when the node keeps it from handling {@code SIGUSR2}. */
+    private static final String SIGNAL_VETOED = "Fail to add signal.";
+
     private static final Pattern NUMBER = Pattern.compile("0x\\p{XDigit}+|[0-9]+");
 
     /** The messages that SOFAJRaft 1.4 logs about a node that is down, and during a normal start or election. */
@@ -62,7 +66,7 @@ final class LibraryLogFilter implements Filter {
         String message = String.valueOf(entry.getMessage());
         Throwable cause = rootCause(entry.getThrown());
         boolean transport = logger.equals(TRANSPORT);
-        if (transport && isPeerDown(cause)) {
+        if ((transport && isPeerDown(cause)) || message.equals(SIGNAL_VETOED)) {
             return false;
         }
         if (cause == null

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** Builds a node's configuration from its settings. */
 final class ServerConfigReader {
@@ -20,6 +21,7 @@ final class ServerConfigReader {
     private static final int MOST_PORT = 65_535;
     private static final Duration SHORTEST_ELECTION = Duration.ofMillis(100);
     private static final Duration LONGEST_ELECTION = Duration.ofMinutes(1);
+    private static final Pattern DOMAIN = Pattern.compile("[\\w-]+(\\.[\\w-]+){0,126}");
 
     private final Settings settings;
     private final Map<String, String> environment;
@@ -31,6 +33,17 @@ final class ServerConfigReader {
 
     /** Returns the configuration; throws {@link SettingException} if a setting is invalid. */
     ServerConfig config() {
+        Optional<String> domain = settings.text(Setting.DOMAIN).filter(text -> !text.isEmpty());
+        if (domain.isPresent() && !DOMAIN.matcher(domain.get()).matches()) {
+            throw settings.refuse(
+                    Setting.DOMAIN, "The value must be a DNS domain such as jobs.svc, without a dot at either end.");
+        }
+        ServerConfig config = unqualifiedConfig();
+        return domain.map(config::qualified).orElse(config);
+    }
+
+    /** Returns the configuration without the domain; throws {@link SettingException} if a setting is invalid. */
+    ServerConfig unqualifiedConfig() {
         NodeAddress self = self();
         String listen = settings.text(Setting.LISTEN).orElse(self.host());
         return new ServerConfig(data(), self, listen, cluster(self), ServerLimits.defaults());

@@ -13,6 +13,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -42,6 +43,7 @@ public final class ServerMain {
      * @param args the command-line arguments
      */
     public static void main(String[] args) {
+        DnsCachePolicy.apply();
         int code = FAILED;
         try {
             code = run(List.of(args), System.getenv(), System.out);
@@ -62,42 +64,58 @@ public final class ServerMain {
         }
         boolean checksOnly = !args.isEmpty() && args.get(0).equals("check");
         long readyBy = TimeSource.system().nanos() + WARM_UP_AWAITED.toNanos();
-        boolean warmUp;
-        boolean logHolds;
         ServerConfig config;
-        SecurityConfig security;
-        HttpLimits httpLimits;
+        ServerConfig unqualified;
+        Launch launch;
         try {
             Settings settings = Settings.read(args.subList(checksOnly ? 1 : 0, args.size()), environment);
             ConsoleLogFormatter.begin(isJson(settings));
             settings.warnings().forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
             ServerConfigReader reader = new ServerConfigReader(settings, environment);
             config = reader.config();
-            httpLimits = reader.httpLimits();
-            security = new SecurityConfigReader(settings).security();
-            warmUp = settings.isOn(Setting.WARM_UP);
-            logHolds = settings.isOn(Setting.LOG_HOLDS);
+            unqualified = reader.unqualifiedConfig();
+            launch = new Launch(
+                    reader.httpLimits(),
+                    new SecurityConfigReader(settings).security(),
+                    settings.isOn(Setting.WARM_UP),
+                    settings.isOn(Setting.LOG_HOLDS),
+                    readyBy);
         } catch (SettingException e) {
             return end(MISCONFIGURED, e);
         }
         if (checksOnly) {
-            return check(config, security, out);
+            return check(config, launch.security(), out);
         }
-        LOG.log(System.Logger.Level.INFO, "The node is starting. node=" + config.self() + " data=" + config.data());
-        try (LockerServer server = LockerServer.start(config, security, httpLimits)) {
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server::close, STOPS_WITHIN), "locker-stop"));
-            if (logHolds) {
-                server.logHolds(line -> HOLDS.log(System.Logger.Level.INFO, line));
-            }
-            if (warmUp) {
-                // The node is already serving, and a warm-up that takes longer continues in the background.
-                boolean unused = TimeSource.system().await(readyBy, WarmUp.start(TimeSource.system()));
-            }
-            return serve(server, config, out);
+        try {
+            return end(
+                    FAILED,
+                    runNode(config, launch, out)
+                            .or(() -> runNode(unqualified, launch, out))
+                            .orElseThrow());
         } catch (IllegalArgumentException e) {
             return end(MISCONFIGURED, e);
         } catch (LogException | LockException e) {
             return end(UNAVAILABLE, e);
+        }
+    }
+
+    /** The settings that do not depend on the node's name. */
+    private record Launch(
+            HttpLimits httpLimits, SecurityConfig security, boolean warmUp, boolean logHolds, long readyBy) {}
+
+    /** Runs a node until it fails, and returns the cause; returns empty if it must run under its unqualified name. */
+    private static Optional<LogException> runNode(ServerConfig config, Launch launch, PrintStream out) {
+        LOG.log(System.Logger.Level.INFO, "The node is starting. node=" + config.self() + " data=" + config.data());
+        try (LockerServer server = LockerServer.start(config, launch.security(), launch.httpLimits())) {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server::close, STOPS_WITHIN), "locker-stop"));
+            if (launch.logHolds()) {
+                server.logHolds(line -> HOLDS.log(System.Logger.Level.INFO, line));
+            }
+            if (launch.warmUp()) {
+                // The node is already serving, and a warm-up that takes longer continues in the background.
+                boolean unused = TimeSource.system().await(launch.readyBy(), WarmUp.start(TimeSource.system()));
+            }
+            return serve(server, config, out);
         }
     }
 
@@ -121,14 +139,19 @@ public final class ServerMain {
         };
     }
 
-    private static int serve(LockerServer server, ServerConfig config, PrintStream out) {
+    private static Optional<LogException> serve(LockerServer server, ServerConfig config, PrintStream out) {
         CompletableFuture<Void> told = server.ready().thenRun(() -> {
             out.println("ready " + config.self() + " data=" + config.data());
             out.flush();
         });
-        LogException why = server.failure().join();
+        Object outcome = CompletableFuture.anyOf(server.failure(), server.unqualifiedClusterFound())
+                .join();
         told.cancel(false);
-        return end(FAILED, why);
+        if (outcome instanceof LogException why) {
+            return Optional.of(why);
+        }
+        LOG.log(System.Logger.Level.INFO, "The cluster began without --domain, so the node restarts without it.");
+        return Optional.empty();
     }
 
     /**

@@ -24,6 +24,11 @@ enum Setting {
             "",
             "A comma-separated list of all nodes, including this one, each as `host:peer/grpc/http`. Omitted ports"
                     + " take their defaults. Default: a single node."),
+    DOMAIN(
+            "NAME",
+            "",
+            "A DNS domain that a new cluster appends to the host names in `host` and `nodes`. A cluster that began"
+                    + " without it keeps its names."),
     JOIN("true|false", "false", "Whether this node waits to be added to an existing cluster."),
     CLUSTER(
             "NAME",

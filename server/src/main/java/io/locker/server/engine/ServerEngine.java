@@ -52,7 +52,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     private final ConcurrentLinkedQueue<Runnable> inputs = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<QueuedClientConnection> toDrain = new ConcurrentLinkedQueue<>();
     private final Map<ClientConnectionState, QueuedClientConnection> queuedConnections = new HashMap<>();
-    private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private final CompletableFuture<Void> leaderFound = new CompletableFuture<>();
     private final CompletableFuture<LogException> failure = new CompletableFuture<>();
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -96,8 +96,8 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
      *
      * @return the future; it fails with {@link LogException} if the node stops first
      */
-    public CompletableFuture<Void> ready() {
-        return ready.copy();
+    public CompletableFuture<Void> leaderFound() {
+        return leaderFound.copy();
     }
 
     /**
@@ -366,7 +366,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     private void fail(LogException why) {
         if (failure.complete(why)) {
             LOG.log(System.Logger.Level.ERROR, "This node is stopping. node=" + settings.node(), why);
-            ready.completeExceptionally(why);
+            leaderFound.completeExceptionally(why);
             core.stopLeading(Optional.empty());
             collect();
             leading.countDown();
@@ -404,7 +404,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
         public void leaderChanged(Optional<String> leader) {
             locked(() -> core.follows(leader));
             if (leader.isPresent()) {
-                ready.complete(null);
+                leaderFound.complete(null);
             }
         }
 
@@ -443,7 +443,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
             boolean unused = withCoreLocked(() -> {
                 input.run();
                 turn();
-                return core.serves() && ready.complete(null);
+                return core.serves() && leaderFound.complete(null);
             });
         }
     }
@@ -475,7 +475,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
             handOver(ending);
         }
         ending.close();
-        ready.completeExceptionally(new LogException("This node was closed. node=" + settings.node(), null));
+        leaderFound.completeExceptionally(new LogException("This node was closed. node=" + settings.node(), null));
         boolean unused = withCoreLocked(() -> {
             core.stopLeading(Optional.empty());
             collect();

@@ -15,11 +15,20 @@ import java.util.Optional;
 public record ServerStatus(
         boolean serves, Optional<String> leader, LogStatus log, Counts table, Optional<String> failure) {
     /**
-     * Returns whether this node can serve clients or direct them to the leader. Without a majority, no node is ready.
+     * Returns whether clients and the other nodes can rely on this node. Without a majority, no node is ready.
+     *
+     * @return true if a leader is available, and this node is an admitted member that has caught up
+     */
+    public boolean isReady() {
+        return hasLeader() && log.progress().caughtUp();
+    }
+
+    /**
+     * Returns whether this node can serve clients or direct them to the leader.
      *
      * @return true if it serves clients, or knows another node that leads
      */
-    public boolean isReady() {
+    public boolean hasLeader() {
         return failure.isEmpty() && (serves || (log.leader().isPresent() && !log.leads()));
     }
 

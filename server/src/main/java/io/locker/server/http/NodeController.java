@@ -141,11 +141,12 @@ final class NodeController {
     }
 
     private static Response ready(ServerStatus status) {
+        String cause = status.hasLeader() ? "it is not yet an up-to-date member." : "no leader is available.";
         return status.isReady()
                 ? Response.text(200, "ok\n")
                 : Response.text(
                         503,
-                        "This node is not ready, because no leader is available."
+                        "This node is not ready, because " + cause
                                 + status.log()
                                         .waitsFor()
                                         .map(why -> " why=\"" + why + '"')

@@ -40,7 +40,7 @@ public interface LogStateMachine {
     void leaderChanged(Optional<String> leader);
 
     /**
-     * Captures the current state.
+     * Captures the current state. Unlike the other methods, this one may be called by any thread at any time.
      *
      * @return an image that another thread can write while further entries are applied
      */

@@ -9,10 +9,11 @@ import java.util.Optional;
  * @param address this node's peer address
  * @param latest the latest term that this node knows
  * @param members the peer addresses of all nodes; exact at the leader, and taken from the settings elsewhere
- * @param applied the index of the last applied entry
+ * @param progress how far this node has applied the log
  * @param waitsFor a sentence that describes what this node needs before it joins the cluster; empty if it has joined
  */
-public record LogStatus(String address, Term latest, List<String> members, long applied, Optional<String> waitsFor) {
+public record LogStatus(
+        String address, Term latest, List<String> members, Progress progress, Optional<String> waitsFor) {
     /**
      * A period in which at most one node leads.
      *
@@ -22,16 +23,33 @@ public record LogStatus(String address, Term latest, List<String> members, long 
     public record Term(long number, Optional<String> leader) {}
 
     /**
+     * How far a node has applied the log.
+     *
+     * @param applied the index of the last applied entry
+     * @param caughtUp whether the node is an admitted member, and leads or keeps up with the leader
+     */
+    public record Progress(long applied, boolean caughtUp) {}
+
+    /**
      * Creates an instance with a copy of the given list.
      *
      * @param address this node's peer address
      * @param latest the term
      * @param members all nodes
-     * @param applied the index of the last applied entry
+     * @param progress how far this node has applied the log
      * @param waitsFor what this node needs before it joins the cluster
      */
     public LogStatus {
         members = List.copyOf(members);
+    }
+
+    /**
+     * Returns the index of the last applied entry.
+     *
+     * @return the index
+     */
+    public long applied() {
+        return progress.applied();
     }
 
     /**

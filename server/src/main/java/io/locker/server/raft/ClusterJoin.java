@@ -6,6 +6,7 @@ import io.locker.server.tls.ListenRules;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
@@ -33,7 +34,10 @@ final class ClusterJoin implements AutoCloseable {
 
     private final JoiningNode joiningNode;
     private final PeerStatusClient statusClient;
+    private final PeerDiscovery discovery;
     private final List<String> others;
+    private final List<String> unqualified;
+    private final CompletableFuture<Void> unqualifiedClusterFound = new CompletableFuture<>();
     private final boolean foundsAlone;
     private final boolean listensFirst;
     private final CompletableFuture<Void> calledOrClosed = new CompletableFuture<>();
@@ -64,6 +68,8 @@ final class ClusterJoin implements AutoCloseable {
     ClusterJoin(JoiningNode joiningNode, PeerStatusClient statusClient, RaftSettings settings) {
         this.joiningNode = joiningNode;
         this.statusClient = statusClient;
+        discovery = new PeerDiscovery(settings.address(), nodes -> statusClient.askAll(nodes, joiningNode.standing()));
+        unqualified = settings.group().unqualified();
         others = settings.group().nodes().stream()
                 .filter(node -> !node.equals(settings.address()))
                 .toList();
@@ -80,10 +86,13 @@ final class ClusterJoin implements AutoCloseable {
 
     /** Called when another node has contacted this one as a member. */
     void calledBy(String node) {
-        if (foundsAlone) {
-            caller = node;
-            calledOrClosed.complete(null);
-        }
+        caller = node;
+        calledOrClosed.complete(null);
+    }
+
+    /** Returns a future that completes if the node gives up, because its peers go by the unqualified names. */
+    CompletableFuture<Void> unqualifiedClusterFound() {
+        return unqualifiedClusterFound.copy();
     }
 
     /**
@@ -114,10 +123,15 @@ final class ClusterJoin implements AutoCloseable {
             boolean unused = time.await(time.nanos() + LISTENING.toNanos(), calledOrClosed);
         }
         while (!closed) {
-            String latest = caller;
-            Optional<BootstrapDecision.Role> decided = latest == null
-                    ? role.evaluateRound(statusClient.askAll(others, joiningNode.standing()))
-                    : role.evaluateCaller(latest, statusClient.askAll(List.of(latest), joiningNode.standing()));
+            String latest = foundsAlone ? caller : null;
+            Map<String, Optional<PeerDiscoveryResponse>> round =
+                    discovery.round(latest == null ? others : List.of(latest), caller);
+            if (discovery.peersAreNamed(unqualified, round)) {
+                unqualifiedClusterFound.complete(null);
+                return;
+            }
+            Optional<BootstrapDecision.Role> decided =
+                    latest == null ? role.evaluateRound(round) : role.evaluateCaller(latest, round);
             if (decided.isPresent()) {
                 if (latest != null) {
                     LOG.log(
@@ -135,8 +149,7 @@ final class ClusterJoin implements AutoCloseable {
 
     private void apply() {
         while (!closed && joiningNode.isOutside()) {
-            String latest = caller;
-            var unused = statusClient.askAll(latest == null ? others : List.of(latest), joiningNode.standing());
+            var unused = discovery.round(others, caller);
             pause(LONG_WAIT_ROUNDS);
             if (joiningNode.isOutside() && !joiningNode.isVoter()) {
                 reportWaiting(NOT_TAKEN_IN, 2);

@@ -152,6 +152,12 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
+    /** Returns whether the directory records the given node as its owner. */
+    static boolean belongsTo(Path root, String node) throws IOException {
+        Path format = root.resolve(FORMAT);
+        return Files.exists(format) && List.of(fields(format)).contains(node);
+    }
+
     /** Refuses the directory of another node or cluster. */
     static void verifyOwner(RaftSettings settings) throws IOException {
         if (Files.exists(settings.directory().resolve(FORMAT))) {

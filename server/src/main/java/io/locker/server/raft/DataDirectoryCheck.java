@@ -11,6 +11,21 @@ public final class DataDirectoryCheck {
     private DataDirectoryCheck() {}
 
     /**
+     * Returns whether a data directory records a node as its owner.
+     *
+     * @param directory the directory, which may be missing or in use
+     * @param node the node's peer address
+     * @return false also if the directory is unreadable, which opening it will report
+     */
+    public static boolean belongsTo(Path directory, String node) {
+        try {
+            return DataDirectory.belongsTo(directory, node);
+        } catch (IOException | LogException e) {
+            return false;
+        }
+    }
+
+    /**
      * Checks a data directory, which may be missing or in use.
      *
      * @param settings the node's settings

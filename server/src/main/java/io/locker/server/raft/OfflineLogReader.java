@@ -84,7 +84,6 @@ final class OfflineLogReader {
 
     /** Reads a directory that no node is using, and leaves it unchanged. */
     static long read(Path root, LogStateMachine machine) {
-        RocksSettings.apply();
         try (DataDirectoryCopy copy = new DataDirectoryCopy()) {
             copy.fillFrom(root);
             TornRecordRepair.cutOff(copy.root().resolve("log"));

@@ -11,6 +11,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -22,17 +23,20 @@ final class PeerCallFilter<T> implements RpcProcessor<T> {
     private final RpcProcessor<T> engine;
     private final PeerId self;
     private final Predicate<String> admits;
+    private final Consumer<Object> accepted;
 
     /** Creates a filter; {@code admits} decides from the caller's name whether SOFAJRaft gets the request. */
-    PeerCallFilter(RpcProcessor<T> engine, PeerId self, Predicate<String> admits) {
+    PeerCallFilter(RpcProcessor<T> engine, PeerId self, Predicate<String> admits, Consumer<Object> accepted) {
         this.engine = engine;
         this.self = self;
         this.admits = admits;
+        this.accepted = accepted;
     }
 
     @Override
     public void handleRequest(RpcContext context, T request) {
         if (passes(request)) {
+            accepted.accept(request);
             engine.handleRequest(context, request);
         } else {
             context.sendResponse(RpcFactoryHelper.responseFactory()

@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import io.locker.server.tls.ReloadingTls;
 import io.locker.spi.TimeSource;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /**
  * SOFAJRaft's options for one node, extended with the TLS settings for its peer connections and with an
@@ -21,6 +22,7 @@ final class PeerNodeOptions extends NodeOptions {
     private final Optional<ReloadingTls> tls;
     private final AdaptiveElectionTimeout electionTimeout =
             new AdaptiveElectionTimeout(super::getElectionTimeoutMs, TimeSource.system());
+    private volatile LongPredicate snapshotCheck = index -> true;
 
     PeerNodeOptions(Optional<ReloadingTls> tls) {
         this.tls = tls;
@@ -32,6 +34,15 @@ final class PeerNodeOptions extends NodeOptions {
 
     AdaptiveElectionTimeout electionTimeout() {
         return electionTimeout;
+    }
+
+    /** Sets the check that a snapshot, given by its last index, must pass before the node sends it. It may block. */
+    void verifySnapshotsWith(LongPredicate check) {
+        snapshotCheck = check;
+    }
+
+    boolean maySendSnapshot(long index) {
+        return snapshotCheck.test(index);
     }
 
     /** Returns new options whose random delay grows with the timeout, so that slow nodes stand one by one. */

@@ -8,6 +8,8 @@ import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
@@ -22,6 +24,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 final class PeerRpcClient extends BoltRpcClient {
     private final long maxWait;
     private final AdaptiveElectionTimeout electionTimeout;
+    private final LongPredicate maySendSnapshot;
+    private final PeerAddressCheck addressCheck = new PeerAddressCheck(getRpcClient());
     private final Map<Endpoint, Ping> pings = new ConcurrentHashMap<>();
 
     /** The nodes that are being probed, and have not responded to any request since the probe began. */
@@ -42,10 +47,11 @@ final class PeerRpcClient extends BoltRpcClient {
     /** A pending ping, and the deadline until which callers wait for it. */
     private record Ping(FutureTask<Object> answer, long awaitedUntil) {}
 
-    PeerRpcClient(Duration maxWait, AdaptiveElectionTimeout electionTimeout) {
+    PeerRpcClient(Duration maxWait, PeerNodeOptions options) {
         super(new com.alipay.remoting.rpc.RpcClient());
         this.maxWait = maxWait.toNanos();
-        this.electionTimeout = electionTimeout;
+        electionTimeout = options.electionTimeout();
+        maySendSnapshot = options::maySendSnapshot;
     }
 
     @Override
@@ -70,6 +76,38 @@ final class PeerRpcClient extends BoltRpcClient {
 
     @Override
     public void invokeAsync(
+            Endpoint node, Object request, @Nullable InvokeContext context, InvokeCallback callback, long timeoutMs)
+            throws InterruptedException, RemotingException {
+        if (request instanceof InstallSnapshotRequest install) {
+            // The caller holds a lock that heartbeats need, so it must not wait for the disk.
+            DaemonThreads.start(
+                    "locker-snapshot-check", () -> sendIfIntact(node, install, context, callback, timeoutMs));
+        } else {
+            send(node, request, context, callback, timeoutMs);
+        }
+    }
+
+    /** SOFAJRaft tries again after a failure, with the snapshot that is then the latest. */
+    private void sendIfIntact(
+            Endpoint node,
+            InstallSnapshotRequest request,
+            @Nullable InvokeContext context,
+            InvokeCallback callback,
+            long timeoutMs) {
+        try {
+            if (!maySendSnapshot.test(request.getMeta().getLastIncludedIndex())) {
+                throw new RemotingException("The snapshot is damaged.");
+            }
+            send(node, request, context, callback, timeoutMs);
+        } catch (RemotingException | RuntimeException e) {
+            callback.complete(null, e);
+        } catch (InterruptedException e) {
+            callback.complete(null, e);
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void send(
             Endpoint node, Object request, @Nullable InvokeContext context, InvokeCallback callback, long timeoutMs)
             throws InterruptedException, RemotingException {
         try {
@@ -131,6 +169,9 @@ final class PeerRpcClient extends BoltRpcClient {
                     responded.run();
                 } else if (failure instanceof InvokeTimeoutException) {
                     probe(node);
+                }
+                if (!(response instanceof AppendEntriesResponse append && append.getSuccess())) {
+                    addressCheck.request(node); // only a follower's acknowledgement shows that the right node responds
                 }
                 callback.complete(response, failure);
             }

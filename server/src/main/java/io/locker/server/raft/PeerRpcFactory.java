@@ -44,7 +44,7 @@ public final class PeerRpcFactory extends BoltRaftRpcFactory {
             return super.createRpcClient(helper);
         }
         Duration maxWait = Duration.ofMillis(node.options().getElectionTimeoutMs() / CONNECT_WAIT_DIVISOR);
-        RpcClient client = new PeerRpcClient(maxWait, node.options().electionTimeout());
+        RpcClient client = new PeerRpcClient(maxWait, node.options());
         node.config(client);
         return client;
     }

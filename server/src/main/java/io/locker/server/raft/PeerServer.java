@@ -4,6 +4,7 @@ import com.alipay.remoting.config.BoltServerOption;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.rpc.impl.ConnectionClosedEventListener;
 import com.alipay.sofa.jraft.rpc.impl.cli.GetPeersRequestProcessor;
@@ -13,6 +14,7 @@ import io.locker.server.log.LogException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -28,6 +30,7 @@ final class PeerServer extends BoltRpcServer {
     private final List<AppendEntriesRequestProcessor> takers = new ArrayList<>();
     private final PeerId self;
     private final Predicate<String> admits;
+    private volatile Consumer<AppendEntriesRequest> appendListener = request -> {};
 
     PeerServer(com.alipay.remoting.rpc.RpcServer server, PeerId self, Predicate<String> admits) {
         super(server);
@@ -79,7 +82,18 @@ final class PeerServer extends BoltRpcServer {
     public void registerProcessor(RpcProcessor processor) {
         if (!(processor instanceof GetPeersRequestProcessor)) {
             RpcProcessor<?> engine = processor;
-            super.registerProcessor(new PeerCallFilter<>(engine, self, admits));
+            super.registerProcessor(new PeerCallFilter<>(engine, self, admits, this::accepted));
+        }
+    }
+
+    /** Sets the listener for the accepted entries and heartbeats of leaders. It must not block. */
+    void onAppend(Consumer<AppendEntriesRequest> listener) {
+        appendListener = listener;
+    }
+
+    private void accepted(Object request) {
+        if (request instanceof AppendEntriesRequest append) {
+            appendListener.accept(append);
         }
     }
 

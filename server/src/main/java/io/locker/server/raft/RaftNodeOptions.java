@@ -1,7 +1,6 @@
 package io.locker.server.raft;
 
 import com.alipay.sofa.jraft.conf.Configuration;
-import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import io.locker.server.tls.ReloadingTls;
@@ -14,7 +13,7 @@ final class RaftNodeOptions {
 
     private RaftNodeOptions() {}
 
-    static NodeOptions of(
+    static PeerNodeOptions of(
             RaftSettings settings,
             Optional<ReloadingTls> tls,
             DataDirectory directory,

@@ -9,7 +9,7 @@ import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
-import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
 import io.locker.server.log.LogException;
 import io.locker.server.log.LogStateMachine;
@@ -50,6 +50,8 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     private final MembershipChanges members;
     private final ClusterJoin clusterJoin;
     private final SecondClusterGuard guard;
+    private final CatchUpTracker catchUp = new CatchUpTracker();
+    private final SnapshotVerifier snapshots;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final ReentrantLock changing = new ReentrantLock();
     private volatile @Nullable RaftGroupService service;
@@ -66,12 +68,14 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         this.tls = tls;
         this.directory = directory;
         guard = new SecondClusterGuard(settings.directory(), new JoiningRaftLog());
-        adapter = new RaftStateMachine(machine, guard::membersCommitted);
+        snapshots = new SnapshotVerifier(Path.of(directory.part("snapshot")), machine, this::node);
+        adapter = new RaftStateMachine(machine, guard::membersCommitted, snapshots);
         statusClient = new PeerStatusClient(tls);
         members = new MembershipChanges(this::node, this::standing, statusClient);
         clusterJoin = new ClusterJoin(new JoiningRaftLog(), statusClient, settings);
         port = PeerServer.open(
                 peer(settings.address()), settings.listen(), new PeerNodeOptions(tls), responder, this::admits);
+        port.onAppend(this::heardFromLeader);
     }
 
     private void start(TimeSource time) {
@@ -115,16 +119,13 @@ public final class RaftReplicatedLog implements ReplicatedLog {
 
         @Override
         public boolean isOutside() {
-            NodeIdentity self = directory.identity();
-            return self.number() != 0 && !adapter.members().contains(self.peer().toString());
+            return directory.identity().number() != 0
+                    && replica().filter(ReplicaState::isAdmitted).isEmpty();
         }
 
         @Override
         public boolean isVoter() {
-            return RaftReplicatedLog.this
-                    .standing()
-                    .members()
-                    .contains(directory.identity().peer().toString());
+            return replica().filter(ReplicaState::isVoter).isPresent();
         }
 
         @Override
@@ -150,7 +151,8 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     }
 
     private RaftGroupService started() {
-        NodeOptions options = RaftNodeOptions.of(settings, tls, directory, adapter, fsyncs);
+        PeerNodeOptions options = RaftNodeOptions.of(settings, tls, directory, adapter, fsyncs);
+        options.verifySnapshotsWith(snapshots::maySend);
         RaftGroupService fresh =
                 new RaftGroupService(directory.group(), directory.identity().peer(), options, port);
         try {
@@ -254,7 +256,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
             LogStateMachine machine,
             FsyncListener fsyncs,
             TimeSource time) {
-        RocksSettings.apply();
+        RocksSettings.apply(settings.directory());
         DataDirectory directory = DataDirectory.open(settings);
         try {
             TornRecordRepair.cutOff(Path.of(directory.part("log")));
@@ -286,11 +288,13 @@ public final class RaftReplicatedLog implements ReplicatedLog {
      * Reads the data directory of a stopped node of any cluster.
      *
      * @param directory the directory
+     * @param target the data directory of the new node, which may take temporary files
      * @param machine the state machine that loads the snapshot and applies the entries
      * @return the last term that the node knew
      * @throws LogException if a node uses the directory, or it cannot be read
      */
-    public static long read(Path directory, LogStateMachine machine) {
+    public static long read(Path directory, Path target, LogStateMachine machine) {
+        RocksSettings.apply(target);
         return OfflineLogReader.read(directory, machine);
     }
 
@@ -347,7 +351,46 @@ public final class RaftReplicatedLog implements ReplicatedLog {
                 ? Optional.empty()
                 : Optional.of(leader.getEndpoint().toString());
         LogStatus.Term latest = new LogStatus.Term(adapter.term(), leading);
-        return new LogStatus(settings.address(), latest, names(), applied(), clusterJoin.waitsFor());
+        boolean caughtUp = isCaughtUp(leading.isPresent());
+        Optional<String> waitsFor = caughtUp ? Optional.empty() : clusterJoin.waitsFor();
+        return new LogStatus(
+                settings.address(), latest, names(), new LogStatus.Progress(applied(), caughtUp), waitsFor);
+    }
+
+    private boolean isCaughtUp(boolean knowsLeader) {
+        if (!knowsLeader) {
+            catchUp.reset();
+            return false;
+        }
+        long now = TimeSource.system().nanos();
+        return replica().map(state -> catchUp.isCaughtUp(state, now)).orElse(false);
+    }
+
+    private void heardFromLeader(AppendEntriesRequest request) {
+        RaftGroupService present = service;
+        if (present != null
+                && request.getGroupId().equals(present.getGroupId())
+                && request.getPeerId().equals(present.getServerId().toString())) {
+            catchUp.leaderCommitted(request.getTerm(), request.getCommittedIndex());
+        }
+    }
+
+    private Optional<ReplicaState> replica() {
+        try {
+            return Optional.of(ReplicaState.of(node()));
+        } catch (IllegalStateException e) {
+            return Optional.empty(); // the node has not joined yet, or has stopped
+        }
+    }
+
+    /**
+     * Returns a future that completes if this node does not join, because its peers go by the
+     * {@linkplain RaftSettings.Group#unqualified() unqualified names}.
+     *
+     * @return the future
+     */
+    public CompletableFuture<Void> unqualifiedClusterFound() {
+        return clusterJoin.unqualifiedClusterFound();
     }
 
     @Override

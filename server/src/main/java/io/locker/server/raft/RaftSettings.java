@@ -22,16 +22,19 @@ public record RaftSettings(Path directory, String address, String listen, Group 
      * @param nodes the peer addresses of all known nodes, including this one
      * @param founds whether these nodes found a new log if none of them has one; otherwise this node waits until a
      *     leader adds it. Ignored once a log exists
+     * @param unqualified the peer addresses without their domain, which an existing log may use instead
      */
-    public record Group(String name, List<String> nodes, boolean founds) {
+    public record Group(String name, List<String> nodes, boolean founds, List<String> unqualified) {
         /**
-         * Creates an instance with a copy of the given list.
+         * Creates an instance with a copy of the given lists.
          *
          * @param name the group's name
          * @param nodes all nodes
          * @param founds whether they found a new log
+         * @param unqualified the nodes without their domain
          */
         public Group {
+            unqualified = List.copyOf(unqualified);
             nodes = List.copyOf(nodes);
         }
 
@@ -42,7 +45,7 @@ public record RaftSettings(Path directory, String address, String listen, Group 
          * @param members all nodes of a new log; empty to wait until a leader adds this node
          */
         public Group(String name, List<String> members) {
-            this(name, members, !members.isEmpty());
+            this(name, members, !members.isEmpty(), List.of());
         }
     }
 

@@ -34,16 +34,18 @@ import java.util.function.Consumer;
 /** Forwards SOFAJRaft's callbacks to the state machine, and stops this node's log if the state machine throws. */
 final class RaftStateMachine extends StateMachineAdapter {
     private static final System.Logger LOG = System.getLogger(RaftStateMachine.class.getName());
-    private static final String FILE = "table";
+    static final String FILE = "table";
     private static final int BUFFER = 1 << 16;
 
     private final LogStateMachine machine;
     private final Consumer<List<String>> membersCommitted;
+    private final SnapshotVerifier snapshots;
     private final AtomicBoolean stopped = new AtomicBoolean();
     private final AtomicLong term = new AtomicLong();
     private volatile List<String> members = List.of();
 
-    RaftStateMachine(LogStateMachine machine, Consumer<List<String>> membersCommitted) {
+    RaftStateMachine(LogStateMachine machine, Consumer<List<String>> membersCommitted, SnapshotVerifier snapshots) {
+        this.snapshots = snapshots;
         this.machine = machine;
         this.membersCommitted = membersCommitted;
     }
@@ -158,7 +160,7 @@ final class RaftStateMachine extends StateMachineAdapter {
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
         LogStateMachine.Image image;
         try {
-            image = machine.save();
+            image = snapshots.recording(machine.save());
         } catch (RuntimeException | Error e) {
             done.run(new Status(RaftError.EIO, "The state machine cannot be saved: %s", e));
             stop(new LogException("The state machine cannot be saved. why=\"" + e + "\"", e));
@@ -173,12 +175,8 @@ final class RaftStateMachine extends StateMachineAdapter {
      */
     static Status write(LogStateMachine.Image image, SnapshotWriter writer) {
         Path file = Path.of(writer.getPath(), FILE);
-        try (FileChannel channel = FileChannel.open(
-                file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            FilePermissions.close(file);
-            OutputStream out = new BufferedOutputStream(new PeriodicSyncOutputStream(channel), BUFFER);
-            image.writeTo(out);
-            out.flush(); // forces the remaining bytes to disk
+        try {
+            writeFile(image, file);
         } catch (IOException | RuntimeException | Error e) {
             return new Status(RaftError.EIO, "The snapshot cannot be written. file=%s why=%s", file, e);
         }
@@ -187,10 +185,22 @@ final class RaftStateMachine extends StateMachineAdapter {
                 : new Status(RaftError.EIO, "The snapshot file cannot be registered.");
     }
 
+    /** Writes an image to a file, and forces it to disk. */
+    static void writeFile(LogStateMachine.Image image, Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(
+                file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
+            FilePermissions.close(file);
+            OutputStream out = new BufferedOutputStream(new PeriodicSyncOutputStream(channel), BUFFER);
+            image.writeTo(out);
+            out.flush(); // forces the remaining bytes to disk
+        }
+    }
+
     @Override
     public boolean onSnapshotLoad(SnapshotReader reader) {
         try {
             read(machine, reader);
+            snapshots.loaded(Path.of(reader.getPath(), FILE));
             members = List.copyOf(reader.load().getPeersList());
             return true;
         } catch (IOException | RuntimeException | Error e) {

@@ -1,9 +1,12 @@
 package io.locker.server.raft;
 
+import io.locker.server.log.LogException;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
@@ -18,18 +21,43 @@ final class RocksLibrary {
 
     private RocksLibrary() {}
 
-    static void load() {
-        if (System.getenv(OWN_DIRECTORY) == null) {
+    /**
+     * Loads the library from the first directory that is writable and not mounted {@code noexec}.
+     *
+     * @throws LogException if there is none
+     */
+    static void load(Path data) {
+        if (System.getenv(OWN_DIRECTORY) != null) {
+            RocksDB.loadLibrary();
+            return;
+        }
+        List<String> failures = new ArrayList<>();
+        for (Path directory : candidates(data)) {
             try {
-                loadAndDelete(Files.createTempDirectory("locker-rocksdb").toFile());
-            } catch (IOException e) {
-                throw new UncheckedIOException(
-                        "RocksDB cannot be unpacked; set java.io.tmpdir to a directory with free space. directory="
-                                + System.getProperty("java.io.tmpdir"),
-                        e);
+                loadAndDelete(
+                        Files.createTempDirectory(directory, "locker-rocksdb").toFile());
+                RocksDB.loadLibrary();
+                return;
+            } catch (IOException | UnsatisfiedLinkError e) {
+                failures.add(e.toString());
             }
         }
-        RocksDB.loadLibrary();
+        throw new LogException(
+                "RocksDB's native library cannot be loaded; set java.io.tmpdir to a directory that has free space and"
+                        + " is not mounted noexec. why=\"" + String.join("; ", failures) + '"',
+                null);
+    }
+
+    /** Returns the temporary directory, the data directory and the user's cache. */
+    private static List<Path> candidates(Path data) {
+        String variable = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
+        Path cache = variable.isEmpty() ? Path.of(System.getProperty("user.home"), ".cache") : Path.of(variable);
+        return List.of(Path.of(System.getProperty("java.io.tmpdir")), nearestExisting(data), nearestExisting(cache));
+    }
+
+    private static Path nearestExisting(Path directory) {
+        Path parent = directory.toAbsolutePath().getParent();
+        return parent == null || Files.exists(directory) ? directory : nearestExisting(parent);
     }
 
     /** Deletes the file after loading, as it is no longer needed. On Windows the deletion fails, and the file stays. */

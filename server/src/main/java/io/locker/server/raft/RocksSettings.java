@@ -3,6 +3,7 @@ package io.locker.server.raft;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.nio.file.Path;
 import java.util.concurrent.locks.ReentrantLock;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;
@@ -26,11 +27,14 @@ final class RocksSettings {
      * Applies the settings to all logs of this process. A damaged record may have been acknowledged, so it prevents the
      * log from opening. A torn last record was not acknowledged, and {@link TornRecordRepair} has already removed it.
      * (By default, RocksDB would open the log and silently drop everything after the damage.)
+     *
+     * @param data a data directory, in case RocksDB cannot be loaded from the temporary directory
      */
-    static void apply() {
+    static void apply(Path data) {
         MUTEX.lock();
         try {
             if (!applied) {
+                RocksLibrary.load(data);
                 register();
                 applied = true;
             }
@@ -40,7 +44,6 @@ final class RocksSettings {
     }
 
     private static void register() {
-        RocksLibrary.load();
         DBOptions options = StorageOptionsFactory.getDefaultRocksDBOptions();
         options.setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords);
         options.setMaxTotalWalSize(WAL_BYTES);

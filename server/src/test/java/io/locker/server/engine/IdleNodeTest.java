@@ -22,7 +22,7 @@ final class IdleNodeTest {
     @Test
     void closingANodeBeforeItIsReadyFailsItsReadyFuture() {
         try (Nodes nodes = new Nodes(root, 3, 3)) {
-            CompletableFuture<Void> ready = nodes.start(0).ready();
+            CompletableFuture<Void> ready = nodes.start(0).leaderFound();
             nodes.stop(0);
 
             assertThat(ready).failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining("closed");

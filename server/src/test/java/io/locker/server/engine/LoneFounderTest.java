@@ -57,7 +57,7 @@ final class LoneFounderTest {
 
             ServerEngine founder = nodes.start(FOUNDER, new VirtualTime());
 
-            Await.get(founder.ready());
+            Await.get(founder.leaderFound());
             assertThat(founder.status().serves()).as("it serves by itself").isFalse();
             Await.until("it knows the hold", () -> knowsTheHold(founder));
             Await.until("it is a member", () -> founder.status().log().members().size() == 3);
@@ -93,7 +93,7 @@ final class LoneFounderTest {
             nodes.loseDisk(FOUNDER);
             // On the loopback the node founds a cluster without listening first; this clock never advances.
             ServerEngine second = nodes.start(FOUNDER, new VirtualTime());
-            Await.get(second.ready());
+            Await.get(second.leaderFound());
 
             nodes.start(1);
             nodes.start(2);

@@ -20,6 +20,8 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -28,6 +30,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a node that restarts without its data, or with outdated data. */
 @Timeout(120)
@@ -178,6 +182,90 @@ final class LostDiskTest {
         nodes.kill(LOST);
         start(LOST, other);
         assertThat(grant("u", "c")).isGreaterThan(token);
+    }
+
+    private void replaceDisk(int node) throws IOException {
+        nodes.kill(node);
+        nodes.loseDisk(node);
+        start(node);
+    }
+
+    private void awaitLock(int node, String lock) {
+        Await.until(
+                "the node has the lock",
+                () -> nodes.get(node)
+                        .ask(table -> table.lock(new LockName(lock)).isPresent()));
+    }
+
+    @ParameterizedTest(name = "losesDisk={0}")
+    @ValueSource(booleans = {true, false})
+    void aNodeIsReadyOnlyOnceTheClusterCanSpareAnother(boolean losesDisk) throws IOException {
+        startCluster();
+        int follower = nodes.follower();
+        nodes.kill(follower);
+        long token = grant("s", "a");
+        if (losesDisk) {
+            nodes.loseDisk(follower);
+        }
+        CompletableFuture<Void> resumed = new CompletableFuture<>();
+        try {
+            ServerEngine slow = nodes.startWithStalledDisk(follower, resumed);
+            Await.until(
+                    "the node hears the leader", () -> log(follower).leader().isPresent());
+            Await.always(
+                    Duration.ofMillis(500),
+                    "the node is not ready",
+                    () -> !slow.status().isReady());
+        } finally {
+            resumed.complete(null);
+        }
+
+        nodes.awaitAllReady();
+        assertThat(log(follower).waitsFor()).isEmpty();
+        replaceDisk(nodes.leader());
+
+        assertThat(grant("t", "b")).isGreaterThan(token);
+    }
+
+    @Test
+    void aNodeRejoinsALeaderThatItsSettingsDoNotName() throws IOException {
+        startCluster();
+        start(3);
+        nodes.log(nodes.leader()).add(nodes.address(3)).join();
+        nodes.awaitAllReady();
+        nodes.log(nodes.leader()).transferTo(nodes.address(3)).join();
+        Await.until("the added node leads", () -> nodes.serving().equals(Optional.of(3)));
+
+        replaceDisk(LOST);
+
+        assertThat(nodes.leader()).isEqualTo(3);
+        nodes.awaitAllReady();
+    }
+
+    @ParameterizedTest(name = "hasLaterEntries={0}")
+    @ValueSource(booleans = {true, false})
+    void aLeaderReplacesADamagedSnapshotBeforeItSendsIt(boolean hasLaterEntries) throws IOException {
+        startCluster();
+        int leader = nodes.leader();
+        for (String lock : List.of("first", "second")) { // the log is cut at the last snapshot but one
+            grant(lock, lock);
+            nodes.log(leader).snapshot().join();
+        }
+        try (Stream<Path> snapshots = Files.list(nodes.directory(leader).resolve("snapshot"))) {
+            Path file = snapshots.findFirst().orElseThrow().resolve("table");
+            Files.writeString(file, Files.readString(file).replace("first", "frost"));
+        }
+        if (hasLaterEntries) {
+            grant("third", "third");
+        }
+        int follower = nodes.follower();
+
+        replaceDisk(follower);
+
+        awaitLock(follower, "first");
+        nodes.kill(leader);
+        start(leader);
+        nodes.awaitAllReady();
     }
 
     @Test

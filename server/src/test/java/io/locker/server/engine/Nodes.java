@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -114,12 +115,26 @@ public final class Nodes implements AutoCloseable {
 
     /** Starts a node that uses the given clock to time how long it listens before it founds a cluster alone. */
     ServerEngine start(int node, TimeSource listening) {
+        return start(node, listening, FsyncListener.NONE);
+    }
+
+    /** Starts a node that writes no entry to its disk until the future completes. */
+    ServerEngine startWithStalledDisk(int node, CompletableFuture<Void> resumed) {
+        return start(node, TimeSource.system(), new FsyncListener() {
+            @Override
+            public void fsyncStarted() {
+                resumed.join();
+            }
+        });
+    }
+
+    private ServerEngine start(int node, TimeSource listening, FsyncListener fsyncs) {
         List<String> members = node < founders ? addresses.subList(0, founders) : List.of();
         RaftSettings raft = new RaftSettings(directory(node), address(node), host, members, ELECTION_TIMEOUT);
         EngineSettings settings = new EngineSettings(address(node), address(node), limits, Duration.ofSeconds(2));
         ServerEngine server = new ServerEngine(
                 settings,
-                machine -> RaftReplicatedLog.open(raft, Optional.empty(), machine, FsyncListener.NONE, listening),
+                machine -> RaftReplicatedLog.open(raft, Optional.empty(), machine, fsyncs, listening),
                 TimeSource.system(),
                 () -> (System.currentTimeMillis() + aheadMillis.get()) * 1_000);
         running.put(node, server);
@@ -181,10 +196,10 @@ public final class Nodes implements AutoCloseable {
         return leader.get();
     }
 
-    /** Waits until all running nodes know a leader, because a majority may serve before the last node has joined. */
+    /** Waits until all running nodes are ready, because a majority may serve before the last node has joined. */
     public void awaitAllReady() {
         Await.until(
-                "each node knows the leader",
+                "each node is ready",
                 () -> all().stream().allMatch(node -> node.status().isReady()));
     }
 

@@ -66,7 +66,7 @@ class OneNodeTest {
         void isReadyWithinTwoSecondsOfItsStart() {
             nodes.stop(0);
             long began = System.nanoTime();
-            nodes.start(0).ready().join();
+            nodes.start(0).leaderFound().join();
             Await.inTime(began, Duration.ofSeconds(2), "from the start to serving");
             assertThat(nodes.serving()).isPresent();
         }

@@ -41,7 +41,8 @@ class ServerReleasedDataTest {
         ReleasedData data = ReleasedData.named(release);
         Path node = data.extractTo(directory);
 
-        data.assertMatches(table(NodeDataSalvage.read(machine -> RaftReplicatedLog.read(node, machine))));
+        data.assertMatches(table(NodeDataSalvage.read(
+                machine -> RaftReplicatedLog.read(node, node.resolveSibling("restored"), machine))));
     }
 
     @ParameterizedTest

@@ -250,7 +250,11 @@ final class SimulatedNodeLog implements ReplicatedLog {
     @Override
     public LogStatus status() {
         return new LogStatus(
-                node.name(), new LogStatus.Term(term, Optional.empty()), List.of(), applied, Optional.empty());
+                node.name(),
+                new LogStatus.Term(term, Optional.empty()),
+                List.of(),
+                new LogStatus.Progress(applied, true),
+                Optional.empty());
     }
 
     @Override

@@ -39,6 +39,7 @@ class NodeControllerTest {
     void theClusterIsShownByEachNode() {
         start(3);
         int leader = scene.nodes().leader();
+        scene.nodes().awaitAllReady();
         for (int node = 0; node < 3; node++) {
             int each = node;
             Await.until(

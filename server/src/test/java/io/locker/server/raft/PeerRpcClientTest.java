@@ -6,13 +6,13 @@ import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.ProtobufMsgFactory;
 import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Each test starts with a pool whose only connection was closed before Bolt added it. */
 final class PeerRpcClientTest {
     private final PeerRpcClient client =
-            new PeerRpcClient(Duration.ofMillis(100), new AdaptiveElectionTimeout(() -> 500, TimeSource.system()));
+            new PeerRpcClient(Duration.ofMillis(100), new PeerNodeOptions(Optional.empty()));
     private ServerSocket listening;
     private Endpoint peer;
 

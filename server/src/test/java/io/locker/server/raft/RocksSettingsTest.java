@@ -24,8 +24,9 @@ final class RocksSettingsTest {
         private TwoThreads() {}
 
         public static void main(String[] args) throws Exception {
-            FutureTask<Void> applying = new FutureTask<>(RocksSettings::apply, null);
-            Thread first = new Thread(RocksSettings::apply);
+            Runnable apply = () -> RocksSettings.apply(Path.of("target"));
+            FutureTask<Void> applying = new FutureTask<>(apply, null);
+            Thread first = new Thread(apply);
             Thread second = new Thread(applying);
             synchronized (NativeLibraryLoader.getInstance()) {
                 first.start();
