@@ -264,4 +264,9 @@ final class ContractFixture {
             client.faults().delayReplies(Duration.ZERO);
         }
     }
+
+    void requiresJobs(Client client) {
+        assumeTrue(
+                subject.supportsJobs(client.locker().capabilities()), "The backend cannot store a value with a lock.");
+    }
 }

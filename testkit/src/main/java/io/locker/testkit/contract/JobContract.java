@@ -2,7 +2,6 @@ package io.locker.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.locker.api.DistributedJob;
 import io.locker.api.DistributedLock;
@@ -42,7 +41,7 @@ abstract class JobContract extends ContractPart {
 
     private LockJob jobOf(Client client) {
         LockJob job = LockJob.of(client.locker().job(fixture().name()));
-        assumeTrue(job.isSupported(), "The backend cannot store a value with a lock.");
+        fixture().requiresJobs(client);
         first = Objects.requireNonNullElse(first, client);
         return job;
     }

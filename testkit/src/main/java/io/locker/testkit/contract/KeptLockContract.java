@@ -15,13 +15,13 @@ import io.locker.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Locks that a client keeps between its holds. */
 abstract class KeptLockContract extends ContractPart {
+    private static final int RECALL_TRIES = 5;
 
     private static final Duration LEARNING = Duration.ofSeconds(5);
     private static final Duration QUICK = Duration.ofMillis(25);
@@ -53,19 +53,22 @@ abstract class KeptLockContract extends ContractPart {
     void aTryRecallsAKeptLock() throws Exception {
         DistributedLock other = lockOf(fixture().client("other"));
         other.acquire().close();
-        Hold kept = takeKept(lockOf(keeper()));
-        kept.close();
 
-        long begin = System.nanoTime();
-        Optional<Hold> got = other.tryAcquire();
-
-        if (got.isEmpty()) {
+        // A try gives up on a keeper that answers slowly, which a stall can cause once but hardly each time.
+        for (int attempt = 0; attempt < RECALL_TRIES; attempt++) {
+            Hold kept = takeKept(lockOf(keeper()));
+            kept.close();
+            long begin = System.nanoTime();
+            try (Hold next = other.tryAcquire().orElse(null)) {
+                if (next != null) {
+                    assertThat(next.token()).isGreaterThan(kept.token());
+                    return;
+                }
+            }
             Duration took = Duration.ofNanos(System.nanoTime() - begin);
             assertThat(took).as("the wait for the keeper").isGreaterThan(Duration.ofMillis(ClaimOrigin.RECALL_MILLIS));
         }
-        try (Hold next = got.isPresent() ? got.get() : other.acquire()) {
-            assertThat(next.token()).isGreaterThan(kept.token());
-        }
+        throw new Await.OutOfTime("No try recalled the kept lock. tries=" + RECALL_TRIES, null);
     }
 
     @Test

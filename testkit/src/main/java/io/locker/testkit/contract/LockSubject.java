@@ -3,6 +3,8 @@ package io.locker.testkit.contract;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.DistributedLock;
+import io.locker.spi.Capabilities;
+import io.locker.spi.Capability;
 import io.locker.testkit.fault.ClientFaultInjector;
 import io.locker.testkit.fault.Fault;
 import java.time.Duration;
@@ -55,6 +57,16 @@ public interface LockSubject extends AutoCloseable {
      */
     default boolean supportsManyWrites() {
         return true;
+    }
+
+    /**
+     * Returns whether the backend can store a value with a free lock, which jobs need. If not, their tests are skipped.
+     *
+     * @param declared what the backend declares
+     * @return whether the backend has a clock or a queue, unless overridden
+     */
+    default boolean supportsJobs(Capabilities declared) {
+        return declared.has(Capability.STORE_TIME) || declared.has(Capability.FIFO);
     }
 
     /**

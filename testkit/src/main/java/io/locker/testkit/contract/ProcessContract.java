@@ -17,7 +17,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes: killed, frozen, and gone. */
@@ -78,24 +77,11 @@ abstract class ProcessContract extends ContractPart {
         one.quit();
     }
 
-    /**
-     * The time limit cannot exclude pauses of the server or of the waiting process. A backend that recovers slowly is
-     * late each time, so one late recovery is repeated.
-     */
     @Test
     @DetectsKnownFault({"U17", "C9"})
     @RunsOnEveryBackend
-    void aKilledHolderIsReplacedSoon(TestReporter reporter) {
+    void aKilledHolderIsReplacedSoon() {
         Duration recovery = recovery();
-        try {
-            replaceKilledHolder(recovery);
-        } catch (Await.OutOfTime late) {
-            reporter.publishEntry("repeated", late.toString());
-            replaceKilledHolder(recovery);
-        }
-    }
-
-    private void replaceKilledHolder(Duration recovery) {
         LockTakerProcess victim = process("victim", SHORT_LEASE.multipliedBy(3));
         LockTakerProcess next = process("next", ContractFixture.LONG_LEASE);
         hold(victim);

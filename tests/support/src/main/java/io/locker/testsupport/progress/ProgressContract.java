@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The promise of progress, which every backend must keep: a dead holder is passed, time limits never stop all work,
- * every claim gets its turn, and the lock is back when the backend is. The tests await conditions and compare counts.
- * The simulation checks the bounds of time.
+ * every claim gets its turn, and the lock is back when the backend is. The tests await conditions. The simulation
+ * checks the ratios and the bounds of time.
  */
 public abstract class ProgressContract {
     private static final Duration NEAR = Duration.ofMillis(1);
@@ -116,23 +116,13 @@ public abstract class ProgressContract {
 
     /**
      * Both crowds run at the same time, so a busy machine slows them alike. The limit is half of the time that a
-     * patient caller waits, which makes most timed calls end in the queue at any speed. A machine whose speed changes
-     * spoils a round, so one of three suffices.
+     * patient caller waits, which makes most timed calls end in the queue at any speed. The simulation judges their
+     * share.
      */
     @Test
     @Tag("slow")
-    final void timedCallersGetAtLeastHalfOfWhatPatientOnesGet() throws InterruptedException {
+    final void timedCallersKeepGettingTheLock() throws InterruptedException {
         List<DistantClient> all = clients(crowdSize(), USUAL);
-        double share = 0;
-
-        for (int round = 0; round < 3 && share < 0.5; round++) {
-            share = shareOfTimedCallers(all);
-        }
-
-        assertThat(share).isGreaterThanOrEqualTo(0.5);
-    }
-
-    private double shareOfTimedCallers(List<DistantClient> all) throws InterruptedException {
         try (Crowd patient = new Crowd();
                 Crowd timed = new Crowd()) {
             all.forEach(client -> patient.add(patient.lockOf(client, EXCLUSIVE), () -> Await.SOON, PAUSE));
@@ -147,14 +137,7 @@ public abstract class ProgressContract {
             all.forEach(client -> timed.add(timed.lockOf(client, EXCLUSIVE), limit, PAUSE));
             patient.awaitMoreHolds(all.size());
             first.close();
-            int before = patient.holds();
-
-            patient.awaitMoreHolds(8 * all.size());
-
-            int control = patient.holds() - before;
-            System.out.println(
-                    "contract=" + getClass().getSimpleName() + " timed=" + timed.holds() + " patient=" + control);
-            return (double) timed.holds() / control;
+            timed.awaitMoreHolds(2 * all.size());
         }
     }
 
