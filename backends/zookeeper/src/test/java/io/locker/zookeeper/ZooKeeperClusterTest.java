@@ -5,6 +5,7 @@ import io.locker.testkit.StoreSubject;
 import io.locker.testkit.contract.LockContract;
 import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.RunsReducedContract;
+import io.locker.testsupport.ContractVariant;
 import io.locker.testsupport.server.TestCluster;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ final class ZooKeeperClusterTest {
 
     @Nested
     @RunsReducedContract
+    @ContractVariant
     final class Locks extends LockContract {
         @Override
         protected LockSubject newSubject() {

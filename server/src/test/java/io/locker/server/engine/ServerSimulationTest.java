@@ -41,7 +41,7 @@ final class ServerSimulationTest {
     @Timeout(value = 1, unit = TimeUnit.HOURS) // for the seeds of the full build
     void noInvariantIsViolated() {
         long start = System.nanoTime();
-        Tally tally = new SimulationBatch(0, SEEDS, ServerSimulationTest::world).run();
+        Tally tally = new SimulationBatch(Repetitions.firstSeed(), SEEDS, ServerSimulationTest::world).run();
         System.out.println(tally.summary(Duration.ofNanos(System.nanoTime() - start)));
 
         List<String> reports = tally.bad().stream()

@@ -16,7 +16,8 @@ final class HttpRetrySimulationTest {
     @Test
     void lateAndRepeatedCopiesDoNoHarm() {
         long grants = 0;
-        for (long seed = 0; seed < SEEDS; seed++) {
+        long first = Repetitions.firstSeed();
+        for (long seed = first; seed < first + SEEDS; seed++) {
             HttpRetrySimulation world = new HttpRetrySimulation(seed, Bug.NONE);
             assertThat(world.run()).as("seed=%d", seed).isEmpty();
             grants += world.grants();

@@ -11,6 +11,7 @@ import io.locker.spi.TimeSource;
 import io.locker.testkit.contract.LockContract;
 import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.ServiceLockSubject;
+import io.locker.testsupport.ContractVariant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
+@ContractVariant
 final class ThreeProcessesLockContractTest extends LockContract {
     private ProcessCluster nodes;
 

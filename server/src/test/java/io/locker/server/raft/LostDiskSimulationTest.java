@@ -21,7 +21,8 @@ final class LostDiskSimulationTest {
     void noCommittedEntryIsLost() {
         int commits = 0;
         int takenIn = 0;
-        for (long seed = 0; seed < SEEDS; seed++) {
+        long first = Repetitions.firstSeed();
+        for (long seed = first; seed < first + SEEDS; seed++) {
             LostDiskSimulation world = new LostDiskSimulation(seed, null);
             assertThat(world.run()).as("seed %d", seed).isEmpty();
             commits += world.commits();

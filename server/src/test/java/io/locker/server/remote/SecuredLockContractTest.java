@@ -3,6 +3,7 @@ package io.locker.server.remote;
 import io.locker.testkit.contract.LockContract;
 import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.ServiceLockSubject;
+import io.locker.testsupport.ContractVariant;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
+@ContractVariant
 final class SecuredLockContractTest extends LockContract {
     private SecuredNode place;
 

@@ -19,4 +19,13 @@ public final class Repetitions {
         }
         return Boolean.getBoolean("test.ci") ? ci : plain;
     }
+
+    /**
+     * Returns the first seed of a simulation. The full tier derives it from the commit.
+     *
+     * @return the value of {@code -Dlocker.sim.first}, or 0
+     */
+    public static long firstSeed() {
+        return Long.getLong("locker.sim.first", 0);
+    }
 }

@@ -3,6 +3,7 @@ package io.locker.jdbc.postgresql;
 import io.locker.testkit.contract.LockContract;
 import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.RunsReducedContract;
+import io.locker.testsupport.ContractVariant;
 import io.locker.testsupport.server.PgBouncerLaunchConfig;
 import io.locker.testsupport.server.PostgresLaunchConfig;
 import io.locker.testsupport.server.TestServer;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 /** The lock contract behind PgBouncer in transaction mode, where all clients share a few connections to the server. */
 @RunsReducedContract
 @Tag("slow")
+@ContractVariant
 final class PgBouncerLockContractTest extends LockContract {
     private static final int CONNECTIONS = 4;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Whole worlds from many seeds: nothing happens in any of them that must not. */
 @Tag("alone")
 final class SimulationTest {
-    private static final long FIRST_SEED = Long.getLong("locker.sim.first", 0);
+    private static final long FIRST_SEED = Repetitions.firstSeed();
     private static final long SEEDS = Repetitions.of(400, 2_000, 160_000);
     private static final int SHOWN = 3;
 
