@@ -320,7 +320,7 @@ public final class LockClient implements AutoCloseable {
 
     /** Ends idle sessions, and returns whether the client has closed its connections to a store. */
     public boolean suspend() {
-        return context.isClosed() || ClientSuspension.suspend(sessions, router);
+        return context.isClosed() || ClientSuspension.suspend(sessions, router, context.time());
     }
 
     /** Closes the client, and leaves its sessions to expire. */

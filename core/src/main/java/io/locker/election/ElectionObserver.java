@@ -3,6 +3,7 @@ package io.locker.election;
 import io.locker.api.Election;
 import io.locker.api.Leader;
 import io.locker.api.LockName;
+import io.locker.internal.concurrent.ThreadTime;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.List;
@@ -67,7 +68,7 @@ final class ElectionObserver implements Election.Observation {
         reported = state;
         CompletableFuture<?> call = CompletableFuture.runAsync(
                 () -> report(leader), election.runtime().listeners());
-        TimeSource realTime = TimeSource.system();
+        TimeSource realTime = ThreadTime.of(election.settings().time());
         boolean unused = realTime.await(realTime.nanos() + LISTENER_WAIT, call);
     }
 

@@ -5,6 +5,7 @@ import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.api.Loss;
 import io.locker.api.WorkerOptions;
+import io.locker.internal.concurrent.ThreadTime;
 import io.locker.spi.TimeSource;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +47,7 @@ public interface WorkClaimSender {
      * @return the clock
      */
     default TimeSource threadTime() {
-        return TimeSource.system();
+        return ThreadTime.of(time());
     }
 
     /**

@@ -21,7 +21,8 @@ public interface TimeSource {
 
     /**
      * Returns whether this clock advances by itself. Only then does a client keep locks, because it gives them back by
-     * a timer.
+     * a timer. A client takes all its timers from such a clock. With any other clock, its threads use the system's for
+     * their brief waits for each other, which decide nothing about a lease or a timeout.
      *
      * @return false unless overridden
      */
