@@ -268,6 +268,8 @@ public interface Hold extends AutoCloseable {
      * @param mode {@link LockMode#UPDATE} or {@link LockMode#SHARED}, weaker than the current mode
      * @return a hold in the new mode; this hold counts as released
      * @throws NotPermittedException if the mode is not weaker
+     * @throws OutcomeUnknownException if no response arrived; this hold is lost, because the backend may have admitted
+     *     other holders, and the client releases the lock in the background
      * @throws LockLostException if the hold was lost
      * @throws IllegalStateException if the hold was released, or another thread is changing its mode
      */

@@ -22,7 +22,7 @@ public final class ClaimHandle {
     private final CompletableFuture<ClaimUpdate> end = new CompletableFuture<>();
     private volatile BiConsumer<ClaimHandle, ClaimUpdate> owner;
     private volatile ClaimPhase phase = ClaimPhase.PENDING;
-    private volatile boolean releasing;
+    private boolean releasing;
     private volatile ClaimUpdate.@Nullable Queued queuePosition;
     private volatile @Nullable CompletableFuture<ClaimUpdate> conversion;
     private volatile @Nullable CompletableFuture<ClaimUpdate> attachment;
@@ -81,14 +81,24 @@ public final class ClaimHandle {
         owner = hold;
     }
 
-    /** Queues the release of the grant, to be sent by the next thread that drives. */
+    /**
+     * Queues the release of the grant, to be sent by the next thread that drives. Only the first call has an effect.
+     */
     public void release(long lingerMicros) {
         driver.want(new LockOperation.Release(id, lingerMicros));
-        releasing = true;
     }
 
-    boolean isReleasing() {
-        return releasing;
+    /**
+     * Returns whether to submit an operation. A second release would end the claim here before the backend has the
+     * first. Requires the driver's mutex.
+     */
+    boolean admit(LockOperation operation) {
+        if (!(operation instanceof LockOperation.Release)) {
+            return true;
+        }
+        boolean first = !releasing;
+        releasing = true;
+        return first;
     }
 
     /** Sends the queued operations, and waits until the claim ends or the deadline passes. */

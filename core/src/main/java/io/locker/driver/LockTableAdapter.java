@@ -58,6 +58,9 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     /** Dispatches the state machine's responses to pending requests. */
     abstract void handOnAnswers();
 
+    /** Fails the pending requests. */
+    abstract void failQuestions(LockException why);
+
     /** Returns when the state machine must run again. */
     abstract long due();
 
@@ -156,6 +159,9 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
             }
         }
         handOnAnswers();
+        if (closed) {
+            failQuestions(new BackendUnavailableException("The client is closed.", null));
+        }
         warn(tokenWarnings, takeWarning());
     }
 
@@ -187,7 +193,7 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
         }
     }
 
-    /** Stops all further work. */
+    /** Stops all further work, and fails the pending requests and all later ones. */
     final void stop() {
         guarded(() -> {
             closed = true;
@@ -229,7 +235,7 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     public final void want(LockOperation operation) {
         guard.post(() -> {
             ClaimHandle handle = handles.get(operation.id());
-            if (handle != null) {
+            if (handle != null && handle.admit(operation)) {
                 tell(handle, operation);
             }
         });

@@ -87,6 +87,12 @@ final class LogAdapter extends LockTableAdapter implements SessionObserver {
     }
 
     @Override
+    void failQuestions(LockException why) {
+        questions.values().forEach(question -> question.complete(new BackendResponse.Failed(why)));
+        questions.clear();
+    }
+
+    @Override
     long due() {
         return participant.due(now());
     }

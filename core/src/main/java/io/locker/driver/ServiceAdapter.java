@@ -102,6 +102,12 @@ final class ServiceAdapter extends LockTableAdapter {
     }
 
     @Override
+    void failQuestions(LockException why) {
+        questions.values().forEach(question -> question.complete(new Failed(0, why)));
+        questions.clear();
+    }
+
+    @Override
     long due() {
         long now = now();
         return sending ? now + Long.MAX_VALUE / 4 : serviceClient.due(now);

@@ -83,7 +83,14 @@ final class StoreLockDriver implements ClaimDriver {
 
     @Override
     public void want(LockOperation operation) {
-        mutex.with(() -> lockClient.want(operation, time.nanos()));
+        mutex.with(() -> submit(operation));
+    }
+
+    private void submit(LockOperation operation) {
+        ClaimHandle handle = handles.get(operation.id());
+        if (handle == null || handle.admit(operation)) {
+            lockClient.want(operation, time.nanos());
+        }
     }
 
     @Override
@@ -169,8 +176,8 @@ final class StoreLockDriver implements ClaimDriver {
 
     private void submitAll(SessionDriver session, boolean answered, Function<ClaimId, LockOperation> operation) {
         for (ClaimHandle handle : handles.values()) {
-            if (handle.session() == session && handle.isAnswered() == answered && !handle.isReleasing()) {
-                lockClient.want(operation.apply(handle.id()), time.nanos());
+            if (handle.session() == session && handle.isAnswered() == answered) {
+                submit(operation.apply(handle.id()));
             }
         }
     }

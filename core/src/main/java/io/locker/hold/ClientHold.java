@@ -15,7 +15,6 @@ import io.locker.api.Release;
 import io.locker.driver.ClaimDriver;
 import io.locker.driver.ClaimHandle;
 import io.locker.driver.ClientContext;
-import io.locker.driver.HoldListener;
 import io.locker.driver.LockInfoFactory;
 import io.locker.driver.SessionDriver;
 import io.locker.protocol.ClaimUpdate;
@@ -43,13 +42,14 @@ import org.jspecify.annotations.Nullable;
  * Runs one {@link HoldLifecycle} on real threads, and owns the claim from its grant to its end. The program gets a
  * {@link LeakDetectingHold}, which forwards to this class.
  */
-public final class ClientHold implements Hold, HoldListener {
+public final class ClientHold implements Hold {
     private final HoldContext context;
     private final ClientContext client;
     private final TimeSource time;
     private final ClaimHandle handle;
     private final SessionDriver session;
     private final Grant grant;
+    private final HeldGrant heldGrant;
     private final Optional<LockInfo.AttachedValue> attached;
     private final String actor;
     private final HoldLogger log;
@@ -60,7 +60,6 @@ public final class ClientHold implements Hold, HoldListener {
 
     private final CompletableFuture<Optional<Loss.Reason>> outcome;
 
-    private volatile boolean replaced;
     private volatile TimeSource.@Nullable Timer maxHoldTimer;
     private volatile Cleaner.@Nullable Cleanable leakDetector;
 
@@ -93,7 +92,11 @@ public final class ClientHold implements Hold, HoldListener {
                 time.nanos(),
                 options.renewal() ? longest : Math.min(longest, session.lease().toNanos()),
                 options.holdAtLeast().toNanos()));
-        begin();
+        heldGrant = new HeldGrant(this);
+        context.deadlocks().held(actor, this); // before anything can end it
+        session.add(heldGrant);
+        handle.passTo(heldGrant::onUpdate);
+        startMaxHoldTimer();
     }
 
     /** Creates the hold that continues another one in a new mode. */
@@ -110,16 +113,19 @@ public final class ClientHold implements Hold, HoldListener {
         outcome = previous.outcome;
         log = new HoldLogger(this, client.threads());
         state = new AtomicReference<>(previous.lifecycle().successor(grant.token()));
-        begin();
+        heldGrant = previous.heldGrant;
+        context.deadlocks().held(actor, this);
+        heldGrant.passTo(this);
+        startMaxHoldTimer();
     }
 
-    private void begin() {
-        context.deadlocks().held(actor, this); // before anything can end it
+    private void startMaxHoldTimer() {
         if (lifecycle().hasEnd()) {
             maxHoldTimer = time.at(lifecycle().endsAt(), this::onMaxHoldReached);
+            if (phase() != Phase.HELD) {
+                cancelMaxHoldTimer();
+            }
         }
-        session.add(this);
-        handle.passTo(this::onUpdate);
     }
 
     /** Applies an event, and returns whether it had an effect. */
@@ -138,9 +144,9 @@ public final class ClientHold implements Hold, HoldListener {
         return lifecycle().phase();
     }
 
-    /** Returns the holds of a session that have not ended. */
+    /** Returns the holds of a session that have not ended, or whose minimum hold time the backend has yet to record. */
     public static Stream<ClientHold> of(SessionDriver session) {
-        return session.holds().stream().map(ClientHold.class::cast);
+        return session.holds().stream().map(held -> ((HeldGrant) held).current());
     }
 
     // Queries.
@@ -257,7 +263,7 @@ public final class ClientHold implements Hold, HoldListener {
     }
 
     private RuntimeException whyInvalid() {
-        return phase() == Phase.RELEASED
+        return lifecycle().isReleased()
                 ? new IllegalStateException("The hold was released. " + fields())
                 : new LockLostException(loss(), null, null);
     }
@@ -326,13 +332,12 @@ public final class ClientHold implements Hold, HoldListener {
                 throw whyInvalid();
             }
             cancelMaxHoldTimer();
-            maxHoldTimer = time.at(lifecycle().endsAt(), this::onMaxHoldReached);
+            startMaxHoldTimer();
         } finally {
             extending.unlock();
         }
         notifications().deadlineMoved();
         if (phase() != Phase.HELD) {
-            cancelMaxHoldTimer();
             throw whyInvalid();
         }
     }
@@ -359,20 +364,15 @@ public final class ClientHold implements Hold, HoldListener {
 
     @Override
     public Hold downgrade(LockMode mode) {
+        heldGrant.forgetContention();
         return LeakDetectingHold.of(extras().conversion.downgrade(mode));
     }
 
     /** Returns the hold that replaces this one after a change of mode, or throws if the change failed. */
     ClientHold converted(ClaimUpdate update) {
         if (update instanceof ClaimUpdate.Converted converted && apply(HoldLifecycle::replace)) {
-            replaced = true;
             cleanUp();
-            ClientHold changed = new ClientHold(this, converted.grant());
-            Loss.Reason overdue = session.overdue();
-            if (overdue != null) {
-                changed.lose(overdue, ""); // the session notified its holds before this one was registered
-            }
-            return changed;
+            return new ClientHold(this, converted.grant());
         }
         changes().throwIfFailed(update);
         throw missingAtBackend();
@@ -380,17 +380,13 @@ public final class ClientHold implements Hold, HoldListener {
 
     // Losses.
 
-    private void onUpdate(ClaimHandle from, ClaimUpdate update) {
-        if (update instanceof ClaimUpdate.Lost lost) {
-            takenAway(lost.reason(), lost.detail());
-        } else {
-            context.listener().contended(name(), grant);
-            notifications().contended();
-        }
+    void onContention() {
+        context.listener().contended(name(), grant);
+        notifications().contended();
     }
 
     /** If the session is lost too, its reason takes precedence. */
-    private void takenAway(Loss.Reason reason, String detail) {
+    void takenAway(Loss.Reason reason, String detail) {
         lose(sessionLossOr(reason), detail);
     }
 
@@ -400,8 +396,18 @@ public final class ClientHold implements Hold, HoldListener {
         return whyInvalid();
     }
 
-    @Override
+    /** Marks this hold as lost, or the one that has replaced it. Does not block, and records only the first reason. */
     public void lose(Loss.Reason reason, String detail) {
+        heldGrant.lose(reason, detail);
+    }
+
+    /** Ends a hold whose mode at the backend is unknown, and releases its grant. */
+    void loseInUnknownMode() {
+        takenAway(Loss.Reason.BACKEND_DOWN, "The backend did not confirm the downgrade.");
+        releaseLostGrant();
+    }
+
+    void onLoss(Loss.Reason reason, String detail) {
         loseBy(hold -> hold.lose(reason, detail));
     }
 
@@ -415,6 +421,7 @@ public final class ClientHold implements Hold, HoldListener {
     private void loseBy(UnaryOperator<HoldLifecycle> event) {
         context.listener().beforeLoss();
         if (apply(event)) {
+            session.remove(heldGrant);
             cleanUp();
             Loss loss = reportLoss();
             grantEnded.complete(true);
@@ -471,7 +478,7 @@ public final class ClientHold implements Hold, HoldListener {
 
     /** Returns whether the grant lives on in another mode, so that this hold has no response to wait for. */
     private boolean continuesInSuccessor() {
-        return replaced && !handle.end().isDone();
+        return phase() == Phase.REPLACED && !handle.end().isDone();
     }
 
     /** Does not wait for the response: during an outage, that would block the threads that reconnect and retry. */
@@ -490,7 +497,7 @@ public final class ClientHold implements Hold, HoldListener {
     private boolean beginRelease() {
         if (apply(hold -> hold.release(session.deadline(), time.nanos()))) {
             cleanUp();
-            handle.release(lingerMicros()); // here, so that a client that closes next finds it queued
+            queueRelease();
             grantEnded.complete(true);
             return true;
         }
@@ -502,6 +509,17 @@ public final class ClientHold implements Hold, HoldListener {
         return false;
     }
 
+    /** A closing client must find a grant with a minimum hold time, because ending the session would free the lock. */
+    private void queueRelease() {
+        long linger = lingerMicros();
+        handle.release(linger);
+        if (linger == 0) {
+            session.remove(heldGrant);
+        } else {
+            CompletableFuture<?> unused = handle.end().thenRun(() -> session.remove(heldGrant));
+        }
+    }
+
     /** Interprets the response to a release, once the caller has stopped waiting for it. */
     private Release releaseOutcome() {
         ClaimUpdate update = handle.end().getNow(null);
@@ -511,7 +529,7 @@ public final class ClientHold implements Hold, HoldListener {
         if (phase() == Phase.LOST) {
             return Release.ALREADY_LOST;
         }
-        if (!replaced) {
+        if (phase() != Phase.REPLACED) {
             outcome.complete(Optional.empty());
         }
         if (update == null) {
@@ -568,7 +586,6 @@ public final class ClientHold implements Hold, HoldListener {
     }
 
     private void cleanUp() {
-        session.remove(this);
         context.deadlocks().ended(actor, this);
         cancelMaxHoldTimer();
         Cleaner.Cleanable watch = leakDetector;
@@ -598,6 +615,7 @@ public final class ClientHold implements Hold, HoldListener {
 
     @Override
     public String toString() {
-        return "Hold[name=" + name().value() + " mode=" + mode() + " token=" + token() + " state=" + phase() + "]";
+        return "Hold[name=" + name().value() + " mode=" + mode() + " token=" + token() + " state="
+                + (lifecycle().isReleased() ? Phase.RELEASED : phase()) + "]";
     }
 }

@@ -8,7 +8,6 @@ import io.locker.api.LockName;
 import io.locker.api.Loss;
 import io.locker.api.Release;
 import io.locker.internal.holding.ForwardingHold;
-import io.locker.protocol.HoldLifecycle;
 import java.lang.ref.Cleaner;
 import java.lang.ref.Reference;
 import java.time.Duration;
@@ -61,7 +60,7 @@ public final class LeakDetectingHold implements AcquiredHold, ForwardingHold {
 
     @Override
     public boolean wasReleased() {
-        return hold.lifecycle().phase() == HoldLifecycle.Phase.RELEASED;
+        return hold.lifecycle().isReleased();
     }
 
     /** Releases one of the locks that are held together. */

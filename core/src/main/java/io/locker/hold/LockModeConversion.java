@@ -77,6 +77,9 @@ final class LockModeConversion {
                         null);
             }
             return hold.converted(hold.changes().answerTo(new LockOperation.Convert(handle.id(), mode)));
+        } catch (OutcomeUnknownException e) {
+            hold.loseInUnknownMode(); // the backend may have admitted other holders
+            throw e;
         } finally {
             inProgress.set(false);
         }

@@ -37,8 +37,10 @@ public record HoldLifecycle(
     public enum Phase {
         /** The hold has not ended, although its deadline may have passed unnoticed. */
         HELD,
-        /** The holder has released the hold, or has replaced it with one in another mode. */
+        /** The holder has released the hold. */
         RELEASED,
+        /** The holder has replaced the hold with one in another mode. */
+        REPLACED,
         /** The hold ended before its holder released it. */
         LOST
     }
@@ -51,6 +53,11 @@ public record HoldLifecycle(
     /** Returns whether the holder may rely on the hold. */
     public boolean isValid(long sessionDeadline, long now) {
         return phase == Phase.HELD && deadline(sessionDeadline) - now > 0;
+    }
+
+    /** Returns whether the holder has ended the hold, by a release or a change of mode. */
+    public boolean isReleased() {
+        return phase == Phase.RELEASED || phase == Phase.REPLACED;
     }
 
     /** Returns the end of the maximum hold time, or the session's deadline if that comes first. */
@@ -93,7 +100,7 @@ public record HoldLifecycle(
 
     /** Handles the response to the release, which may show that the backend had already ended the grant. */
     public HoldLifecycle onReleaseResponse(ClaimUpdate update, boolean sessionIsOver) {
-        if (phase != Phase.RELEASED || (update instanceof ClaimUpdate.Released released && released.found())) {
+        if (!isReleased() || (update instanceof ClaimUpdate.Released released && released.found())) {
             return this;
         }
         if (update instanceof ClaimUpdate.Lost lost) {
@@ -114,7 +121,7 @@ public record HoldLifecycle(
 
     /** Ends the hold because its mode has changed. If it has an effect, the grant continues in a {@link #successor}. */
     public HoldLifecycle replace() {
-        return phase == Phase.HELD ? moveTo(Phase.RELEASED, null) : this;
+        return phase == Phase.HELD ? moveTo(Phase.REPLACED, null) : this;
     }
 
     /** Returns the hold in the new mode, with the same times. A downgrade keeps a token that hand-overs have raised. */
