@@ -29,28 +29,28 @@ interface ClaimBackend<C extends ProcessWideClaim> {
     void sendWithdraw(ClaimId owner, C claim);
 
     /** Cancels the unsent acquire of a claim; returns false if the backend may have it, or may receive it later. */
-    boolean takeBack(C claim);
+    boolean cancelAcquire(C claim);
 
     /** Whether the backend may have a claim, or get it later. */
-    boolean mayBeThere(C claim);
+    boolean mayReachBackend(C claim);
 
     /** Ensures that the next response decides a claim that has timed out; returns false if no response is due. */
     boolean isDecidedSoon(C claim);
 
     /** Discards the unsent operations of a hold that was lost. */
-    void sendNoMore(C claim);
+    void discardUnsent(C claim);
 
     /** Withdraws what the backend may keep of a claim that has ended here. */
     void clear(C claim);
 
     /** Cancels all unsent operations of an ended session, and passes each to the consumer with its claim. */
-    void takeBackAll(String session, BiConsumer<LockOperation, ClaimId> taken);
+    void cancelUnsentOperations(String session, BiConsumer<LockOperation, ClaimId> taken);
 
     /** Returns the last known number of claims ahead of a claim at the backend. */
     int inFrontOf(C claim);
 
     /** Returns the details of a claim's lock. */
-    LockDetails surroundings(C claim, long now);
+    LockDetails lockDetails(C claim, long now);
 
     /** Whether others wait at the backend for the lock of a claim. */
     boolean isContended(C claim, long now);
@@ -59,14 +59,14 @@ interface ClaimBackend<C extends ProcessWideClaim> {
     boolean mayBeKept(C claim);
 
     /** Whether a claim has its own place in the queue, which no other caller in this process shares. */
-    default boolean standsAlone(Claim claim) {
+    default boolean needsOwnQueueEntry(Claim claim) {
         return !claim.together().isEmpty()
                 || claim.carriesWork()
                 || claim.origin().isKept();
     }
 
     /** Returns why a claim that has lost its place in the queue must not queue again; null if it may. */
-    default @Nullable LockException whyNotAgain(C claim) {
+    default @Nullable LockException requeueRefusal(C claim) {
         return claim.asked.carriesWork()
                 ? new OutcomeUnknownException(
                         "The backend no longer has the claim, and a holder may have done its work. " + claim.fields(),

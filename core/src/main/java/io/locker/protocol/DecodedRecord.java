@@ -102,7 +102,7 @@ public record DecodedRecord(LockRecord record, LockState written, LockState comi
     }
 
     /** Returns the details of the lock as it is written. */
-    LockDetails surroundings() {
+    LockDetails lockDetails() {
         return LockDetails.of(written, record.now());
     }
 

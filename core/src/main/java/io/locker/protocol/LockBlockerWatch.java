@@ -85,7 +85,7 @@ final class LockBlockerWatch {
     }
 
     /** Returns the sessions ahead of this client's first waiting claim. */
-    Set<String> inTheWay(DecodedRecord decoded, Set<String> dead) {
+    Set<String> sessionsAhead(DecodedRecord decoded, Set<String> dead) {
         Set<String> inFront = holders(decoded);
         for (Claim claim : decoded.coming().queue()) {
             StoreClaim own = claims.at(claim.id());

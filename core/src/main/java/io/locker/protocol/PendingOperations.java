@@ -10,31 +10,31 @@ import java.util.function.Predicate;
 final class PendingOperations {
     private final List<PendingOperation> open = new ArrayList<>(2);
     /** The number of the last request. */
-    private long asks;
+    private long lastRequest;
 
-    private boolean asking;
+    private boolean requestInFlight;
 
     PendingOperation add(LockOperation operation, ClaimId at) {
-        PendingOperation added = new PendingOperation(operation, at, asks);
+        PendingOperation added = new PendingOperation(operation, at, lastRequest);
         open.add(added);
         return added;
     }
 
     /** Counts a request that is about to be sent, and returns its number. */
-    long asks() {
-        asks++;
-        asking = true;
-        return asks;
+    long beginRequest() {
+        lastRequest++;
+        requestInFlight = true;
+        return lastRequest;
     }
 
-    /** The last request is answered, or failed. */
-    void answered() {
-        asking = false;
+    /** Notes that the last request was answered, or has failed. */
+    void endRequest() {
+        requestInFlight = false;
     }
 
     /** Whether a request is in flight. */
-    boolean isAsking() {
-        return asking;
+    boolean isRequestInFlight() {
+        return requestInFlight;
     }
 
     /** Whether any operation may wait for the next request. */

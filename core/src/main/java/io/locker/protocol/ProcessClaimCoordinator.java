@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * the next within the process, and sends the owners their updates.
  *
  * <p>A subclass adapts one kind of backend. It sends the operations, and reports the status of claims by calling
- * {@link #stands}, {@link #changed} and {@link #left}.
+ * {@link #onWaiterStatus}, {@link #onHoldReply} and {@link #onLeaveReply}.
  *
  * @param <C> the type of a claim, including the state that the backend needs
  */
@@ -101,10 +101,10 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
         Claim claim = operation.claim();
         boolean joins = operation.waitMode() == LockOperation.WaitMode.QUEUE
                 && claim.demand().isExclusive()
-                && !standsAlone(claim);
+                && !needsOwnQueueEntry(claim);
         if (joins) {
             for (C present : index.on(name)) {
-                if (present.mayBeJoinedBy(claim) && !standsAlone(present.asked)) {
+                if (present.mayBeJoinedBy(claim) && !needsOwnQueueEntry(present.asked)) {
                     join(present, claim);
                     return;
                 }
@@ -172,7 +172,7 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
             index.disown(id);
             claim.owner = next;
             tell(new ClaimUpdate.Withdrawn(id));
-        } else if (takeBack(claim)) {
+        } else if (cancelAcquire(claim)) {
             index.remove(claim);
             tell(new ClaimUpdate.Withdrawn(id));
         } else {
@@ -194,7 +194,7 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
             index.disown(operation.id());
             tell(new ClaimUpdate.Released(operation.id(), true));
             claim.handOver();
-            tell(new ClaimUpdate.Granted(claim.owner.id(), claim.held(), 0, surroundings(claim, now)));
+            tell(new ClaimUpdate.Granted(claim.owner.id(), claim.held(), 0, lockDetails(claim, now)));
             return;
         }
         claim.phase = Phase.LEAVING;
@@ -205,7 +205,7 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
     // Responses and events from the backend.
 
     /** Handles the backend's status of a claim that was not known to hold the lock. */
-    protected final void stands(C claim, Reply standing, long now) {
+    protected final void onWaiterStatus(C claim, Reply standing, long now) {
         if (standing instanceof Reply.Granted granted) {
             hold(claim, granted.grant(), now);
         } else if (standing instanceof Reply.Broken broken) {
@@ -220,12 +220,12 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
 
     /** Sends a claim again after it has lost its place in the queue, or fails it if that is not allowed. */
     private void requeue(C claim) {
-        LockException why = whyNotAgain(claim);
+        LockException why = requeueRefusal(claim);
         if (why == null) {
             claim.phase = Phase.WANTED;
             sendAcquire(claim);
         } else {
-            takeBack(claim);
+            cancelAcquire(claim);
             fail(claim, why);
             index.remove(claim);
         }
@@ -236,7 +236,7 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
         claim.grant = grant;
         claim.grantedAt = now;
         claim.timeIsUp = false;
-        tell(new ClaimUpdate.Granted(claim.owner.id(), claim.held(), claim.number, surroundings(claim, now)));
+        tell(new ClaimUpdate.Granted(claim.owner.id(), claim.held(), claim.number, lockDetails(claim, now)));
         if (isContended(claim, now)) {
             contended(claim, now);
         }
@@ -252,7 +252,7 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
     /** Delivers the result of a claim whose work a holder has done. */
     protected final void settled(C claim, String result) {
         tell(new ClaimUpdate.Settled(claim.owner.id(), result));
-        takeBack(claim);
+        cancelAcquire(claim);
         index.remove(claim);
         if (claim.phase != Phase.LEAVING) {
             clear(claim);
@@ -271,7 +271,7 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
     }
 
     /** Handles the backend's status of a claim that was known to hold the lock. */
-    protected final void standsHeld(C claim, Reply standing, long now) {
+    protected final void onHolderStatus(C claim, Reply standing, long now) {
         if (standing instanceof Reply.Granted granted) {
             converted(claim, granted.grant());
             if (isContended(claim, now)) {
@@ -293,14 +293,14 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
     }
 
     /** Discards a pending change of mode that will not happen. */
-    protected static void convertsNoMore(ProcessWideClaim claim, LockOperation operation) {
+    protected static void cancelConversion(ProcessWideClaim claim, LockOperation operation) {
         if (operation.equals(claim.converting)) {
             claim.converting = null;
         }
     }
 
     /** Handles the reply to an operation on a hold. The hold may have passed to the next owner in the meantime. */
-    protected final void changed(C claim, LockOperation operation, Reply reply) {
+    protected final void onHoldReply(C claim, LockOperation operation, Reply reply) {
         if (reply instanceof Reply.Converted converted) {
             converted(claim, converted.grant());
         } else if (reply instanceof Reply.Done
@@ -309,7 +309,7 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
         } else if (operation instanceof LockOperation.Settle && reply instanceof Reply.Busy) {
             tell(new ClaimUpdate.Done(operation.id(), true));
         } else if (ClaimUpdate.isRefusal(reply)) {
-            convertsNoMore(claim, operation);
+            cancelConversion(claim, operation);
             tell(ClaimUpdate.refused(operation.id(), reply));
         } else if (!(reply instanceof Reply.Queued)) {
             lose(claim, reply);
@@ -317,7 +317,7 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
     }
 
     /** Handles the reply to a release or a withdrawal. */
-    protected final void left(C claim, LockOperation operation, Reply reply) {
+    protected final void onLeaveReply(C claim, LockOperation operation, Reply reply) {
         ClaimId id = operation.id();
         index.remove(claim);
         if (reply instanceof Reply.Settled settled) {
@@ -335,7 +335,7 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
     /** Reports the loss of a hold that the backend no longer has. */
     protected final void lose(C claim, Reply reply) {
         tell(ClaimUpdate.Lost.notFound(claim.owner.id(), reply));
-        sendNoMore(claim);
+        discardUnsent(claim);
         index.remove(claim);
         clear(claim);
         detachQueue(claim);
@@ -348,8 +348,9 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
      * may have done that work, so the owner's outcome is unknown.
      */
     private void fail(C claim, LockException why) {
-        boolean maybeDone =
-                claim.asked.carriesWork() && mayBeThere(claim) && why.effect() == LockException.Effect.NOTHING_CHANGED;
+        boolean maybeDone = claim.asked.carriesWork()
+                && mayReachBackend(claim)
+                && why.effect() == LockException.Effect.NOTHING_CHANGED;
         LockException failure = maybeDone
                 ? new OutcomeUnknownException("A holder may have done the work of the claim. " + claim.fields(), why)
                 : why;
@@ -369,7 +370,7 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
     /** Fails a claim that could not be sent in time, and withdraws it if it may have reached the backend. */
     protected final void giveUp(C claim, LockException why) {
         fail(claim, why);
-        if (takeBack(claim)) {
+        if (cancelAcquire(claim)) {
             index.remove(claim);
         } else {
             claim.phase = Phase.LEAVING;
@@ -379,7 +380,7 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
 
     /** Ends all claims of a session. Holds get no update, because their holders watch the session itself. */
     public final void sessionEnded(String session, Function<LockName, LockException> why) {
-        takeBackAll(session, (operation, at) -> {
+        cancelUnsentOperations(session, (operation, at) -> {
             C claim = index.at(at);
             if (operation instanceof LockOperation.Release) {
                 tell(new ClaimUpdate.Released(operation.id(), false));

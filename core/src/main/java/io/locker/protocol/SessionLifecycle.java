@@ -58,7 +58,7 @@ public final class SessionLifecycle {
     private long sentAt;
     private long nextAt;
     private long deadline;
-    private long lookedAt;
+    private long lastActiveAt;
     private int failures;
     private boolean closing;
     private boolean ended;
@@ -80,7 +80,7 @@ public final class SessionLifecycle {
         backoff = new Backoff(40_000_000L, Math.min(1_000_000_000L, Math.max(lease / 60, 10_000_000L)));
         nextAt = now;
         deadline = now;
-        lookedAt = now;
+        lastActiveAt = now;
     }
 
     /**
@@ -137,7 +137,7 @@ public final class SessionLifecycle {
      */
     public @Nullable BackendRequest next(long now) {
         checkDeadline(now);
-        lookedAt = now;
+        lastActiveAt = now;
         if (inFlight != null || ended || now - nextAt < 0) {
             return null;
         }
@@ -167,8 +167,8 @@ public final class SessionLifecycle {
      */
     public void checkDeadline(long now) {
         if (phase == Phase.ALIVE && now - deadline >= 0) {
-            boolean stoodStill = now - lookedAt >= lease / 2;
-            lose(stoodStill && failures == 0 ? Loss.Reason.PAUSED : Loss.Reason.BACKEND_DOWN, now);
+            boolean wasPaused = now - lastActiveAt >= lease / 2;
+            lose(wasPaused && failures == 0 ? Loss.Reason.PAUSED : Loss.Reason.BACKEND_DOWN, now);
         }
     }
 
@@ -266,7 +266,7 @@ public final class SessionLifecycle {
         }
         if (phase == Phase.ALIVE) {
             // Check periodically even while a response is pending, to detect a paused process.
-            long at = inFlight != null ? lookedAt + lease / 4 : nextAt;
+            long at = inFlight != null ? lastActiveAt + lease / 4 : nextAt;
             return at - deadline > 0 ? deadline : at;
         }
         return inFlight != null ? now + lease : nextAt;

@@ -121,7 +121,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
     }
 
     @Override
-    public boolean takeBack(StoreClaim claim) {
+    public boolean cancelAcquire(StoreClaim claim) {
         PendingOperation acquire = claim.acquire;
         if (acquire == null || acquire.sent) {
             return false;
@@ -132,7 +132,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
     }
 
     @Override
-    public boolean mayBeThere(StoreClaim claim) {
+    public boolean mayReachBackend(StoreClaim claim) {
         PendingOperation acquire = claim.acquire;
         return acquire == null || acquire.sent || acquire.maybeDone;
     }
@@ -145,7 +145,8 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
             acquire.timeIsUp = !acquire.sent;
             return true;
         }
-        boolean isDecidedSoon = claim.phase == Phase.WAITING && (pendingOperations.isAsking() || leavesByPost(claim));
+        boolean isDecidedSoon =
+                claim.phase == Phase.WAITING && (pendingOperations.isRequestInFlight() || leavesByPost(claim));
         needsLastRead |= isDecidedSoon;
         return isDecidedSoon;
     }
@@ -164,7 +165,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
     }
 
     @Override
-    public void sendNoMore(StoreClaim claim) {
+    public void discardUnsent(StoreClaim claim) {
         pendingOperations.removeIf(pending -> pending.at.equals(claim.id) && !pending.sent);
     }
 
@@ -174,7 +175,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
     }
 
     @Override
-    public void takeBackAll(String session, BiConsumer<LockOperation, ClaimId> taken) {
+    public void cancelUnsentOperations(String session, BiConsumer<LockOperation, ClaimId> taken) {
         sessions.remove(session);
         for (PendingOperation pending : pendingOperations.all()) {
             if (pending.at.session().equals(session) && !(pending.operation instanceof LockOperation.BreakHolds)) {
@@ -186,14 +187,14 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
 
     /** A ticket cannot queue again, because its caller already knows its number. */
     @Override
-    public @Nullable LockException whyNotAgain(StoreClaim claim) {
+    public @Nullable LockException requeueRefusal(StoreClaim claim) {
         if (claim.waitMode == LockOperation.WaitMode.TICKET && claim.number != 0) {
             return new BackendUnavailableException(
                     "The ticket has lost its place in the queue; take another ticket. " + claim.fields(), null);
         }
         return claim.sent > MAX_RESENDS
                 ? new OutcomeUnknownException("The store lost the claim each time it was sent. " + claim.fields(), null)
-                : super.whyNotAgain(claim);
+                : super.requeueRefusal(claim);
     }
 
     // Reading the store's records.
@@ -213,8 +214,8 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
     }
 
     @Override
-    public LockDetails surroundings(StoreClaim claim, long now) {
-        return seen().surroundings();
+    public LockDetails lockDetails(StoreClaim claim, long now) {
+        return seen().lockDetails();
     }
 
     @Override
@@ -246,12 +247,12 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
             }
         } else if (operation instanceof LockOperation.Withdraw || operation instanceof LockOperation.Release) {
             boolean wasDone = reply instanceof Reply.Unknown && pending.maybeDone;
-            left(claim, operation, wasDone ? Reply.RELEASED : reply);
+            onLeaveReply(claim, operation, wasDone ? Reply.RELEASED : reply);
         } else if (PlannedWrite.isNoRoom(reply)) {
             tell(new ClaimUpdate.Failed(
                     operation.id(), new BackendUnavailableException(PlannedWrite.NO_ROOM.detail(), null)));
         } else if (ClaimUpdate.isRefusal(reply) || reply instanceof Reply.Done) {
-            changed(claim, operation, reply);
+            onHoldReply(claim, operation, reply);
         }
     }
 
@@ -267,7 +268,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
             }
             reportUnseenWait(claim, written);
             if (claim.phase == Phase.HELD) {
-                standsHeld(claim, written, now);
+                onHolderStatus(claim, written, now);
             } else if (written instanceof Reply.Settled settled) {
                 settled(claim, settled.result());
             } else if (claim.phase == Phase.WANTED) {
@@ -358,20 +359,20 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
         if (written instanceof Reply.Granted granted) {
             if (acquire != null) {
                 claim.number = acquire.number(granted);
-                takeBack(claim);
+                cancelAcquire(claim);
             }
-            stands(claim, granted, now);
+            onWaiterStatus(claim, granted, now);
         } else if (acquire != null
                 && acquire.maybePosted
                 && claim.asked.carriesWork()
                 && seen().coming().standing(claim.id) instanceof Reply.Unknown) {
-            stands(claim, Reply.UNKNOWN, now);
+            onWaiterStatus(claim, Reply.UNKNOWN, now);
         }
     }
 
     private void compareWaiting(StoreClaim claim, Reply written, long now) {
         if (written instanceof Reply.Granted || written instanceof Reply.Broken) {
-            stands(claim, written, now);
+            onWaiterStatus(claim, written, now);
             return;
         }
         Reply coming = seen().coming().standing(claim.id);
@@ -385,7 +386,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
                 tell(new ClaimUpdate.Queued(claim.owner.id(), queued.number(), queued.position()));
             }
         } else if (coming instanceof Reply.Unknown) {
-            stands(claim, coming, now);
+            onWaiterStatus(claim, coming, now);
         }
     }
 
@@ -414,7 +415,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
      * come. A claim that is not queued yet gets one attempt without waiting, or fails at once if the request has
      * failed.
      */
-    void letHurriedGo(@Nullable LockException failure) {
+    void resolveTimedOutClaims(@Nullable LockException failure) {
         needsLastRead = false;
         for (StoreClaim claim : all()) {
             PendingOperation acquire = claim.timeIsUp ? claim.acquire : null;
@@ -436,7 +437,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
         for (PendingOperation pending : pendingOperations.all()) {
             StoreClaim claim = pending.acquires() ? at(pending.at) : null;
             if (claim != null && claim.phase == Phase.LEAVING) {
-                takeBack(claim);
+                cancelAcquire(claim);
             }
         }
     }
@@ -464,7 +465,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
         }
         pendingOperations.remove(pending);
         if (claim != null && !pending.maybeDone) {
-            convertsNoMore(claim, operation);
+            cancelConversion(claim, operation);
         } else if (claim != null && operation.equals(claim.converting) && claim.mayUpgrade()) {
             claim.converting = new LockOperation.Convert(claim.owner.id(), LockMode.UPDATE);
             pendingOperations.add(claim.converting, claim.id);

@@ -5,18 +5,15 @@ import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.failure.BackendBugException;
-import io.locker.internal.failure.Backoff;
 import io.locker.spi.LockRecord;
 import io.locker.spi.SwapResult;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
-import io.locker.statemachine.LockState;
 import io.locker.statemachine.UnreadableDataException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,59 +38,34 @@ public final class StoreLockClient {
      * 4. A client that sees that the next write would grant the lock makes that write, even for another client.
      * 5. The client reads the record before it asks which sessions are dead. The store refuses the write that removes
      *    their claims if the record has changed since.
+     *
+     * This class applies the rules, in chooseRequest and applyResponse. Its parts keep the state, and each of them
+     * states its invariant.
      */
-    private static final Backoff BACKOFF = Backoff.ofMillis(40, 1_000);
 
     /** The delay before a result that was read is withdrawn, so that its owner's next work can share the request. */
     private static final long CLEANUP_DELAY = 10_000_000L;
 
-    /** How long requests wait for the wake-up that carries an inbox, which may be lost. */
-    private static final long INBOX_TIMEOUT = 1_000_000_000L;
-
     private final LockName name;
     private final StoreLockSettings settings;
+
+    // What the callers want, and what they are told.
     private final StoreLockClaims claims;
-    private final QueueMotion motion;
     private final PendingOperations pendingOperations = new PendingOperations();
     private final List<ClaimUpdate> updates = new ArrayList<>(2);
-    private final Set<String> dead = new TreeSet<>();
 
-    /** This client's ended sessions that may have left claims. The store may consider them alive a little longer. */
-    private final Set<String> ended = new TreeSet<>();
+    // What the client knows of the store, and why that may be out of date.
+    private final KnownRecord known;
+    private final Staleness staleness = new Staleness();
 
-    private DecodedRecord decoded;
-    /** The numbers of the last request sent, and of the last one whose response contained the record. */
-    private long lastRequest;
-
-    private long lastRecordRequest;
-    /** The times at which those two requests were sent. */
-    private long lastRequestAt;
-
-    private long lastRecordRequestAt;
-
-    /** A time that the store's clock had not passed at {@link #latestTimeAt}; 0 if the store does not measure it. */
-    private long latestTime;
-
-    private long latestTimeAt;
-    private @Nullable BackendRequest inFlight;
-    private @Nullable PlannedWrite plannedWrite; // the plan behind the request in flight
+    // What it has asked the store, and when it asks again.
+    private final RequestSlot slot;
+    private final PollSchedule polls;
+    private final DeadSessionCheck deadCheck;
 
     private Set<String> missedKeepers = Set.of(); // sessions with a kept grant that must still be woken
-    private boolean mustRead; // rule 3: the last outcome is unknown
-    private boolean woken; // a wake-up or a failure calls for a read
-    private boolean awaitsInbox; // until inboxDueAt; a write planned without the inbox could need a second one
-    private long inboxDueAt;
-    private boolean polling; // the current request is a periodic poll
-    private boolean checkDeadNext; // rule 5: the record was read, so dead sessions may be checked
-    private boolean sweeping; // check all other sessions, not only the blockers
-    private boolean owesCheck; // a waiter timed out before its first poll; if all do, a dead holder would stay
-    private int failures;
-    private long resumeAt; // the end of the back-off after a failure
-    private long nextPollAt;
-    private long auditUntil; // rule 3: poll until then, even without claims
-    private long idleSince;
-    private long quietSince; // the last operation, or the last change of holders
     private long cleanupAt; // when delayed withdrawals must be sent
+    private long idleSince;
 
     /**
      * Creates a client that has not read the lock yet.
@@ -107,27 +79,27 @@ public final class StoreLockClient {
             LockName name, StoreLockSettings settings, LingerDeadlines lingering, TokenFloor floor, long now) {
         this.name = name;
         this.settings = settings;
-        decoded = DecodedRecord.of(name, LockRecord.ABSENT, Set.of(), settings.limits());
         claims = new StoreLockClaims(settings, pendingOperations, lingering, floor, updates);
-        motion = new QueueMotion(settings.pace(), now);
-        lastRecordRequestAt = now;
-        resumeAt = now;
-        nextPollAt = now + settings.pace().holding();
-        auditUntil = now;
+        known = new KnownRecord(name, settings, now);
+        slot = new RequestSlot(now);
+        QueueMotion motion = new QueueMotion(settings.pace(), now);
+        polls = new PollSchedule(settings, claims.blockerWatch, motion, now);
+        deadCheck = new DeadSessionCheck(settings, claims.blockerWatch, motion);
         idleSince = now;
-        quietSince = now;
     }
 
     public LockName name() {
         return name;
     }
 
+    // Operations and events.
+
     /** Submits an operation. Its results appear in {@link #updates}. */
     public void want(LockOperation operation, long now) {
         idleSince = now;
-        quietSince = now;
+        polls.onActivity(now);
         if (operation instanceof LockOperation.Withdraw withdraw && withdraw.unlessGranted()) {
-            owesCheck |= motion.waitsUnchecked();
+            deadCheck.onWaiterTimedOut();
         }
         if (operation instanceof LockOperation.BreakHolds) {
             pendingOperations.add(operation, operation.id());
@@ -139,11 +111,10 @@ public final class StoreLockClient {
     /** Handles a live session's wake-up by scheduling a read, which also finds claims that it has left behind. */
     public void wake(String session, long now) {
         idleSince = now;
-        if (!ended.contains(session)) {
+        if (!known.endedSessions().contains(session)) {
             claims.addSession(session);
         }
-        woken = true;
-        awaitsInbox = false;
+        staleness.onWakeUp();
     }
 
     /**
@@ -151,23 +122,19 @@ public final class StoreLockClient {
      * unless another wake-up follows.
      */
     public boolean wake(String session, CarriedRecord carried, long now) {
-        boolean current = inFlight == null && !woken && knows(session); // a failure or a gap sets woken
-        boolean isNew = carried.isLaterThan(decoded.record()) || (awaitsInbox && carried.addsInboxTo(decoded));
-        DecodedRecord next =
-                current && isNew ? carried.after(decoded, claims.sessions(), dead, settings.limits()) : null;
-        if (next == null && carried.inbox() == CarriedRecord.Inbox.FOLLOWS) {
+        boolean current = !slot.isInFlight() && !staleness.isChangeSuspected() && knows(session);
+        boolean isNew =
+                carried.isLaterThan(decoded().record()) || (staleness.awaitsInbox() && carried.addsInboxTo(decoded()));
+        boolean accepted = current && isNew && known.acceptCarried(carried, claims.sessions(), now);
+        if (!accepted && carried.inbox() == CarriedRecord.Inbox.FOLLOWS) {
             return false;
         }
         wake(session, now);
-        if (next != null) {
-            woken = carried.inbox() == CarriedRecord.Inbox.OMITTED;
-            awaitsInbox = carried.inbox() == CarriedRecord.Inbox.FOLLOWS;
-            inboxDueAt = now + INBOX_TIMEOUT;
-            lastRecordRequestAt = carried.earliestTime(decoded.record(), lastRecordRequestAt, now);
-            decoded = next; // no response, so it does not satisfy rule 2
-            compare(now);
+        if (accepted) {
+            staleness.onCarriedRecord(carried.inbox(), now);
+            updateClaims(now);
         }
-        return next != null;
+        return accepted;
     }
 
     /** Returns whether this client tracks a session's claims: the session has used the lock, or was woken for it. */
@@ -178,8 +145,8 @@ public final class StoreLockClient {
     /** Schedules the removal of dead sessions' claims, even if no caller in this process wants the lock. */
     public void removeDeadClaims(long now) {
         idleSince = now;
-        sweeping = true;
-        woken = true;
+        deadCheck.requestSweep();
+        staleness.suspectChange();
     }
 
     /**
@@ -190,10 +157,17 @@ public final class StoreLockClient {
      */
     public void sessionEnded(String session, LockException why) {
         if (claims.sessions().contains(session)) {
-            ended.add(session);
+            known.markEnded(session);
         }
         claims.sessionEnded(session, name -> why);
     }
+
+    /** Takes a time in microseconds that the store's clock has not passed yet, or 0 if none is known. */
+    public void boundStoreTime(long micros, long now) {
+        known.boundStoreTime(micros, now);
+    }
+
+    // Choosing a request.
 
     /**
      * Returns the next request to send to the store.
@@ -201,35 +175,28 @@ public final class StoreLockClient {
      * @return the request; null if one is in flight, the client must wait, or there is nothing to send
      */
     public @Nullable BackendRequest next(long now) {
-        if (inFlight != null || now - resumeAt < 0 || (awaitsInbox && now - inboxDueAt < 0)) {
+        if (!slot.maySend(now) || (staleness.awaitsInbox() && now - staleness.inboxDueAt() < 0)) {
             return null;
         }
-        stopAwaitingInbox();
+        staleness.stopAwaitingInbox();
+        BackendRequest request;
         try {
-            inFlight = chooseRequest(now);
+            request = chooseRequest(now);
         } catch (UnreadableDataException e) {
-            plannedWrite = null;
+            slot.clear();
             onFailure(unreadable(e), null, now);
+            return null;
         }
-        if (inFlight != null) {
-            lastRequest = pendingOperations.asks();
-            lastRequestAt = now;
-            woken = woken && inFlight instanceof BackendRequest.FindDeadSessions;
-            if (plannedWrite != null) {
-                plannedWrite.markSent();
-            }
+        if (request != null) {
+            slot.onSent(pendingOperations.beginRequest(), now);
+            staleness.onSent(request);
         }
-        return inFlight;
-    }
-
-    private void stopAwaitingInbox() {
-        woken |= awaitsInbox;
-        awaitsInbox = false;
+        return request;
     }
 
     private @Nullable BackendRequest chooseRequest(long now) {
-        polling = false;
-        if (mustRead) {
+        deadCheck.setPolling(false);
+        if (staleness.isOutcomeUnknown()) {
             return new BackendRequest.Read(name); // rule 3
         }
         while (pendingOperations.anyIsUrgent() || (pendingOperations.anyMayWait() && isCleanupDue(now))) {
@@ -246,45 +213,34 @@ public final class StoreLockClient {
             missedKeepers = Set.of();
             return recall;
         }
-        if (checkDeadNext) {
-            checkDeadNext = false;
-            Set<String> suspects = suspects(now);
-            owesCheck = false;
-            sweeping = false;
+        if (deadCheck.isDue()) {
+            Set<String> suspects = deadCheck.begin(known, now);
             if (!suspects.isEmpty()) {
                 return new BackendRequest.FindDeadSessions(suspects); // rule 5
             }
         }
-        polling = now - nextPollAt >= 0 && needsPolling(now);
-        return polling || woken || claims.needsLastRead() ? new BackendRequest.Read(name) : null;
+        boolean isPoll = polls.isDue(now);
+        deadCheck.setPolling(isPoll);
+        return isPoll || staleness.isChangeSuspected() || claims.needsLastRead() ? new BackendRequest.Read(name) : null;
     }
 
-    private Set<String> suspects(long now) {
-        if (sweeping) {
-            return claims.blockerWatch.others(decoded, dead);
-        }
-        boolean moves = settings.profile().hasConflictingPosts() && motion.isMoving(now);
-        return moves || !claims.blockerWatch.anyWaits()
-                ? claims.blockerWatch.holders(decoded)
-                : claims.blockerWatch.inTheWay(decoded, dead);
-    }
-
+    /** Returns the request that a plan needs; null if the client has made progress without one. */
     private @Nullable BackendRequest requestFor(PlannedWrite planned, long now) {
         PendingOperation.RequiredStep need = planned.need();
         if (need == PendingOperation.RequiredStep.WRITE) {
             return write(planned);
         }
         if (need == PendingOperation.RequiredStep.POST) {
-            plannedWrite = planned;
+            slot.setPlan(planned);
             return new BackendRequest.Post(name, planned.requests(), planned.holdersToWake(claims.sessions()));
         }
-        if (pendingOperations.any(pending -> lastRecordRequest <= pending.lastRequestBefore)) {
+        if (pendingOperations.any(pending -> !known.wasRequestedAfter(pending))) {
             return new BackendRequest.Read(name); // rule 2
         }
         if (planned.needsDeadSessionCheck()) {
-            Set<String> suspects = claims.blockerWatch.others(decoded, dead);
-            if (suspects.stream().anyMatch(ended::contains)) {
-                dropDead(ended);
+            Set<String> suspects = claims.blockerWatch.others(decoded(), known.deadSessions());
+            if (suspects.stream().anyMatch(known.endedSessions()::contains)) {
+                known.markDead(known.endedSessions());
                 return null;
             }
             if (!suspects.isEmpty()) {
@@ -293,27 +249,12 @@ public final class StoreLockClient {
             pendingOperations.forEach(pending -> pending.deadSessionsChecked = true);
         }
         finish(planned, PendingOperation.RequiredStep.NOTHING);
-        compare(now);
+        updateClaims(now);
         return null;
     }
 
     private PlannedWrite plan(List<PendingOperation> operations, long now) {
-        long uncertainty = settings.profile().clockUncertainty().toNanos() / 1_000;
-        long latest = latestTime == 0
-                ? storeTime(now) + uncertainty
-                : Math.max(decoded.record().now(), latestTime + (now - latestTimeAt) / 1_000);
-        return new PlannedWrite(decoded, operations, settings, latest);
-    }
-
-    /** Takes a time in microseconds that the store's clock has not passed yet, or 0 if none is known. */
-    public void boundStoreTime(long micros, long now) {
-        latestTime = micros;
-        latestTimeAt = now;
-    }
-
-    /** Estimates the store's clock, which has advanced since the record was read. */
-    private long storeTime(long now) {
-        return decoded.record().now() + (now - lastRecordRequestAt) / 1_000;
+        return new PlannedWrite(decoded(), operations, settings, known.latestStoreTime(now));
     }
 
     private boolean isCleanupDue(long now) {
@@ -321,11 +262,11 @@ public final class StoreLockClient {
     }
 
     private boolean callsForWrite() {
-        return decoded.callsForWrite(settings.longestInbox()) || claims.blockerWatch.awaitsNumber(decoded);
+        return decoded().callsForWrite(settings.longestInbox()) || claims.blockerWatch.awaitsNumber(decoded());
     }
 
     private BackendRequest write(PlannedWrite planned) {
-        plannedWrite = planned;
+        slot.setPlan(planned);
         return new BackendRequest.Write(planned.swap(claims.sessions()), planned.asUncontendedRelease());
     }
 
@@ -338,20 +279,20 @@ public final class StoreLockClient {
         }
     }
 
+    // Handling a response.
+
     /** Handles the response to the request that {@link #next} returned. */
     public void answer(BackendResponse response, long now) {
-        if (inFlight == null) {
+        if (!slot.isInFlight()) {
             throw new IllegalStateException("A response arrived, but no request is in flight. name=" + name.value());
         }
-        inFlight = null;
-        pendingOperations.answered();
-        PlannedWrite planned = plannedWrite;
-        plannedWrite = null;
+        PlannedWrite planned = slot.clear();
+        pendingOperations.endRequest();
         if (response instanceof BackendResponse.Failed failed) {
             onFailure(failed.why(), planned, now);
             return;
         }
-        failures = 0;
+        slot.onSuccess();
         try {
             applyResponse(response, planned, now);
         } catch (UnreadableDataException e) {
@@ -361,9 +302,8 @@ public final class StoreLockClient {
 
     private void applyResponse(BackendResponse response, @Nullable PlannedWrite planned, long now) {
         if (response instanceof BackendResponse.DeadSessions found) {
-            dropDead(found.dead());
-            motion.checked(lastRequestAt);
-            owesCheck = false;
+            known.markDead(found.dead());
+            deadCheck.onAnswered(slot.sentAt());
             pendingOperations.forEach(pending -> pending.deadSessionsChecked = true);
             return;
         }
@@ -372,7 +312,7 @@ public final class StoreLockClient {
         acceptRecord(swap != null ? swap.record() : ((BackendResponse.CurrentRecord) response).record(), planned);
         if (planned != null) {
             planned.markAnswered();
-            Set<String> missed = planned.missedKeepers(decoded, claims.sessions());
+            Set<String> missed = planned.missedKeepers(decoded(), claims.sessions());
             missedKeepers = missed.isEmpty() ? missedKeepers : missed;
             if (written || response instanceof BackendResponse.CurrentRecord) {
                 finish(planned, written ? PendingOperation.RequiredStep.WRITE : PendingOperation.RequiredStep.POST);
@@ -380,65 +320,44 @@ public final class StoreLockClient {
                 planned.wasRefused();
             }
         }
-        compare(now);
-        boolean isDue = polling && (!settings.profile().hasConflictingPosts() || motion.isCheckDue(now));
-        isDue |= motion.isCheckOverdue(now);
-        checkDeadNext = sweeping || owesCheck || (isDue && claims.blockerWatch.anyWaits());
+        updateClaims(now);
+        deadCheck.onRecordReceived(now);
     }
 
-    private void dropDead(Set<String> sessions) {
-        dead.addAll(sessions);
-        decoded = decoded.next(decoded.record(), dead, settings.limits());
-    }
-
-    private void compare(long now) {
+    private void updateClaims(long now) {
         boolean hadDelayed = pendingOperations.anyMayWait();
-        claims.compare(decoded, now);
+        claims.compare(decoded(), now);
         cleanupAt = hadDelayed ? cleanupAt : now + CLEANUP_DELAY;
-        claims.letHurriedGo(null);
-        long quietInterval = settings.profile().quietPollInterval().toNanos();
-        long usual = claims.blockerWatch.nextPollDelay(
-                decoded, now - auditUntil < 0, now - quietSince, quietInterval, now - lastRequestAt);
-        motion.observe(decoded, claims.blockerWatch.firstPosition(), now);
-        nextPollAt = now + motion.pollDelay(usual, now);
+        claims.resolveTimedOutClaims(null);
+        polls.reschedule(decoded(), slot.sentAt(), now);
     }
 
     private void acceptRecord(LockRecord record, @Nullable PlannedWrite planned) {
-        lastRecordRequest = lastRequest;
-        lastRecordRequestAt = lastRequestAt;
-        mustRead = false;
-        DecodedRecord before = decoded;
-        LockState own = planned == null ? null : planned.writtenIn(record);
-        decoded = own == null
-                ? decoded.next(record, dead, settings.limits())
-                : DecodedRecord.of(own, record, dead, settings.limits());
-        quietSince = decoded.hasHoldersOf(before) ? quietSince : lastRequestAt;
-        if (!ended.isEmpty()) {
-            ended.retainAll(decoded.coming().sessions());
-        }
-        if (!dead.isEmpty()) {
-            dead.retainAll(decoded.written().sessions());
+        staleness.onRecordReceived();
+        DecodedRecord before = decoded();
+        known.acceptResponse(record, slot, planned);
+        if (!decoded().hasHoldersOf(before)) {
+            polls.onActivity(slot.sentAt());
         }
     }
 
     private void onFailure(LockException why, @Nullable PlannedWrite planned, long now) {
-        failures++;
-        woken = true;
-        resumeAt = now + BACKOFF.delay(failures);
+        slot.onFailure(now);
+        staleness.suspectChange();
         if (planned != null) {
             planned.markAnswered();
             claims.onRequestFailed();
         }
         if (why instanceof OutcomeUnknownException) {
-            mustRead = true;
-            auditUntil = now + settings.pace().audit();
+            staleness.onUnknownOutcome();
+            polls.onUnknownOutcome(now);
             if (planned != null) {
                 planned.answered(PendingOperation.RequiredStep.WRITE)
                         .forEach(PlannedWrite.PlannedOperation::markMaybeDone);
             }
         }
-        claims.letHurriedGo(why);
-        if (failures >= settings.maxFailures() || BackendBugException.isCauseOf(why)) {
+        claims.resolveTimedOutClaims(why);
+        if (slot.consecutiveFailures() >= settings.maxFailures() || BackendBugException.isCauseOf(why)) {
             claims.giveUp(why);
         }
     }
@@ -450,9 +369,7 @@ public final class StoreLockClient {
                 e);
     }
 
-    private boolean needsPolling(long now) {
-        return !claims.blockerWatch.isEmpty() || now - auditUntil < 0;
-    }
+    // The driver's timer, and other queries.
 
     /**
      * Returns when to call {@link #next} again if nothing else happens.
@@ -460,24 +377,22 @@ public final class StoreLockClient {
      * @return the time; arbitrary and far in the future while a request is in flight
      */
     public long due(long now) {
-        if (inFlight != null) {
+        if (slot.isInFlight()) {
             return now + settings.pace().holding();
         }
         if (hasUrgentRequest()) {
-            return awaitsInbox ? inboxDueAt : resumeAt;
+            return staleness.awaitsInbox() ? staleness.inboxDueAt() : slot.backoffEnd();
         }
         if (pendingOperations.anyMayWait()) {
-            return cleanupAt - resumeAt > 0 ? cleanupAt : resumeAt;
+            return cleanupAt - slot.backoffEnd() > 0 ? cleanupAt : slot.backoffEnd();
         }
-        return needsPolling(now) ? nextPollAt : idleSince + settings.pace().keep();
+        return polls.isActive(now) ? polls.dueAt() : idleSince + settings.pace().keep();
     }
 
     private boolean hasUrgentRequest() {
         return pendingOperations.anyIsUrgent()
-                || mustRead
-                || woken
-                || awaitsInbox
-                || checkDeadNext
+                || staleness.isStale()
+                || deadCheck.isDue()
                 || claims.needsLastRead()
                 || !missedKeepers.isEmpty()
                 || callsForWrite();
@@ -485,40 +400,38 @@ public final class StoreLockClient {
 
     /** Returns whether the next request is only a periodic poll, and not one for the end of a minimum hold time. */
     public boolean isOnlyPollDue(long now) {
-        if (inFlight != null || now - nextPollAt < 0 || !needsPolling(now) || !pendingOperations.isEmpty()) {
+        if (slot.isInFlight() || !polls.isDue(now) || !pendingOperations.isEmpty()) {
             return false;
         }
-        long change = decoded.coming().nextChange();
-        return !hasUrgentRequest() && (change == 0 || change > storeTime(now));
+        long change = decoded().coming().nextChange();
+        return !hasUrgentRequest() && (change == 0 || change > known.storeTime(now));
     }
 
     /** Returns the sessions whose death would let a waiting claim advance. */
     public Set<String> blockers() {
-        return claims.blockerWatch.anyWaits() ? claims.blockerWatch.inTheWay(decoded, dead) : Set.of();
+        return claims.blockerWatch.anyWaits()
+                ? claims.blockerWatch.sessionsAhead(decoded(), known.deadSessions())
+                : Set.of();
     }
 
     /** Skips the due poll if a batched read, sent at {@code sentAt}, shows no change. Returns whether it did. */
     public boolean skipPollIfUnchanged(LockRecord record, long sentAt, long now) {
-        if (!isOnlyPollDue(now)
-                || !decoded.hasDocumentOf(record)
-                || !decoded.record().inbox().equals(record.inbox())) {
+        if (!isOnlyPollDue(now) || !known.acceptIfUnchanged(record, sentAt)) {
             return false;
         }
-        lastRecordRequestAt = sentAt;
-        decoded = decoded.next(record, dead, settings.limits());
-        compare(now);
+        updateClaims(now);
         return true;
     }
 
     /** Sends delayed requests at once, because no further operations will follow. */
     public void stopDelaying() {
         pendingOperations.stopDelaying();
-        stopAwaitingInbox();
+        staleness.stopAwaitingInbox();
     }
 
     /** Returns whether this client has a claim or a request to make, or expects a delayed request to take effect. */
     public boolean hasWork(long now) {
-        return inFlight != null || !pendingOperations.isEmpty() || needsPolling(now) || hasUrgentRequest();
+        return slot.isInFlight() || !pendingOperations.isEmpty() || polls.isActive(now) || hasUrgentRequest();
     }
 
     /** Returns whether this client can be dropped. */
@@ -528,8 +441,7 @@ public final class StoreLockClient {
 
     /** Returns whether the last record may save the next acquire a request. A new client assumes an empty one. */
     public boolean hasRecordWorthKeeping(long now) {
-        boolean sawEmptyRecord = lastRecordRequest != 0 && decoded.record().isEmpty();
-        return !sawEmptyRecord && now - idleSince < settings.pace().keep();
+        return !known.isConfirmedEmpty() && now - idleSince < settings.pace().keep();
     }
 
     /** Returns the updates since the last call, in order. */
@@ -544,7 +456,7 @@ public final class StoreLockClient {
 
     /** Returns the last record seen; an absent record before the first response. */
     public DecodedRecord decoded() {
-        return decoded;
+        return known.decoded();
     }
 
     /**
@@ -554,7 +466,7 @@ public final class StoreLockClient {
      * @return the claims in the order of the queue
      */
     public List<Claim> waitingWork() {
-        return decoded.coming().waitingWork().stream()
+        return decoded().coming().waitingWork().stream()
                 .filter(claim -> !pendingOperations.any(pending -> pending.settles(claim.id())))
                 .toList();
     }

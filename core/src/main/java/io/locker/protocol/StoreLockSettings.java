@@ -60,12 +60,12 @@ public record StoreLockSettings(
     /**
      * Returns the default settings for a store.
      *
-     * @param lookAgainNanos the polling interval of a waiter
+     * @param pollIntervalNanos the polling interval of a waiter
      * @param limits the limits of one lock
      * @return the settings
      */
-    public static StoreLockSettings of(long lookAgainNanos, StateMachineLimits limits) {
-        PollIntervals pace = new PollIntervals(lookAgainNanos, 30_000_000_000L, 30_000_000_000L, 1_000_000_000L);
+    public static StoreLockSettings of(long pollIntervalNanos, StateMachineLimits limits) {
+        PollIntervals pace = new PollIntervals(pollIntervalNanos, 30_000_000_000L, 30_000_000_000L, 1_000_000_000L);
         return new StoreLockSettings(limits, HandOverLimits.DEFAULT, 64, 3, pace, StoreProfile.DEFAULT);
     }
 

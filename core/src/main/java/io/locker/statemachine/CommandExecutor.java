@@ -123,7 +123,7 @@ final class CommandExecutor implements Command.Handler<Reply> {
         session.place(claim.id(), names);
         waits.add(claim, names);
         locks.grantAt(wanted, context);
-        return wanted.get(0).newcomer(claim.id());
+        return wanted.get(0).statusOfLastEntered(claim.id());
     }
 
     private @Nullable Reply refusalOf(Claim claim, List<LockState> wanted, boolean mayWait) {

@@ -84,7 +84,7 @@ public final class LockState extends LockView {
         }
         enter(claim, context);
         grantNext(context);
-        return newcomer(claim.id());
+        return statusOfLastEntered(claim.id());
     }
 
     /**
@@ -371,7 +371,7 @@ public final class LockState extends LockView {
     }
 
     /** Returns the status and number of the claim that entered last, without scanning the queue. */
-    Reply newcomer(ClaimId id) {
+    Reply statusOfLastEntered(ClaimId id) {
         if (queue.get(id) != null) {
             return new Reply.Queued(queue.size() - 1, drawn);
         }

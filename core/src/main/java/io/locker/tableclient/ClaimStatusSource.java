@@ -31,7 +31,7 @@ interface ClaimStatusSource {
     int position(TableClaim claim);
 
     /** Returns the details of the claim's lock, such as its number of waiters and its attached value. */
-    LockDetails surroundings(TableClaim claim, long now);
+    LockDetails lockDetails(TableClaim claim, long now);
 
     /** Returns all claims of the given sessions. */
     Set<ClaimId> claimsOf(Set<String> sessions);
@@ -75,7 +75,7 @@ interface ClaimStatusSource {
         }
 
         @Override
-        public LockDetails surroundings(TableClaim claim, long now) {
+        public LockDetails lockDetails(TableClaim claim, long now) {
             LockView lock = table.lock(claim.name()).orElse(null);
             return LockDetails.of(lock != null ? lock : new LockState(claim.name()), table.time());
         }

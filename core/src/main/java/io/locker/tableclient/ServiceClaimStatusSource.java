@@ -57,8 +57,8 @@ final class ServiceClaimStatusSource implements ClaimStatusSource {
     }
 
     @Override
-    public LockDetails surroundings(TableClaim claim, long now) {
-        return claim.surroundings(now);
+    public LockDetails lockDetails(TableClaim claim, long now) {
+        return claim.lockDetails(now);
     }
 
     @Override

@@ -68,7 +68,7 @@ public final class ServiceMessageTranslator {
      */
     public CommandExecuted replied(long id, Command command, CommandResult step) {
         boolean granted = command instanceof Command.Acquire && step.reply() instanceof Reply.Granted;
-        return new CommandExecuted(id, step.reply(), granted ? surroundings(((Command.Acquire) command).lock()) : null);
+        return new CommandExecuted(id, step.reply(), granted ? lockDetails(((Command.Acquire) command).lock()) : null);
     }
 
     /**
@@ -86,7 +86,7 @@ public final class ServiceMessageTranslator {
         for (Event event : step.events()) {
             if (event instanceof Event.Granted granted) {
                 if (!granted.claim().equals(answered)) {
-                    messages.add(new SessionEvent(event, surroundings(granted.lock())));
+                    messages.add(new SessionEvent(event, lockDetails(granted.lock())));
                 }
             } else {
                 messages.add(new SessionEvent(event, null));
@@ -95,7 +95,7 @@ public final class ServiceMessageTranslator {
         return messages;
     }
 
-    private LockDetails surroundings(LockName name) {
+    private LockDetails lockDetails(LockName name) {
         return table.lock(name)
                 .map(lock -> LockDetails.of(lock, table.time()))
                 .orElse(new LockDetails(0, 0, null, table.time()));
@@ -131,8 +131,8 @@ public final class ServiceMessageTranslator {
     private ClaimStatus standing(LockName name, ClaimId claim) {
         LockView lock = table.lock(name).orElse(null);
         Reply reply = lock == null ? Reply.UNKNOWN : lock.standing(claim);
-        LockDetails surroundings = reply instanceof Reply.Granted ? surroundings(name) : null;
-        return new ClaimStatus(name, claim, reply, surroundings);
+        LockDetails details = reply instanceof Reply.Granted ? lockDetails(name) : null;
+        return new ClaimStatus(name, claim, reply, details);
     }
 
     /**

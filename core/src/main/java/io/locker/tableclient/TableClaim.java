@@ -59,7 +59,7 @@ final class TableClaim extends ProcessWideClaim {
     }
 
     /** Returns the last reported details, with the service's time advanced by the time since that report. */
-    LockDetails surroundings(long now) {
+    LockDetails lockDetails(long now) {
         LockDetails last = told;
         return last == null
                 ? LockDetails.UNKNOWN

@@ -55,8 +55,8 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
      * can detect its deadlocks.
      */
     @Override
-    public boolean standsAlone(Claim claim) {
-        return super.standsAlone(claim) || !claim.origin().actor().isEmpty();
+    public boolean needsOwnQueueEntry(Claim claim) {
+        return super.needsOwnQueueEntry(claim) || !claim.origin().actor().isEmpty();
     }
 
     @Override
@@ -105,7 +105,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
      * answered; otherwise a delayed copy could add the claim again after its withdrawal.
      */
     @Override
-    public boolean takeBack(TableClaim claim) {
+    public boolean cancelAcquire(TableClaim claim) {
         PendingRequest acquire = claim.acquire;
         if (acquire == null || acquire.maybeDone) {
             return false;
@@ -115,7 +115,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
     }
 
     @Override
-    public boolean mayBeThere(TableClaim claim) {
+    public boolean mayReachBackend(TableClaim claim) {
         PendingRequest acquire = claim.acquire;
         return acquire == null || acquire.maybeDone;
     }
@@ -125,14 +125,14 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         if (claim.acquire == null || claim.phase() != Phase.WANTED) {
             return false;
         }
-        if (takeBack(claim)) {
+        if (cancelAcquire(claim)) {
             sendAcquire(claim, false);
         }
         return true;
     }
 
     @Override
-    public void sendNoMore(TableClaim claim) {
+    public void discardUnsent(TableClaim claim) {
         requests.dropAll(claim.id());
     }
 
@@ -148,7 +148,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
     }
 
     @Override
-    public void takeBackAll(String session, BiConsumer<LockOperation, ClaimId> taken) {
+    public void cancelUnsentOperations(String session, BiConsumer<LockOperation, ClaimId> taken) {
         requests.end(session).stream()
                 .filter(pending -> !pending.accepted)
                 .forEach(pending -> taken.accept(pending.operation, pending.at));
@@ -167,13 +167,13 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
     }
 
     @Override
-    public LockDetails surroundings(TableClaim claim, long now) {
-        return statusSource.surroundings(claim, now);
+    public LockDetails lockDetails(TableClaim claim, long now) {
+        return statusSource.lockDetails(claim, now);
     }
 
     @Override
     public boolean isContended(TableClaim claim, long now) {
-        return surroundings(claim, now).waiting() > 0;
+        return lockDetails(claim, now).waiting() > 0;
     }
 
     /** Handles the table's reply to a request. */
@@ -201,13 +201,13 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
             claim.cameWhileLeaving = false;
             sendWithdraw(operation.id(), claim);
         } else if (operation instanceof LockOperation.Withdraw || operation instanceof LockOperation.Release) {
-            left(claim, operation, reply);
+            onLeaveReply(claim, operation, reply);
         } else if (!(reply instanceof Reply.Converted converted && loseIfFallen(claim, converted.grant()))) {
             if (operation instanceof LockOperation.Attach attach && reply instanceof Reply.Done) {
                 claim.attached(attach, now);
             }
             boolean heldBack = operation instanceof LockOperation.Settle settle && settle.unlessOthersWait();
-            changed(claim, operation, heldBack && reply instanceof Reply.Done ? Reply.BUSY : reply);
+            onHoldReply(claim, operation, heldBack && reply instanceof Reply.Done ? Reply.BUSY : reply);
         }
     }
 
@@ -313,7 +313,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
             long revision = granted.grant().token() / FencingToken.STEP;
             isAnother = revision != claim.held().token() / FencingToken.STEP;
         }
-        standsHeld(claim, isAnother ? Reply.UNKNOWN : standing, now);
+        onHolderStatus(claim, isAnother ? Reply.UNKNOWN : standing, now);
     }
 
     /**
@@ -364,7 +364,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
             }
             tokens.observe(revision);
         }
-        stands(claim, standing, now);
+        onWaiterStatus(claim, standing, now);
     }
 
     /** Ends a hold whose upgrade got a token that is too low, and returns whether it did. */
@@ -413,7 +413,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         }
         requests.drop(pending);
         if (claim != null) {
-            convertsNoMore(claim, operation);
+            cancelConversion(claim, operation);
             claim.mayBeConverted |= operation instanceof LockOperation.Convert && pending.maybeDone;
             tell(new ClaimUpdate.Failed(operation.id(), told(pending.maybeDone, why)));
         }
