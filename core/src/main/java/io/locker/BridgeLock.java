@@ -1,6 +1,5 @@
 package io.locker;
 
-import io.locker.api.DistributedLock;
 import io.locker.spi.TimeSource;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +22,7 @@ public final class BridgeLock implements Lock {
      * Creates a lock that combines the two given locks. No I/O.
      *
      * @param oldLock the lock of the other library; its lease must also cover the wait for the new lock
-     * @param newLock the new lock, such as {@link DistributedLock#asJucLock()}
+     * @param newLock the new lock, such as {@link Locker#reentrantLock}
      */
     public BridgeLock(Lock oldLock, Lock newLock) {
         this.oldLock = Objects.requireNonNull(oldLock, "oldLock");

@@ -1,5 +1,6 @@
 package io.locker;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.DistributedJob;
 import io.locker.api.DistributedLock;
@@ -54,9 +55,31 @@ import java.util.stream.IntStream;
  * }
  * }</pre>
  *
+ * <table class="striped">
+ * <caption>Which method to choose</caption>
+ * <thead>
+ * <tr><th scope="col">To</th><th scope="col">Use</th></tr>
+ * </thead>
+ * <tbody>
+ * <tr><td>let one caller work at a time, or many readers</td><td>{@link #lock lock}</td></tr>
+ * <tr><td>replace a {@code ReentrantLock}, which belongs to its thread</td>
+ *     <td>{@link #reentrantLock reentrantLock}</td></tr>
+ * <tr><td>let a limited number of callers work at a time</td><td>{@link #semaphore semaphore}</td></tr>
+ * <tr><td>take several locks without a deadlock</td><td>{@link #all all}</td></tr>
+ * <tr><td>run a scheduled job in only one process</td><td>{@link #job job}</td></tr>
+ * <tr><td>elect a leader</td><td>{@link #election election}</td></tr>
+ * <tr><td>divide partitions or tenants among processes</td><td>{@link #shards(String, int) shards}</td></tr>
+ * <tr><td>let one caller do the work of all who wait</td>
+ *     <td>{@link #mergePoint mergePoint} or {@link #singleFlight(String) singleFlight}</td></tr>
+ * </tbody>
+ * </table>
+ *
+ * <p>None of these methods locks anything. Each returns an object whose methods do, such as a {@link DistributedLock}.
+ *
  * <p>A program opens one client per backend and keeps it open. Regardless of the number of locks, a client uses one
  * session with one heartbeat (plus one for each other {@linkplain io.locker.api.AcquireOptions#lease lease} in use),
- * two or three daemon threads, and the connections of its backend. All methods may be called from any thread.
+ * and the connections of its backend. It has a few daemon threads, and starts more for concurrent requests and for the
+ * work that it runs. All methods may be called from any thread.
  */
 public final class Locker implements AutoCloseable {
     private final LockClient client;
@@ -161,48 +184,54 @@ public final class Locker implements AutoCloseable {
     }
 
     /**
-     * Returns the lock with the given name, in exclusive mode. No I/O.
+     * Returns the lock with the given name, in exclusive mode, without acquiring it. To take the lock, call
+     * {@link DistributedLock#acquire()} on the result. No I/O.
      *
      * @param name the name, which identifies the lock in all processes
      * @return the lock
      * @throws IllegalArgumentException if the name is not a valid {@link LockName}
      */
+    @CheckReturnValue
     public DistributedLock lock(String name) {
         return client.lock(named(name), LockMode.EXCLUSIVE);
     }
 
     /**
-     * Returns the re-entrant lock with the given name. A thread that holds it can look it up and lock it again, so
-     * there is no need to store the result. It excludes holds taken through {@link #lock}, even on the same thread. No
-     * I/O.
+     * Returns the re-entrant lock with the given name, without locking it. A thread that holds it can look it up and
+     * lock it again, so there is no need to store the result. It excludes holds taken through {@link #lock}, even on
+     * the same thread. No I/O.
      *
      * @param name the name of the lock
      * @return the lock
      * @throws IllegalArgumentException if the name is not a valid {@link LockName}
      */
+    @CheckReturnValue
     public ReentrantDistributedLock reentrantLock(String name) {
         return client.reentrantLock(named(name));
     }
 
     /**
-     * Returns a semaphore. No I/O.
+     * Returns a semaphore, without acquiring a permit. No I/O.
      *
      * @param name the name of the semaphore; semaphores and locks share one namespace
      * @param limit the total number of permits, at least 1
      * @return the semaphore
      * @throws IllegalArgumentException if the name is not a valid {@link LockName} or the limit is out of range
      */
+    @CheckReturnValue
     public DistributedSemaphore semaphore(String name, int limit) {
         return client.semaphore(named(name), limit);
     }
 
     /**
-     * Returns a multi-lock, which acquires either all of the named locks or none of them. No I/O.
+     * Returns a multi-lock, without acquiring it. Its methods acquire either all of the named locks or none of them. No
+     * I/O.
      *
      * @param names at least one name; a name given twice counts once
      * @return the multi-lock
      * @throws IllegalArgumentException if no name is given, or a name is not a valid {@link LockName}
      */
+    @CheckReturnValue
     public MultiLock all(String... names) {
         return client.all(Arrays.stream(Objects.requireNonNull(names, "names"))
                 .map(Locker::named)
@@ -216,6 +245,7 @@ public final class Locker implements AutoCloseable {
      * @return the job
      * @throws IllegalArgumentException if the name is not a valid {@link LockName}
      */
+    @CheckReturnValue
     public DistributedJob job(String name) {
         return client.job(named(name));
     }
@@ -227,6 +257,7 @@ public final class Locker implements AutoCloseable {
      * @return the election
      * @throws IllegalArgumentException if the name is not a valid {@link LockName}
      */
+    @CheckReturnValue
     public Election election(String name) {
         return client.election(named(name));
     }
@@ -239,6 +270,7 @@ public final class Locker implements AutoCloseable {
      * @return the group
      * @throws IllegalArgumentException if the name is not a valid {@link LockName}, or the count is not positive
      */
+    @CheckReturnValue
     public ShardGroup shards(String name, int count) {
         return shards(
                 name, IntStream.range(0, count).mapToObj(Integer::toString).toList());
@@ -253,6 +285,7 @@ public final class Locker implements AutoCloseable {
      * @throws IllegalArgumentException if there is no shard, a shard's name is empty or repeated, or
      *     {@code name/shards/shard} is not a valid {@link LockName}
      */
+    @CheckReturnValue
     public ShardGroup shards(String name, Collection<String> shards) {
         return client.shards(named(name), Objects.requireNonNull(shards, "shards"));
     }
@@ -268,6 +301,7 @@ public final class Locker implements AutoCloseable {
      * @return the merge point
      * @throws IllegalArgumentException if the name is not a valid {@link LockName}
      */
+    @CheckReturnValue
     public <O, R> MergePoint<O, R> mergePoint(String name, MergeOptions<O, R> options, MergePoint.Worker<O, R> worker) {
         LockName checked = named(name);
         Objects.requireNonNull(options, "options");
@@ -282,6 +316,7 @@ public final class Locker implements AutoCloseable {
      * @return the single flight
      * @throws IllegalArgumentException if the name is not a valid {@link LockName}
      */
+    @CheckReturnValue
     public SingleFlight<String> singleFlight(String name) {
         return singleFlight(name, TextCodec.text());
     }
@@ -295,6 +330,7 @@ public final class Locker implements AutoCloseable {
      * @return the single flight
      * @throws IllegalArgumentException if the name is not a valid {@link LockName}
      */
+    @CheckReturnValue
     public <T> SingleFlight<T> singleFlight(String name, TextCodec<T> codec) {
         LockName checked = named(name);
         return new ClientSingleFlight<>(client.mergePoints(checked), checked, Objects.requireNonNull(codec, "codec"));
@@ -311,6 +347,7 @@ public final class Locker implements AutoCloseable {
      * @return the single flight
      * @throws IllegalArgumentException if the name is not a valid {@link LockName}, or the limit is out of range
      */
+    @CheckReturnValue
     public <T> SingleFlight<T> singleFlight(String name, TextCodec<T> codec, Duration maxRunTime) {
         LockName checked = named(name);
         return new ClientSingleFlight<>(

@@ -1,5 +1,6 @@
 package io.locker.api;
 
+import com.google.errorprone.annotations.CheckReturnValue;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,11 +12,41 @@ import kotlin.internal.LowPriorityInOverloadResolution;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A named lock that is shared between processes. An instance only describes the lock: creating one is cheap and does no
- * I/O, and it holds no resources and need not be closed.
+ * A named lock that is shared between processes. Most code uses it like this:
+ *
+ * <pre>{@code
+ * DistributedLock lock = locker.lock("orders/42");
+ * try (Hold hold = lock.acquire()) {
+ *     orders.save(order, hold.token());
+ * }
+ * }</pre>
+ *
+ * <table class="striped">
+ * <caption>Which method to choose</caption>
+ * <thead>
+ * <tr><th scope="col">To</th><th scope="col">Use</th></tr>
+ * </thead>
+ * <tbody>
+ * <tr><td>wait for the lock</td><td>{@link #acquire()}</td></tr>
+ * <tr><td>skip the work if the lock is busy</td><td>{@link #tryAcquire()}</td></tr>
+ * <tr><td>wait with a timeout</td><td>{@link #tryAcquireWithin tryAcquireWithin}</td></tr>
+ * <tr><td>run a lambda, and get an exception if the lock was lost meanwhile</td>
+ *     <td>{@link #run(LockedAction) run}, or {@link #supply(LockedSupplier) supply} for a result</td></tr>
+ * <tr><td>wait without blocking a thread</td><td>{@link #acquireAsync()}</td></tr>
+ * <tr><td>join the queue now, and wait later</td><td>{@link #takeTicket()}</td></tr>
+ * <tr><td>share the lock with other readers</td><td>{@link #shared()}, and then one of the above</td></tr>
+ * </tbody>
+ * </table>
+ *
+ * <p>The overloads with {@link AcquireOptions} also set a lease, a purpose or limits. Prefer {@code run} and
+ * {@code supply} to {@code call}, which declares {@code Exception}. Where code needs a {@link Lock}, prefer
+ * {@code Locker.reentrantLock} to {@link #asJucLock()}, whose result the caller must keep.
+ *
+ * <p>An instance only describes the lock: creating one is cheap and does no I/O, and it holds no resources and need not
+ * be closed.
  *
  * <p>The lock is owned by the {@link Hold} that an acquire returns, not by a thread. Any thread may release a hold, and
- * a thread that acquires the lock twice waits for itself. {@link #asJucLock()} returns a re-entrant view.
+ * a thread that acquires the lock twice waits for itself. A {@link ReentrantDistributedLock} lets its thread in again.
  *
  * <p>All methods may be called from any thread, virtual or not. Waiting does not occupy a connection or a thread of the
  * client.
@@ -41,6 +72,7 @@ public interface DistributedLock {
      *
      * @return the view
      */
+    @CheckReturnValue
     DistributedLock shared();
 
     /**
@@ -49,6 +81,7 @@ public interface DistributedLock {
      *
      * @return the view
      */
+    @CheckReturnValue
     DistributedLock update();
 
     /**
@@ -74,6 +107,9 @@ public interface DistributedLock {
      *     {@linkplain BackendUnavailableException#mayPass() transient} failure until the wait ends, and queues again if
      *     its session was lost. An unlimited wait fails on a transient failure only if this client has never opened a
      *     session
+     * @throws OutcomeUnknownException if the backend did not answer a request that it may have applied. The caller
+     *     holds nothing, and may retry; the client withdraws the claim when the backend responds again
+     * @throws DeadlockException if the options name an actor, and waiting would complete a cycle; nothing was changed
      * @throws LimitReachedException if too many claims are already waiting; nothing was changed
      * @throws NotPermittedException if the name is in use in an incompatible way, for example as a semaphore; nothing
      *     was changed
@@ -102,12 +138,14 @@ public interface DistributedLock {
      * {@linkplain LockInfo.Holder#isKept() keeps} the lock, this method recalls it and waits at most half a second for
      * it.
      *
+     * <p>This method refuses a timeout such as {@code within(ofSeconds(2))}. Use {@link #tryAcquireWithin} for that.
+     *
      * @param options the options for the hold
      * @return the hold; empty if the lock is held or has waiters
      * @throws BackendUnavailableException if the backend could not be reached, or did not decide within one request
      *     timeout; nothing is held
      * @throws IllegalArgumentException if the options contradict each other or require waiting; to wait, use
-     *     {@link #acquire(AcquireOptions)}
+     *     {@link #tryAcquireWithin} or {@link #acquire(AcquireOptions)}
      */
     Optional<Hold> tryAcquire(AcquireOptions options);
 
@@ -151,7 +189,8 @@ public interface DistributedLock {
     Ticket takeTicket(AcquireOptions options);
 
     /**
-     * Acquires the lock with the default options, runs the body, and releases the lock.
+     * Acquires the lock with the default options, runs the body, and releases the lock. Prefer
+     * {@link #supply(LockedSupplier)}, which does the same without declaring {@code Exception}.
      *
      * @param body the work; it receives the hold, and should pass its token to the resource
      * @param <R> the type of the result
@@ -164,7 +203,8 @@ public interface DistributedLock {
     }
 
     /**
-     * Acquires the lock, runs the body, and releases the lock.
+     * Acquires the lock, runs the body, and releases the lock. Prefer {@link #supply(AcquireOptions, LockedSupplier)},
+     * which does the same without declaring {@code Exception}.
      *
      * @param options the options for acquiring and holding the lock
      * @param body the work; it receives the hold, and should pass its token to the resource
@@ -215,7 +255,8 @@ public interface DistributedLock {
 
     /**
      * Returns a {@link Lock} view of this lock, which is re-entrant per thread and does not support conditions. The
-     * threads of one process that use the same returned object exclude each other as well.
+     * threads of one process that use the same returned object exclude each other as well. A thread can re-enter only
+     * through the same view, so prefer {@code Locker.reentrantLock} for an exclusive lock.
      *
      * <p>If the lock is lost while a thread holds it, {@link Lock#unlock()} throws {@link LostMonitorException}, an
      * {@link IllegalMonitorStateException} that gives the reason. So does every attempt to re-enter, including
@@ -227,6 +268,7 @@ public interface DistributedLock {
      *
      * @return a new view, which keeps its own hold counts
      */
+    @CheckReturnValue
     Lock asJucLock();
 
     /**
@@ -237,6 +279,7 @@ public interface DistributedLock {
      * @throws IllegalArgumentException if the options specify how to wait, or contradict each other
      * @throws UnsupportedOperationException if this lock was not obtained from a {@code Locker}
      */
+    @CheckReturnValue
     default Lock asJucLock(AcquireOptions options) {
         throw new UnsupportedOperationException("This lock does not implement asJucLock with options. name=" + name());
     }
@@ -252,6 +295,7 @@ public interface DistributedLock {
      * @return a new view, which keeps its own hold counts
      * @throws UnsupportedOperationException if this lock was not obtained from a {@code Locker}
      */
+    @CheckReturnValue
     default ReadWriteLock asJucReadWriteLock() {
         throw new UnsupportedOperationException("This lock does not implement asJucReadWriteLock. name=" + name());
     }
