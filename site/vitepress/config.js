@@ -4,6 +4,7 @@ import { defineConfig } from 'vitepress';
 import { checkLinks } from './check-links.js';
 import { checkContents, readContents } from './contents.js';
 import { copyLinkedSources, pageOf, repositoryLinks } from './repository-links.js';
+import { localSearch } from './search.js';
 
 const sidebar = readContents();
 
@@ -39,7 +40,7 @@ export default defineConfig({
         ],
         sidebar,
         outline: [2, 3],
-        search: { provider: 'local', options: { detailedView: true } },
+        search: localSearch(sidebar),
     },
     buildEnd({ outDir, pages, site }) {
         copyLinkedSources(outDir);

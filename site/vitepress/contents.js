@@ -23,9 +23,13 @@ export function readContents() {
         { text: section.split('\n')[0], collapsed: index > 0, items: entries(section, CONTENTS) }));
 }
 
+/** Returns the source files of the sidebar's items, and of the items below them. */
+export function pagesOf(items) {
+    return items.flatMap(item => [item.page ?? [], pagesOf(item.items ?? [])].flat());
+}
+
 /** Throws if the sidebar lacks a page of the manual. */
 export function checkContents(sidebar, pages) {
-    const pagesOf = items => items.flatMap(item => [item.page, ...pagesOf(item.items ?? [])]);
     const listed = new Set([CONTENTS, ...pagesOf(sidebar)]);
     const missing = pages.filter(page => page.startsWith('docs/') && !listed.has(page));
     if (missing.length > 0) {

@@ -4,6 +4,9 @@ import DefaultTheme from 'vitepress/theme';
 import { h } from 'vue';
 import './style.css';
 
+/** A diagram that would have to shrink further scrolls instead, so that its text stays readable on a phone. */
+const MIN_SCALE = 0.8;
+
 let mermaidLoaded;
 
 function loadMermaid() {
@@ -21,6 +24,8 @@ const MermaidDiagram = {
     async mounted() {
         await loadMermaid();
         await globalThis.mermaid.run({ nodes: [this.$el] });
+        const drawing = this.$el.querySelector('svg');
+        drawing.style.minWidth = `${MIN_SCALE * drawing.viewBox.baseVal.width}px`;
     },
 };
 
