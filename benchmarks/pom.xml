@@ -28,6 +28,7 @@
     <netty.version>4.2.16.Final</netty.version>
     <jetcd.version>0.8.7</jetcd.version>
     <curator.version>5.9.0</curator.version>
+    <hazelcast.version>5.4.0</hazelcast.version>
     <reactor.version>3.8.5</reactor.version>
     <micrometer.version>1.15.7</micrometer.version>
   </properties>
@@ -256,6 +257,13 @@
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
+    </dependency>
+    <dependency>
+      <!-- For the page about moving from it. Later free editions have no FencedLock. -->
+      <groupId>com.hazelcast</groupId>
+      <artifactId>hazelcast</artifactId>
+      <version>${hazelcast.version}</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <!-- Only its annotation, for the page about moving from it. -->

@@ -15,7 +15,7 @@ final class JucLockUsage {
      */
     static void run(Locker locker, Runnable work) {
         // region juc
-        Lock lock = locker.lock("orders/42").asJucLock(); // reuse it: it tracks which thread holds the lock
+        Lock lock = locker.reentrantLock("orders/42");
         lock.lock();
         try {
             work.run();

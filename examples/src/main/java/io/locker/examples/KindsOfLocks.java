@@ -5,6 +5,8 @@ import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.MultiHold;
 import io.locker.api.Ticket;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -22,6 +24,20 @@ final class KindsOfLocks {
         this.locker = locker;
     }
 
+    /** Waits for a limited time, and returns whether it did the work. */
+    boolean workWithin(Duration timeout, Consumer<Hold> work) throws InterruptedException {
+        // region timeout
+        Optional<Hold> granted = locker.lock("orders/42").tryAcquireWithin(timeout);
+        if (granted.isEmpty()) {
+            return false;
+        }
+        try (Hold hold = granted.get()) {
+            work.accept(hold);
+            return true;
+        }
+        // endregion
+    }
+
     /**
      * Reads beside other readers.
      *
@@ -29,10 +45,11 @@ final class KindsOfLocks {
      * @throws InterruptedException if interrupted while waiting
      */
     void read(Consumer<Hold> read) throws InterruptedException {
-        DistributedLock catalogue = locker.lock("catalogue");
-        try (Hold hold = catalogue.shared().acquire()) { // beside other readers, never beside a writer
+        // region read
+        try (Hold hold = locker.lock("catalogue").shared().acquire()) { // beside other readers, never beside a writer
             read.accept(hold);
         }
+        // endregion
     }
 
     /**

@@ -49,7 +49,7 @@ final class MigratedCode {
      * @throws Exception what it threw
      */
     String underTheLock(DistributedWork work) throws Exception {
-        return locker.lock("orders/42").call(hold -> work.run(hold.token().value()));
+        return locker.lock("orders/42").supply(hold -> work.run(hold.token().value()));
     }
 
     /** What is done under a lock. */

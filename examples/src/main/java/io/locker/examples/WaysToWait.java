@@ -53,7 +53,7 @@ final class WaysToWait {
     static String withinTwoSeconds(DistributedLock lock, Callable<String> work) throws Exception {
         // region failures
         try {
-            return lock.call(within(ofSeconds(2)).purpose("import"), hold -> work.call());
+            return lock.supply(within(ofSeconds(2)).purpose("import"), hold -> work.call());
         } catch (LockTimeoutException e) {
             return "Not done: " + e.seen().explain(); // who holds it, for how long, how many wait
         } catch (BackendUnavailableException e) {

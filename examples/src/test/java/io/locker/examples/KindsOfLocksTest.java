@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.Locker;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -19,6 +20,18 @@ class KindsOfLocksTest {
     @AfterEach
     void close() {
         testStore.close();
+    }
+
+    @Test
+    void theWorkIsDoneOnlyIfTheLockIsGrantedInTime() throws Exception {
+        Hold blocker = other.lock("orders/42").acquire();
+        assertThat(sharing.workWithin(Duration.ofMillis(20), hold -> done.incrementAndGet()))
+                .isFalse();
+        blocker.close();
+
+        assertThat(sharing.workWithin(Duration.ofMinutes(1), hold -> done.incrementAndGet()))
+                .isTrue();
+        assertThat(done).hasValue(1);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.locker.benchmarks.migrate;
 
+import static io.locker.benchmarks.migrate.LockAssertions.assertKeepsOut;
+import static io.locker.benchmarks.migrate.LockAssertions.tries;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +13,6 @@ import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
 import java.net.URI;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
@@ -63,18 +64,6 @@ class SwitchOverTest {
 
     private static boolean isFree(Locker client) {
         return client.lock("orders/42").inspect().isFree();
-    }
-
-    /** Another thread, because Redisson's and Spring's locks let the same one in. */
-    private static boolean tries(Lock lock) {
-        return CompletableFuture.supplyAsync(() -> {
-                    boolean free = lock.tryLock();
-                    if (free) {
-                        lock.unlock();
-                    }
-                    return free;
-                })
-                .join();
     }
 
     @Nested
@@ -155,7 +144,7 @@ class SwitchOverTest {
     @Test
     void aBridgeAndTheLocksOfRedissonExcludeEachOther() {
         // region redisson-bridge
-        Lock newLock = locker.lock("orders/42").asJucLock();
+        Lock newLock = locker.reentrantLock("orders/42");
         Lock both = new BridgeLock(redisson.getLock("orders:42"), newLock);
         // endregion
         assertExclusion(both, redisson.getLock("orders:42"));
@@ -174,15 +163,5 @@ class SwitchOverTest {
             assertKeepsOut(bridge, neighbour);
             assertKeepsOut(neighbour, bridge);
         }
-    }
-
-    private static void assertKeepsOut(Lock held, Lock other) {
-        held.lock();
-        try {
-            assertThat(tries(other)).isFalse();
-        } finally {
-            held.unlock();
-        }
-        assertThat(tries(other)).isTrue();
     }
 }
