@@ -113,14 +113,24 @@ final class EverydayTables {
     }
 
     private String costs() {
+        return Scenario.WARM.stream().map(this::costs).distinct().collect(Collectors.joining("\n\n"));
+    }
+
+    private String costs(Scenario scenario) {
         return tableOfEntrants(
-                List.of("Lock", "Requests", "Bytes", "Allocated bytes", "Client, µs", "Server, µs"),
+                List.of(
+                        "Lock (" + scenario.title() + ")",
+                        "Requests",
+                        "Bytes",
+                        "Allocated bytes",
+                        "Client, µs",
+                        "Server, µs"),
                 entrant -> Stream.of(
-                        ofWarmScenarios(entrant, Figure.REQUESTS, "%.2f"),
-                        ofWarmScenarios(entrant, Figure.BYTES, "%,.0f"),
-                        ofWarmScenarios(entrant, Figure.ALLOCATED_BYTES, "%,.0f"),
-                        ofWarmScenarios(entrant, Figure.CLIENT_MICROS, "%,.0f"),
-                        ofWarmScenarios(entrant, Figure.SERVER_MICROS, "%,.0f")));
+                        median(entrant, scenario, Figure.REQUESTS, "%.2f"),
+                        median(entrant, scenario, Figure.BYTES, "%,.0f"),
+                        median(entrant, scenario, Figure.ALLOCATED_BYTES, "%,.0f"),
+                        median(entrant, scenario, Figure.CLIENT_MICROS, "%,.0f"),
+                        median(entrant, scenario, Figure.SERVER_MICROS, "%,.0f")));
     }
 
     private String ofWarmScenarios(Entrant entrant, Figure figure, String pattern) {
