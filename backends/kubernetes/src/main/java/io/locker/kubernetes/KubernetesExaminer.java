@@ -79,7 +79,7 @@ final class KubernetesExaminer {
         }
     }
 
-    /** Every user may ask this by default, and the server stores nothing. */
+    /** Asks whether the user may apply a verb to leases. By default, every user may ask; the server stores nothing. */
     private static boolean isAllowed(LeaseStore store, String verb, Duration timeout) {
         Map<String, String> access = Map.of(
                 "group",
