@@ -20,6 +20,9 @@
     <!-- Spring Data MongoDB of the same release train, and the driver that Spring Boot manages. -->
     <spring-data-mongodb.version>4.5.7</spring-data-mongodb.version>
     <boot-mongodb.version>5.5.2</boot-mongodb.version>
+    <!-- The servlet containers that Spring Boot manages. -->
+    <boot-tomcat.version>10.1.55</boot-tomcat.version>
+    <boot-jetty.version>12.0.36</boot-jetty.version>
     <newest-boot.version>4.2.1</newest-boot.version>
     <newest-servlet.version>6.1.0</newest-servlet.version>
     <spring-security.version>6.5.7</spring-security.version>
@@ -395,6 +398,24 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>org.apache.tomcat.embed</groupId>
+      <artifactId>tomcat-embed-core</artifactId>
+      <version>${boot-tomcat.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.jetty.ee10</groupId>
+      <artifactId>jetty-ee10-servlet</artifactId>
+      <version>${boot-jetty.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>
       <scope>test</scope>
@@ -429,6 +450,7 @@
                     <exclude>org.hibernate.*</exclude>
                     <exclude>jakarta.persistence</exclude>
                     <exclude>jakarta.servlet</exclude>
+                    <exclude>org.apache.tomcat.embed</exclude>
                     <exclude>org.jboss.logging</exclude>
                   </classpathDependencyExcludes>
                   <additionalClasspathDependencies>

@@ -18,8 +18,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <ul>
  *   <li>The lock is taken before the method's transaction begins. It is released after that transaction, or the
  *       caller's, has ended. If the hold is lost before the commit, the transaction is rolled back.
- *   <li>A Spring MVC handler takes the lock before {@code @ModelAttribute} methods and argument binding run, if the
- *       name needs only the path, request parameters or headers.
+ *   <li>A Spring MVC handler takes the lock before {@code @ModelAttribute} methods and argument binding run, if these
+ *       can load data and the name needs only the path, request parameters or headers.
  *   <li>With {@code @Async}, the task's thread takes the lock. If the method returns a {@code CompletionStage}, the
  *       lock is held until that completes. A {@code Mono} or {@code Flux} takes it for each subscription, without
  *       blocking.
@@ -68,12 +68,13 @@ public @interface Locked {
     boolean guard() default false;
 
     /**
-     * Says whether Locker looks after JPA entities that were loaded before the lock was granted. It copies newer basic
-     * columns into those that the method uses, unless they have a version, an unflushed change or a load callback. Any
-     * other write that is certain to lose an update throws an {@code OptimisticLockingFailureException}. Collections
-     * and associations are never refreshed, so take the lock before loading wherever possible.
+     * Says whether Locker checks JPA entities that were loaded before the lock was granted. A write that is certain to
+     * lose an update throws an {@code OptimisticLockingFailureException}, so take the lock before loading.
      *
-     * @return whether to refresh entities and check their writes
+     * <p>Set {@code locker.refresh-entities=false}, and Locker never changes an entity. Otherwise it also copies newer
+     * rows into the entities that the method uses, where it can. That copy is deprecated.
+     *
+     * @return whether to check older entities, and to refresh them if the property allows it
      */
     boolean refresh() default true;
 

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
@@ -58,10 +57,7 @@ final class LockedMethod {
         this.locked = locked;
         warnings = new MethodWarnings(ClassUtils.getQualifiedMethodName(method, beanClass));
         callersTransaction = new CallersTransaction(warnings);
-        boolean refreshVersioned = Binder.get(environment)
-                .bind("locker.refresh-versioned", Boolean.class)
-                .orElse(false);
-        entityRules = new EntityRules(warnings::warn, beans, refreshVersioned);
+        entityRules = new EntityRules(warnings::warn, warnings::warnOfDeprecation, beans, environment);
         try {
             require(
                     (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0,

@@ -2,6 +2,7 @@ package io.locker.spring;
 
 import io.locker.Locker;
 import io.locker.api.DistributedJob;
+import io.locker.spring.jpa.EntityRules;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Map;
@@ -141,6 +142,9 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     @Override
     public void afterSingletonsInstantiated() {
         beans.getBeanProvider(CurrentHolds.class).ifUnique(current -> shutdown.start(current.runningCalls()));
+        if (!methods.isEmpty()) {
+            EntityRules.trackWrites(beans);
+        }
         guardTables.start();
         jobs.start(beans);
     }

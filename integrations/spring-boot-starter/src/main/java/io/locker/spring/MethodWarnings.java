@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Logs each warning about one {@link Locked} method once. */
 final class MethodWarnings {
     private static final Logger LOG = System.getLogger(Locked.class.getName());
+    private static final Logger DEPRECATIONS = System.getLogger("io.locker.spring.deprecation");
 
     private final String method;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
@@ -17,8 +18,17 @@ final class MethodWarnings {
     }
 
     void warn(String text, String fields) {
+        log(LOG, text, fields);
+    }
+
+    /** Uses a logger of its own, because applications watch the other one for updates that may be lost. */
+    void warnOfDeprecation(String text, String fields) {
+        log(DEPRECATIONS, text, fields);
+    }
+
+    private void log(Logger logger, String text, String fields) {
         if (logged.add(text)) {
-            LOG.log(Level.WARNING, (text + " method=" + method + " " + fields).strip());
+            logger.log(Level.WARNING, (text + " method=" + method + " " + fields).strip());
         }
     }
 }

@@ -100,6 +100,10 @@ final class JpaApplication implements AutoCloseable {
 
     /** Starts on a database. Unless that is H2, it also has the locks, and Locker refreshes versioned entities. */
     JpaApplication(String url, boolean createTables) {
+        this(url, createTables, JpaModel.ENTITIES);
+    }
+
+    JpaApplication(String url, boolean createTables, List<Class<?>> model) {
         pool.setJdbcUrl(url);
         pool.setMaximumPoolSize(10);
         pool.setConnectionTimeout(300_000);
@@ -109,7 +113,7 @@ final class JpaApplication implements AutoCloseable {
         factoryBean.setDataSource(pool);
         factoryBean.setJpaVendorAdapter(hibernate);
         factoryBean.setManagedTypes(PersistenceManagedTypes.of(
-                JpaModel.ENTITIES.stream().map(Class::getName).toArray(String[]::new)));
+                model.stream().map(Class::getName).toArray(String[]::new)));
         factoryBean.getJpaPropertyMap().put("hibernate.session_factory.statement_inspector", (StatementInspector)
                 text -> {
                     statements.add(text);

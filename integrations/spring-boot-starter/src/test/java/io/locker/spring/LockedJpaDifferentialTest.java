@@ -10,8 +10,10 @@ import jakarta.persistence.OptimisticLockException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.LongConsumer;
@@ -144,30 +146,31 @@ class LockedJpaDifferentialTest {
     }
 
     @Test
-    void aRefreshChangesBasicColumnsAndNothingElse() {
+    void aRefreshCopiesWholeRowsAndChangesNothingElse() {
         forEachSeed(PROGRAMS / 3, seed -> {
             APPLICATION.resetRows();
             List<String> writes = new ArrayList<>(FOREIGN_WRITES);
             Collections.shuffle(writes, new Random(seed));
-            List<String> seen = new ArrayList<>();
+            Map<String, String> old = new HashMap<>();
+            Map<String, String> seen = new HashMap<>();
             APPLICATION.inView(() -> {
                 List<Object> loaded = everything();
                 List<String> before = allButRefreshedColumns(loaded);
+                old.putAll(rows(loaded));
                 APPLICATION.anotherWriter(
                         writes.subList(0, 1 + Math.floorMod(seed, 5)).toArray(String[]::new));
                 APPLICATION.service.lockedTransaction(null, () -> {
-                    seen.addAll(refreshedColumns(everything()));
-                    assertThat(allButRefreshedColumns(loaded))
-                            .as("jpa.seed=%d", seed)
-                            .isEqualTo(before);
+                    seen.putAll(rows(everything()));
+                    assertThat(allButRefreshedColumns(loaded)).as("jpa.seed=%d", seed).isEqualTo(before);
                 });
-                assertThat(refreshedColumns(everything()))
-                        .as("jpa.seed=%d", seed)
-                        .isEqualTo(seen);
+                assertThat(rows(everything())).as("jpa.seed=%d", seed).isEqualTo(seen);
                 assertThat(APPLICATION.statements).as("jpa.seed=%d", seed).allMatch(text -> text.startsWith("select"));
             });
-            APPLICATION.inView(
-                    () -> assertThat(seen).as("jpa.seed=%d", seed).isEqualTo(refreshedColumns(everything())));
+            APPLICATION.inView(() -> {
+                Map<String, String> stored = rows(everything());
+                assertThat(seen).as("jpa.seed=%d", seed).hasSameSizeAs(stored).allSatisfy((key, columns) ->
+                        assertThat(columns).isEqualTo((stored.containsKey(key) ? stored : old).get(key)));
+            });
         });
     }
 
@@ -183,16 +186,17 @@ class LockedJpaDifferentialTest {
                 .toList();
     }
 
-    private static List<String> refreshedColumns(List<Object> entities) {
-        List<String> columns = new ArrayList<>();
+    /** Returns the basic columns of each entity, by its id and its foreign key. */
+    private static Map<String, String> rows(List<Object> entities) {
+        Map<String, String> rows = new HashMap<>();
         for (Object entity : entities) {
             if (entity instanceof Basket it) {
-                columns.add(text(it.total, it.price, it.due, it.doubled, it.address));
+                rows.put(text("basket", it.id, JpaProgram.element(it.customer)), text(it.total, it.price, it.due, it.doubled, it.address));
             } else if (entity instanceof Item it) {
-                columns.add(text(it.amount, it.label));
+                rows.put(text("item", it.id, JpaProgram.element(it.basket)), text(it.amount, it.label));
             }
         }
-        return columns;
+        return rows;
     }
 
     /** Also fetches each collection. An entity is described by its identity. */

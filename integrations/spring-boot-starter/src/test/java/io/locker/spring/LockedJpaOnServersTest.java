@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spring.JpaModel.Basket;
 import io.locker.spring.JpaModel.Customer;
+import io.locker.spring.JpaModel.Item;
 import io.locker.spring.JpaModel.Post;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.MariaDbLaunchConfig;
@@ -15,6 +16,7 @@ import io.locker.testsupport.server.TestServers;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
@@ -61,6 +63,7 @@ class LockedJpaOnServersTest {
 
             aLoneCallerNoticesNothing(one);
             anEntityWithALobIsRefreshedWithoutATransaction(one);
+            aTriggerExcusesOnlyTheColumnsThatItNames(one);
             anOlderSnapshotFailsTheWrite(one);
         }
     }
@@ -121,6 +124,27 @@ class LockedJpaOnServersTest {
             instance.service.locked(post, () -> instance.inTransaction(() -> post.likes++));
         });
         assertThat(instance.number("select likes from post")).isEqualTo(6);
+    }
+
+    private static void aTriggerExcusesOnlyTheColumnsThatItNames(JpaApplication instance) {
+        String trigger = "create trigger shout before update on item for each row ";
+        if (instance.pool.getJdbcUrl().startsWith("jdbc:postgresql:")) {
+            instance.anotherWriter(
+                    "create function shout() returns trigger language plpgsql"
+                            + " as 'begin new.label = upper(new.label); return new; end'",
+                    trigger + "execute function shout()");
+        } else {
+            instance.anotherWriter(trigger + "set new.label = upper(new.label)");
+        }
+        var service = instance.newService(Map.of("locker.refresh-entities", "false"));
+        instance.inView(() -> {
+            Item item = instance.entities.find(Item.class, 1);
+            instance.inTransaction(() -> item.label = "quiet");
+            service.lockedTransaction(item, () -> item.amount++);
+            instance.anotherWriter("update item set amount = 50");
+            assertThatThrownBy(() -> service.lockedTransaction(item, () -> item.label = "late"))
+                    .isInstanceOf(ConcurrencyFailureException.class);
+        });
     }
 
     private static void anOlderSnapshotFailsTheWrite(JpaApplication instance) {

@@ -30,6 +30,7 @@ record LockerProperties(
         @Nullable String holder,
         @DefaultValue("false") boolean keepLocks,
         @DefaultValue("locker/health") String healthLock,
+        @Nullable Boolean refreshEntities,
         @DefaultValue("false") boolean refreshVersioned) {
 
     /** A connection that the application has anyway. */

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.hibernate.HibernateException;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.engine.spi.SessionImplementor;
@@ -20,6 +21,7 @@ import org.hibernate.type.BasicType;
 import org.hibernate.type.ComponentType;
 import org.hibernate.type.EntityType;
 import org.hibernate.type.Type;
+import org.hibernate.type.descriptor.converter.spi.BasicValueConverter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,11 +53,25 @@ record Attribute(
         if (type instanceof ComponentType embedded) {
             IntStream.range(0, embedded.getSubtypes().length)
                     .forEach(at -> part(embedded, at, session).addTo(all, session));
-        } else if (!type.isAnyType()
-                && !Blob.class.isAssignableFrom(type.getReturnedClass())
-                && !Clob.class.isAssignableFrom(type.getReturnedClass())) {
+        } else if (isCompared(type)) {
             all.add(this);
         }
+    }
+
+    /** Returns whether attributes cover all columns of a type. Reading a locator's content could use it up. */
+    static boolean isCompared(Type type) {
+        return type instanceof ComponentType embedded
+                ? Stream.of(embedded.getSubtypes()).allMatch(Attribute::isCompared)
+                : !type.isAnyType()
+                        && !Blob.class.isAssignableFrom(type.getReturnedClass())
+                        && !Clob.class.isAssignableFrom(type.getReturnedClass());
+    }
+
+    /** Returns whether a type is a basic value, or an embeddable of such values. */
+    static boolean isBasic(Type type) {
+        return type instanceof ComponentType embedded
+                ? Stream.of(embedded.getSubtypes()).allMatch(Attribute::isBasic)
+                : !type.isAssociationType();
     }
 
     private Attribute part(ComponentType embedded, int at, SessionImplementor session) {
@@ -101,6 +117,10 @@ record Attribute(
         return type instanceof BasicType<?> basic && basic.getJdbcType().isLob();
     }
 
+    String columnName() {
+        return column().map(SelectableMapping::getSelectionExpression).orElse("");
+    }
+
     String table() {
         return column().map(SelectableMapping::getContainingTableExpression).orElse("");
     }
@@ -144,13 +164,41 @@ record Attribute(
         if (type.isEntityType()) {
             return false;
         }
-        if (one != null && other != null && type.isEqual(one, other)) {
+        if (one != null && other != null && (type.isEqual(one, other) || FieldEquality.test(one, other))) {
             return true;
         }
-        if (type instanceof BasicType<?> basic && basic.getValueConverter() != null) {
-            return Objects.deepEquals(basic.convertToRelationalValue(one), basic.convertToRelationalValue(other));
+        if (isConverted()) {
+            return Objects.deepEquals(toColumn(one), toColumn(other));
         }
         return one != null && other != null && type.isMutable() && isDisassembledAlike(one, other, session);
+    }
+
+    @SuppressWarnings("unchecked") // the converter gets only values of this attribute
+    private @Nullable BasicValueConverter<Object, Object> converter() {
+        return type instanceof BasicType<?> basic ? (BasicValueConverter<Object, Object>) basic.getValueConverter() : null;
+    }
+
+    boolean isConverted() {
+        return converter() != null;
+    }
+
+    /** Applies the attribute's converter, if it has one. */
+    @Nullable
+    Object toColumn(@Nullable Object value) {
+        var converter = converter();
+        return converter == null ? value : converter.toRelationalValue(value);
+    }
+
+    /** Returns what the attribute's converter makes of a value that is written and read again. */
+    @Nullable
+    Object roundTrip(@Nullable Object value) {
+        var converter = converter();
+        return converter == null ? value : converter.toDomainValue(converter.toRelationalValue(value));
+    }
+
+    /** Returns whether two copies of a value are the same. If not, a difference from it means nothing. */
+    boolean isReproducible(@Nullable Object value, SessionImplementor session) {
+        return isSame(copy(roundTrip(value), session), copy(roundTrip(value), session), session);
     }
 
     private boolean isDisassembledAlike(Object one, Object other, SessionImplementor session) {

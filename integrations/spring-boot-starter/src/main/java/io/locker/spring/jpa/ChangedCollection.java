@@ -79,6 +79,8 @@ record ChangedCollection(LoadedEntity owner, Attribute attribute, PersistentColl
         return reader.select(List.of(owner), columns, " join " + attribute.path() + " c").orElse(List.of()).stream()
                 .filter(row -> known.get(row[1]) != null)
                 .filter(row -> !element.isSame(known.get(row[1]), now.get(row[1]), owner.session()))
+                .filter(row -> element.isReproducible(known.get(row[1]), owner.session()))
+                .filter(row -> !element.isAlteredOnWrite())
                 .anyMatch(row -> !reader.rounding.isStoredAs(element, known.get(row[1]), row[2]));
     }
 }

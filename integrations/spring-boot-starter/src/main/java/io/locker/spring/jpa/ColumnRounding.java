@@ -17,22 +17,29 @@ import java.util.Calendar;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.hibernate.JDBCException;
 import org.hibernate.metamodel.mapping.SelectableMapping;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes a value that the database has only rounded or padded. A session remembers what it wrote, not what the
+ * Recognizes a value that the database has only rounded, padded or reformatted. A session remembers what it wrote, not what the
  * column stored, and that difference is not the work of another writer.
  */
 final class ColumnRounding {
-    private static final Column UNKNOWN = new Column(Types.OTHER, 0, 0);
+    private static final Column UNKNOWN = new Column(Types.NULL, "", 0, 0);
+    private static final Set<Integer> INTEGERS = Set.of(Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT);
+    private static final Set<Integer> TEXTS = Set.of(Types.CHAR, Types.VARCHAR, Types.LONGVARCHAR, Types.CLOB, Types.NCHAR, Types.NVARCHAR, Types.LONGNVARCHAR, Types.NCLOB);
 
     private final RowReader reader;
     private final Map<String, Column> columns = new HashMap<>();
 
-    private record Column(int jdbcType, int precision, int scale) {}
+    private record Column(int jdbcType, String typeName, int precision, int scale) {
+        boolean isJson() {
+            return typeName.matches("(?i)jsonb?");
+        }
+    }
 
     ColumnRounding(RowReader reader) {
         this.reader = reader;
@@ -40,11 +47,37 @@ final class ColumnRounding {
 
     /** Returns whether the database contains the comparable value that the session has read or written. */
     boolean isStoredAs(Attribute attribute, @Nullable Object known, @Nullable Object stored) {
-        if (attribute.isSame(known, stored, reader.session)) {
-            return true;
+        return attribute.isSame(known, stored, reader.session)
+                || isEquivalent(attribute, known, stored)
+                || (attribute.isConverted()
+                        && (attribute.isSame(attribute.roundTrip(known), stored, reader.session)
+                                || isEquivalent(attribute, attribute.toColumn(known), attribute.toColumn(stored))));
+    }
+
+    /**
+     * Returns whether the column may have turned a written value into the stored one by rules of its own, as for XML, a
+     * network address, a time in a date column, or an empty string on Oracle.
+     */
+    boolean mayNormalize(Attribute attribute, @Nullable Object written, @Nullable Object stored) {
+        if (written == null || stored == null) {
+            return "".equals(written);
         }
-        if (known instanceof String text && stored instanceof String padded) {
-            return text.stripTrailing().equals(padded.stripTrailing()) && columnOf(attribute).jdbcType == Types.CHAR;
+        if (attribute.toColumn(written) instanceof String && !(written instanceof Enum) && !attribute.isLob()) {
+            Column column = columnOf(attribute);
+            return !column.equals(UNKNOWN) && !column.isJson() && !TEXTS.contains(column.jdbcType);
+        }
+        Temporal writtenTime = time(written);
+        Temporal storedTime = time(stored);
+        return writtenTime != null
+                && storedTime != null
+                && Duration.between(writtenTime, storedTime).toDays() == 0
+                && columnOf(attribute).jdbcType == Types.DATE;
+    }
+
+    private boolean isEquivalent(Attribute attribute, @Nullable Object known, @Nullable Object stored) {
+        if (known instanceof String text && stored instanceof String other) {
+            return (text.stripTrailing().equals(other.stripTrailing()) && columnOf(attribute).jdbcType == Types.CHAR)
+                    || (columnOf(attribute).isJson() && JsonText.isSame(text, other));
         }
         BigDecimal knownNumber = decimal(known);
         BigDecimal storedNumber = decimal(stored);
@@ -100,7 +133,7 @@ final class ColumnRounding {
             return false;
         }
         Column column = columnOf(attribute);
-        return (column.jdbcType == Types.NUMERIC || column.jdbcType == Types.DECIMAL)
+        return (column.jdbcType == Types.NUMERIC || column.jdbcType == Types.DECIMAL || INTEGERS.contains(column.jdbcType))
                 && column.precision > 0
                 && roundsTo(known, column.scale, stored);
     }
@@ -129,7 +162,7 @@ final class ColumnRounding {
         try (Statement statement = connection.createStatement();
                 ResultSet empty = statement.executeQuery(query)) {
             ResultSetMetaData column = empty.getMetaData();
-            return new Column(column.getColumnType(1), column.getPrecision(1), column.getScale(1));
+            return new Column(column.getColumnType(1), column.getColumnTypeName(1), column.getPrecision(1), column.getScale(1));
         }
     }
 }

@@ -14,7 +14,8 @@ enum Doubt {
             + " lock before loading."),
     VERSION("A @Locked method uses a @Version entity that another transaction has changed, so writing it fails as it"
             + " does without the lock. Take the lock before loading, retry the request, or set"
-            + " locker.refresh-versioned=true if no caller decides on what it has loaded."),
+            + " locker.refresh-versioned=true if no caller decides on what it has loaded. That property has no"
+            + " effect with locker.refresh-entities=false."),
     UNCOMPARABLE("@Locked cannot compare an entity with its row, so the method may see an old state. Take the lock"
             + " before loading."),
     DETACHED("A @Locked method merges a detached argument without a version, which can overwrite a newer row. Pass its"

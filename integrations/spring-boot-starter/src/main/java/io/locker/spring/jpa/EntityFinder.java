@@ -151,19 +151,6 @@ final class EntityFinder {
         return found.stream().allMatch(LoadedEntity::isUnchanged);
     }
 
-    /** Returns whether an embeddable is a constant of its class, or the value of more than one property. */
-    @SuppressWarnings("ReferenceEquality")
-    boolean isShared(Object embeddable) {
-        Stream<?> constants = Stream.of(fieldsOf(embeddable.getClass()))
-                .filter(field -> Modifier.isStatic(field.getModifiers()) && field.trySetAccessible())
-                .map(field -> ReflectionUtils.getField(field, null));
-        Stream<?> properties = all().stream().flatMap(entity -> Stream.of(entity.values()));
-        return Stream.concat(constants, properties)
-                        .filter(value -> value == embeddable)
-                        .count()
-                > 1;
-    }
-
     private static boolean addElements(Object container, List<@Nullable Object> elements) {
         String name = container.getClass().getName();
         if (container instanceof Object[] array) {

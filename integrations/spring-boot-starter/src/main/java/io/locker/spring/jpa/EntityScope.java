@@ -56,7 +56,7 @@ final class EntityScope {
                 && session.getPersistenceContext().isLoadFinished();
     }
 
-    /** Refreshes the entities in a value that the method receives, and those that they refer to, each once. */
+    /** Compares the entities in a value that the method receives, and those that they refer to, each once. */
     void use(@Nullable Object value) {
         if (!isIdle()) {
             return;
@@ -89,14 +89,15 @@ final class EntityScope {
             writeCheck.markCurrent(entity);
         } else if (entity.hasOptimisticLock()) {
             refreshVersioned(row);
-        } else if (entity.changedColumns().isEmpty()
+        } else if (rules.copiesColumns() && entity.changedColumns().isEmpty()
                 && !entity.hasLoadCallback()
-                && new ColumnCopy(row, finder).apply(writeCheck)) {
+                && new ColumnCopy(row).apply(finder, writeCheck)) {
+            rules.afterCopy(entity.describe());
             writeCheck.markCurrent(entity);
         } else {
             Doubt.OUTDATED.warn(rules, entity.describe());
         }
-        if (row.gone() && (!entity.hasOptimisticLock() || rules.refreshesVersioned)) {
+        if (row.gone() && (!entity.hasOptimisticLock() || rules.refreshesVersioned())) {
             gone.add(entity.instance());
         }
     }
@@ -107,7 +108,7 @@ final class EntityScope {
         if (entity == null || !row.showsAnotherWriter()) {
             return;
         }
-        if (rules.refreshesVersioned && !row.gone() && finder.isUnchangedWithCascade(entity)) {
+        if (rules.refreshesVersioned() && !row.gone() && finder.isUnchangedWithCascade(entity)) {
             session.refresh(entity.instance());
         } else {
             Doubt.VERSION.warn(rules, entity.describe());

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.hibernate.LockMode;
+import org.hibernate.annotations.DynamicInsert;
 import org.hibernate.annotations.DynamicUpdate;
 import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.EntityEntry;
@@ -90,7 +91,12 @@ record LoadedEntity(SessionImplementor session, Object instance, EntityEntry ent
                                 > 1);
     }
 
-    private boolean updatesDynamically() {
+    boolean insertsDynamically() {
+        return MergedAnnotations.from(persister().getMappedClass(), SearchStrategy.SUPERCLASS)
+                .isPresent(DynamicInsert.class);
+    }
+
+    boolean updatesDynamically() {
         return MergedAnnotations.from(persister().getMappedClass(), SearchStrategy.SUPERCLASS)
                 .isPresent(DynamicUpdate.class);
     }

@@ -34,7 +34,7 @@ final class RowReader {
 
     final SessionImplementor session;
     final ColumnRounding rounding = new ColumnRounding(this);
-    private final EntityRules rules;
+    final EntityRules rules;
 
     /** Whether to lock the rows, which on MySQL reads past the transaction's snapshot. */
     private final boolean forUpdate;
@@ -101,12 +101,17 @@ final class RowReader {
     /** Hibernate's snapshot ignores restrictions, so it finds a row that the program has soft-deleted itself. */
     private Stream<StoredRow> missingRow(LoadedEntity entity) {
         Object[] stored = entity.persister().getDatabaseSnapshot(entity.entry().getId(), session);
-        boolean gone = stored == null
-                || entity.columns()
-                        .filter(column -> column.isUpdatable()
-                                && entity.persister().getPropertyTypes()[column.property()] instanceof BasicType)
-                        .anyMatch(column ->
-                                !rounding.isStoredAs(column, column.in(entity.loadedValues()), column.in(stored)));
+        if (stored == null) {
+            return Stream.of(new StoredRow(entity, true, Map.of()));
+        }
+        Map<Attribute, @Nullable Object> differing = new HashMap<>();
+        entity.columns()
+                .filter(column -> column.isUpdatable()
+                        && entity.persister().getPropertyTypes()[column.property()] instanceof BasicType)
+                .filter(column -> !rounding.isStoredAs(column, column.in(entity.loadedValues()), column.in(stored)))
+                .forEach(column -> differing.put(column, column.in(stored)));
+        WriterProof proof = new WriterProof(new StoredRow(entity, false, differing), this);
+        boolean gone = differing.keySet().stream().anyMatch(proof::isIn);
         return Stream.of(new StoredRow(entity, gone, Map.of()));
     }
 

@@ -92,13 +92,24 @@ final class SessionListener {
 
     /** A cache also serves the sessions that a method opens itself. */
     static void registerWithCachingFactories(ConfigurableListableBeanFactory beans) {
+        forEachFactory(beans, factory -> {
+            if (factory.getSessionFactoryOptions().isSecondLevelCacheEnabled()) {
+                register(factory);
+            }
+        });
+    }
+
+    static void trackWrites(ConfigurableListableBeanFactory beans) {
+        forEachFactory(beans, WrittenStates::track);
+    }
+
+    private static void forEachFactory(ConfigurableListableBeanFactory beans, Consumer<SessionFactoryImplementor> action) {
         for (String name : beans.getBeanNamesForType(EntityManagerFactory.class, false, false)) {
             if (beans.containsSingleton(name)
                     && !beans.isCurrentlyInCreation(name)
                     && beans.getBean(name) instanceof EntityManagerFactoryInfo info
-                    && info.getNativeEntityManagerFactory() instanceof SessionFactoryImplementor factory
-                    && factory.getSessionFactoryOptions().isSecondLevelCacheEnabled()) {
-                register(factory);
+                    && info.getNativeEntityManagerFactory() instanceof SessionFactoryImplementor factory) {
+                action.accept(factory);
             }
         }
     }
@@ -106,6 +117,7 @@ final class SessionListener {
     private static synchronized void register(SessionFactoryImplementor factory) {
         EventListenerRegistry registry = factory.getEventEngine().getListenerRegistry();
         if (REGISTRIES.add(registry)) {
+            WrittenStates.track(factory);
             // Spring would not translate its own exception during a commit.
             Consumer<EntityScope> check = scope -> scope.checkWrites(OptimisticLockException::new);
             registry.getEventListenerGroup(EventType.FLUSH).prependListener(event -> tell(event.getSession(), check));

@@ -1,7 +1,10 @@
 package io.locker.spring.jpa;
 
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.hibernate.type.ComponentType;
+import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,23 +28,37 @@ record StoredRow(LoadedEntity entity, boolean gone, Map<Attribute, @Nullable Obj
                                 : column.isUpdatable() || (column.isStored() && !mayBeDefault(column)));
     }
 
-    /** Returns whether a flush of the entity is certain to overwrite another writer's change. */
-    boolean wouldBeOverwritten() {
-        List<Attribute> changed = entity.changedColumns();
-        return gone
-                || differing.keySet().stream()
-                        .filter(column -> column.isUpdatable() && (entity.isDeleted() || entity.wouldWrite(column)))
-                        .anyMatch(
-                                column -> changed.contains(column) || !(mayBeDefault(column) || mayBeComputed(column)));
-    }
-
     /** The session does not learn what the database has put into a row that the session inserted. */
-    private boolean mayBeDefault(Attribute column) {
+    boolean mayBeDefault(Attribute column) {
         return !column.isInsertable() && column.in(entity.loadedValues()) == null;
     }
 
-    /** A trigger may have set a time, or a function may have altered a value, when this session wrote the row. */
-    private boolean mayBeComputed(Attribute column) {
-        return ColumnRounding.time(differing.get(column)) != null || column.isAlteredOnWrite();
+    /** Returns the stored value of a property without associations. An embeddable is a new instance. */
+    @Nullable
+    Object valueOf(int property) {
+        var persister = entity.persister();
+        return build("e." + persister.getPropertyNames()[property], persister.getPropertyTypes()[property], entity.loadedValues()[property]);
+    }
+
+    private @Nullable Object build(String path, Type type, @Nullable Object present) {
+        if (!(type instanceof ComponentType embedded)) {
+            var column = differing.keySet().stream()
+                    .filter(each -> each.path().equals(path))
+                    .findAny();
+            return column.isPresent() ? differing.get(column.get()) : present;
+        }
+        var session = entity.session();
+        Type[] types = embedded.getSubtypes();
+        @Nullable Object[] parts = new Object[types.length];
+        for (int at = 0; at < types.length; at++) {
+            Object old = present == null ? null : embedded.getPropertyValue(present, at, session);
+            Object part = build(path + "." + embedded.getPropertyNames()[at], types[at], old);
+            parts[at] = part == null
+                    ? null
+                    : types[at].disassemble(part, session, entity.instance());
+        }
+        return Stream.of(parts).allMatch(Objects::isNull)
+                ? null
+                : type.assemble(parts, session, entity.instance());
     }
 }

@@ -75,9 +75,14 @@ final class WriteCheck {
 
     /** The method may still hold a mutable value that a refresh replaces, and change it in vain. */
     void beforeReplacing(LoadedEntity entity, Attribute column) {
-        Object value = column.in(entity.values());
-        Object copy = column.copy(value, entity.session());
-        risks.add(new Risk(entity, () -> !column.isSame(copy, value, entity.session())));
+        Object replaced = entity.values()[column.property()];
+        Object copy = column.copy(column.getter().apply(replaced), entity.session());
+        risks.add(new Risk(entity, () -> !column.isSame(copy, column.getter().apply(replaced), entity.session())));
+    }
+
+    /** Makes the call fail before its next flush. */
+    void refuse(LoadedEntity entity) {
+        risks.add(new Risk(entity, () -> true));
     }
 
     /** A query can flush the caller's change before it hands that entity to the method. */
@@ -86,7 +91,7 @@ final class WriteCheck {
         if (entity != null
                 && needsCheck(entity)
                 && !entity.hasOptimisticLock()
-                && reader.compare(List.of(entity)).stream().anyMatch(StoredRow::wouldBeOverwritten)) {
+                && reader.compare(List.of(entity)).stream().anyMatch(this::wouldOverwrite)) {
             Doubt.CALLERS_WRITE.warn(rules, entity.describe());
             risks.add(new Risk(entity, () -> used.contains(instance) || isWritten(entity)));
         }
@@ -105,7 +110,7 @@ final class WriteCheck {
                 current.add(entity.instance());
             } else if (entity.hasOptimisticLock()) {
                 Doubt.VERSION.warn(rules, entity.describe());
-            } else if (row.wouldBeOverwritten()) {
+            } else if (wouldOverwrite(row)) {
                 losing.add(entity);
             } else {
                 Doubt.OUTDATED.warn(rules, entity.describe());
@@ -115,6 +120,10 @@ final class WriteCheck {
                 .filter(owner -> ChangedCollection.of(owner).stream().anyMatch(this::losesElement))
                 .forEach(losing::add);
         return losing.stream().findFirst().map(this::message);
+    }
+
+    private boolean wouldOverwrite(StoredRow row) {
+        return new WriterProof(row, reader).showsLostUpdate();
     }
 
     private boolean needsCheck(LoadedEntity entity) {
@@ -159,9 +168,12 @@ final class WriteCheck {
                     + " granted. Retry the whole transaction, or put @Locked on the method that begins it. "
                     + entity.describe();
         }
+        String limits = rules.copiesColumns()
+                ? " Locker refreshes no association, collection or array, no entity with unflushed changes or a load"
+                        + " callback, and no row that it cannot copy exactly."
+                : "";
         return "The @Locked method would overwrite a newer row with an entity that was loaded before the lock was"
-                + " granted. Locker refreshes no association, collection or array, and no entity with unflushed changes"
-                + " or a load callback. Retry the whole request, or take the lock before loading. "
+                + " granted." + limits + " Retry the whole request, or take the lock before loading. "
                 + entity.describe();
     }
 }
