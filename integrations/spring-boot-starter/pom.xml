@@ -424,7 +424,7 @@
 
   <profiles>
     <profile>
-      <!-- Runs the tests of jobs and JPA again with the newest Spring Boot, whose Hibernate has another SPI. -->
+      <!-- Runs the tests of jobs, MVC and JPA again with the newest Spring Boot, whose Hibernate has another SPI. -->
       <id>newest-boot</id>
       <build>
         <plugins>
@@ -440,6 +440,7 @@
                 <configuration>
                   <includes>
                     <include>**/LockedJpa*Test.java</include>
+                    <include>**/LockedMvc*Test.java</include>
                     <include>**/LockedJobScheduleTest.java</include>
                   </includes>
                   <reportNameSuffix>newest-boot</reportNameSuffix>
@@ -479,6 +480,11 @@
                       <groupId>jakarta.servlet</groupId>
                       <artifactId>jakarta.servlet-api</artifactId>
                       <version>${newest-servlet.version}</version>
+                    </dependency>
+                    <dependency>
+                      <groupId>org.apache.tomcat.embed</groupId>
+                      <artifactId>tomcat-embed-core</artifactId>
+                      <version>${tomcat.version}</version>
                     </dependency>
                   </additionalClasspathDependencies>
                 </configuration>

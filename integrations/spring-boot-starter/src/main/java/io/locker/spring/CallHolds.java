@@ -71,21 +71,20 @@ final class CallHolds {
     /**
      * Enters the locks of a web handler. A failure is kept for the call, because a fallback needs the bound arguments.
      *
-     * @param mayLoad whether binding may read what the locks protect
      * @param needsConnection whether to take open-in-view's connection now, while the call can still give way
      */
-    void enterBeforeBinding(boolean mayLoad, boolean needsConnection) {
+    void enterBeforeBinding(boolean needsConnection) {
         try {
             enterAll();
             if (needsConnection) {
                 connect();
-            } else if (mayLoad) {
+            } else {
                 connectIfContended();
             }
             if (!isComplete()) {
                 enterAll();
             }
-            inUse = mayLoad;
+            inUse = true;
             loadedBeforeBinding = PersistenceContexts.contents();
         } catch (InterruptedException | RuntimeException e) {
             failureBeforeBinding = e;

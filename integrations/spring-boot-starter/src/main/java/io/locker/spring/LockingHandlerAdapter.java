@@ -2,14 +2,19 @@ package io.locker.spring;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.lang.reflect.Method;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.MethodParameter;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotationAwareOrderComparator;
 import org.springframework.web.context.request.ServletWebRequest;
@@ -22,16 +27,18 @@ import org.springframework.web.servlet.support.RequestContextUtils;
 
 /**
  * Takes the lock of a {@link Locked} handler before Spring MVC runs {@code @ModelAttribute} methods and binds
- * arguments, and after all filters and interceptors. The handler's advice takes the lock over, and releases it as for
- * any other call. The starter registers this adapter, which leaves all other work to the application's own.
+ * arguments, if these can load data, and after all filters and interceptors. The handler's advice takes the lock over,
+ * and releases it as for any other call. The starter registers this adapter, which leaves all other work to the
+ * application's own.
  */
-public final class LockingHandlerAdapter implements HandlerAdapter, Ordered {
+public final class LockingHandlerAdapter implements HandlerAdapter, Ordered, SmartInitializingSingleton {
     private final LockedPostProcessor advice;
     private final ApplicationContext ownContext;
     private final Map<ApplicationContext, List<HandlerAdapter>> adapters = new ConcurrentHashMap<>();
+    private final ReplayingResolver replaying = new ReplayingResolver();
     private final Map<BindingKey, HandlerBinding> bindings = new ConcurrentHashMap<>();
 
-    private record BindingKey(HandlerAdapter adapter, Class<?> controller) {}
+    private record BindingKey(HandlerAdapter adapter, Class<?> controller, Method method) {}
 
     /**
      * Creates the adapter.
@@ -42,6 +49,14 @@ public final class LockingHandlerAdapter implements HandlerAdapter, Ordered {
     public LockingHandlerAdapter(LockedPostProcessor advice, ApplicationContext context) {
         this.advice = advice;
         ownContext = context;
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        ownContext
+                .getBeansOfType(RequestMappingHandlerAdapter.class, false, false)
+                .values()
+                .forEach(replaying::addTo);
     }
 
     @Override
@@ -74,24 +89,30 @@ public final class LockingHandlerAdapter implements HandlerAdapter, Ordered {
             return next.handle(request, response, handler);
         }
         HandlerMethod target = (HandlerMethod) handler;
-        HandlerBinding binding = bindings.computeIfAbsent(
-                new BindingKey(mvc, target.getBeanType()), key -> new HandlerBinding(mvc, context, key.controller));
         LockedMethod method = advice.parsed(target.getMethod(), target.getBeanType());
+        HandlerBinding binding = bindings.computeIfAbsent(
+                new BindingKey(mvc, target.getBeanType(), target.getMethod()),
+                key -> new HandlerBinding(mvc, context, target, method.handler().nameParameters(), replaying));
+        if (!binding.locksEarly()) {
+            return next.handle(request, response, handler);
+        }
+        HttpServletRequest received = binding.body().receive(request);
+        Map<MethodParameter, EarlyArgument> resolved = new HashMap<>();
+        Callable<@Nullable ModelAndView> handling =
+                () -> replaying.offer(resolved, () -> next.handle(received, response, handler));
         CallHolds locks;
         try {
             locks = advice.holdsFor(
-                    method,
-                    binding.resolve(
-                            target, method.handler().nameParameters(), new ServletWebRequest(request, response)));
+                    method, binding.resolve(target, new ServletWebRequest(received, response), resolved));
+        } catch (FormRefusedException refused) {
+            return replaying.offer(resolved, () -> next.handle(refused.repeatIn(received), response, handler));
         } catch (Exception noName) {
             // Spring MVC reports an invalid request in its usual way, or else the advice takes the lock.
-            return next.handle(request, response, handler);
+            return handling.call();
         }
-        HttpServletRequest received = PrefetchedRequest.of(request, target);
-        boolean loadsEntity = method.handler().hasEntityParameter() || binding.modelHasEntity();
-        boolean mayLoad = loadsEntity || binding.hasModelMethods();
-        locks.enterBeforeBinding(mayLoad, loadsEntity || (mayLoad && method.isTransactional()));
-        return advice.earlyHolds().offer(locks, () -> next.handle(received, response, handler));
+        locks.enterBeforeBinding(
+                method.handler().hasEntityParameter() || binding.modelHasEntity() || method.isTransactional());
+        return advice.earlyHolds().offer(locks, handling);
     }
 
     private static List<HandlerAdapter> otherAdapters(ApplicationContext context) {

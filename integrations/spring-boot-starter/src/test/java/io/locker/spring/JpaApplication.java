@@ -112,8 +112,8 @@ final class JpaApplication implements AutoCloseable {
         var factoryBean = new LocalContainerEntityManagerFactoryBean();
         factoryBean.setDataSource(pool);
         factoryBean.setJpaVendorAdapter(hibernate);
-        factoryBean.setManagedTypes(PersistenceManagedTypes.of(
-                model.stream().map(Class::getName).toArray(String[]::new)));
+        factoryBean.setManagedTypes(
+                PersistenceManagedTypes.of(model.stream().map(Class::getName).toArray(String[]::new)));
         factoryBean.getJpaPropertyMap().put("hibernate.session_factory.statement_inspector", (StatementInspector)
                 text -> {
                     statements.add(text);

@@ -48,37 +48,60 @@ class LockedJpaCopyTest {
 
     @Entity(name = "auction")
     static class Auction {
-        @Id int id;
+        @Id
+        int id;
+
         Money bid;
-        @ManyToOne Login bidder;
+
+        @ManyToOne
+        Login bidder;
     }
 
     @Entity(name = "scan")
     static class Scan {
-        @Id int id;
+        @Id
+        int id;
+
         int pages;
         Blob content;
     }
 
     @Entity(name = "ledger")
     static class Ledger {
-        @Id int id;
-        @Version int version;
+        @Id
+        int id;
+
+        @Version
+        int version;
     }
 
     @Entity(name = "login")
     static class Login {
-        @Id int id;
+        @Id
+        int id;
+
         int points;
-        @Transient final Set<String> granted = new TreeSet<>();
-        @Transient int cents;
-        @Transient int level;
-        @ManyToOne Login sponsor;
+
+        @Transient
+        final Set<String> granted = new TreeSet<>();
+
+        @Transient
+        int cents;
+
+        @Transient
+        int level;
+
+        @ManyToOne
+        Login sponsor;
 
         @Access(AccessType.PROPERTY)
-        String getRoles() { return String.join(",", granted); }
+        String getRoles() {
+            return String.join(",", granted);
+        }
 
-        void setRoles(String roles) { granted.addAll(List.of(roles.split(","))); }
+        void setRoles(String roles) {
+            granted.addAll(List.of(roles.split(",")));
+        }
 
         @Access(AccessType.PROPERTY)
         Money getCredit() {
@@ -87,10 +110,14 @@ class LockedJpaCopyTest {
             return copy;
         }
 
-        void setCredit(Money credit) { cents = credit.cents; }
+        void setCredit(Money credit) {
+            cents = credit.cents;
+        }
 
         @Access(AccessType.PROPERTY)
-        int getGrade() { return level; }
+        int getGrade() {
+            return level;
+        }
 
         void setGrade(int grade) {
             if (sponsor != null) {
@@ -122,39 +149,52 @@ class LockedJpaCopyTest {
     }
 
     private static void assertRefused(JpaApplication.Service service, Object entity, Runnable work) {
-        assertThatThrownBy(() -> service.lockedTransaction(entity, work)).isInstanceOf(OptimisticLockingFailureException.class);
+        assertThatThrownBy(() -> service.lockedTransaction(entity, work))
+                .isInstanceOf(OptimisticLockingFailureException.class);
     }
 
     @Test
     void withThePropertyOffLockerChecksButChangesNothing() {
-        var off = APPLICATION.newService(Map.of("locker.refresh-entities", "false", "locker.refresh-versioned", "true"));
+        var off =
+                APPLICATION.newService(Map.of("locker.refresh-entities", "false", "locker.refresh-versioned", "true"));
         overtaken(Auction.class, "cents = 900", auction -> {
             off.lockedTransaction(auction, () -> assertThat(auction.bid.cents).isEqualTo(10));
             assertThat(warnings.all()).singleElement().asString().contains("Auction id=1");
             assertRefused(off, auction, () -> auction.bid.cents++);
         });
-        overtaken(Ledger.class, "version = 1", ledger -> off.locked(ledger, () -> assertThat(ledger.version).isZero()));
+        overtaken(
+                Ledger.class,
+                "version = 1",
+                ledger -> off.locked(ledger, () -> assertThat(ledger.version).isZero()));
         assertThat(deprecations.all()).isEmpty();
     }
 
     @Test
     void theFirstCopyInEachMethodWarnsUnlessThePropertyIsSet() {
         var on = APPLICATION.newService(Map.of("locker.refresh-entities", "true"));
-        overtaken(Auction.class, "cents = 11", auction -> on.locked(auction, () -> assertThat(auction.bid.cents).isEqualTo(11)));
+        overtaken(
+                Auction.class,
+                "cents = 11",
+                auction ->
+                        on.locked(auction, () -> assertThat(auction.bid.cents).isEqualTo(11)));
         overtaken(Auction.class, "cents = cents", auction -> service.locked(auction, () -> {}));
         assertThat(deprecations.all()).isEmpty();
         for (int call = 0; call < 2; call++) {
             overtaken(Auction.class, "cents = cents + 1", auction -> service.locked(auction, () -> {}));
             overtaken(Auction.class, "cents = cents + 1", auction -> service.lockedTransaction(auction, () -> {}));
         }
-        assertThat(deprecations.all()).hasSize(2).allSatisfy(text -> assertThat(text).contains("Auction id=1", "hash code", "locker.refresh-entities=false"));
+        assertThat(deprecations.all())
+                .hasSize(2)
+                .allSatisfy(text ->
+                        assertThat(text).contains("Auction id=1", "hash code", "locker.refresh-entities=false"));
     }
 
     @Test
     void theCopyReplacesAnEmbeddable() {
         overtaken(Auction.class, "cents = 900", auction -> {
             Money quoted = auction.bid;
-            service.lockedTransaction(auction, () -> assertThat(auction.bid.cents).isEqualTo(900));
+            service.lockedTransaction(
+                    auction, () -> assertThat(auction.bid.cents).isEqualTo(900));
             assertThat(quoted.cents).isEqualTo(10);
         });
     }
@@ -170,14 +210,19 @@ class LockedJpaCopyTest {
     @Test
     void aRowWithAnotherForeignKeyIsNotCopied() {
         overtaken(Auction.class, "cents = 900, bidder_id = 2", auction -> {
-            service.lockedTransaction(auction, () -> assertThat(auction.bid.cents).isEqualTo(10));
+            service.lockedTransaction(
+                    auction, () -> assertThat(auction.bid.cents).isEqualTo(10));
             assertRefused(service, auction, () -> auction.bid.cents++);
         });
     }
 
     @Test
     void aRowWithALocatorIsNotCopied() {
-        overtaken(Scan.class, "pages = 2, content = X'0102'", scan -> service.lockedTransaction(scan, () -> assertThat(scan.pages).isOne()));
+        overtaken(
+                Scan.class,
+                "pages = 2, content = X'0102'",
+                scan -> service.lockedTransaction(
+                        scan, () -> assertThat(scan.pages).isOne()));
     }
 
     @Test
@@ -192,7 +237,11 @@ class LockedJpaCopyTest {
 
     @Test
     void accessorsThatMakeDefensiveCopiesGetTheNewRow() {
-        overtaken(Login.class, "cents = 7", login -> service.lockedTransaction(login, () -> assertThat(login.cents).isEqualTo(7)));
+        overtaken(
+                Login.class,
+                "cents = 7",
+                login -> service.lockedTransaction(
+                        login, () -> assertThat(login.cents).isEqualTo(7)));
     }
 
     @Test

@@ -161,15 +161,20 @@ class LockedJpaDifferentialTest {
                         writes.subList(0, 1 + Math.floorMod(seed, 5)).toArray(String[]::new));
                 APPLICATION.service.lockedTransaction(null, () -> {
                     seen.putAll(rows(everything()));
-                    assertThat(allButRefreshedColumns(loaded)).as("jpa.seed=%d", seed).isEqualTo(before);
+                    assertThat(allButRefreshedColumns(loaded))
+                            .as("jpa.seed=%d", seed)
+                            .isEqualTo(before);
                 });
                 assertThat(rows(everything())).as("jpa.seed=%d", seed).isEqualTo(seen);
                 assertThat(APPLICATION.statements).as("jpa.seed=%d", seed).allMatch(text -> text.startsWith("select"));
             });
             APPLICATION.inView(() -> {
                 Map<String, String> stored = rows(everything());
-                assertThat(seen).as("jpa.seed=%d", seed).hasSameSizeAs(stored).allSatisfy((key, columns) ->
-                        assertThat(columns).isEqualTo((stored.containsKey(key) ? stored : old).get(key)));
+                assertThat(seen)
+                        .as("jpa.seed=%d", seed)
+                        .hasSameSizeAs(stored)
+                        .allSatisfy((key, columns) ->
+                                assertThat(columns).isEqualTo((stored.containsKey(key) ? stored : old).get(key)));
             });
         });
     }
@@ -191,7 +196,9 @@ class LockedJpaDifferentialTest {
         Map<String, String> rows = new HashMap<>();
         for (Object entity : entities) {
             if (entity instanceof Basket it) {
-                rows.put(text("basket", it.id, JpaProgram.element(it.customer)), text(it.total, it.price, it.due, it.doubled, it.address));
+                rows.put(
+                        text("basket", it.id, JpaProgram.element(it.customer)),
+                        text(it.total, it.price, it.due, it.doubled, it.address));
             } else if (entity instanceof Item it) {
                 rows.put(text("item", it.id, JpaProgram.element(it.basket)), text(it.amount, it.label));
             }

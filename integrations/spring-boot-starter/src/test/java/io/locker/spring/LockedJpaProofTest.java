@@ -43,7 +43,9 @@ class LockedJpaProofTest {
     static class Secret {
         final List<String> words;
 
-        Secret(String text) { words = List.of(text.split(" ")); }
+        Secret(String text) {
+            words = List.of(text.split(" "));
+        }
     }
 
     static class Salted implements AttributeConverter<Secret, String> {
@@ -65,7 +67,9 @@ class LockedJpaProofTest {
         }
 
         @Override
-        public @Nullable String convertToEntityAttribute(@Nullable String column) { return column; }
+        public @Nullable String convertToEntityAttribute(@Nullable String column) {
+            return column;
+        }
     }
 
     @Embeddable
@@ -78,31 +82,43 @@ class LockedJpaProofTest {
     @Entity(name = "message")
     @DynamicInsert
     static class Message {
-        @Id @GeneratedValue(strategy = GenerationType.IDENTITY) int id;
+        @Id
+        @GeneratedValue(strategy = GenerationType.IDENTITY)
+        int id;
 
         int attempts;
         Country country;
 
-        @JdbcTypeCode(SqlTypes.JSON) String payload;
+        @JdbcTypeCode(SqlTypes.JSON)
+        String payload;
 
-        @Convert(converter = Salted.class) Secret secret;
+        @Convert(converter = Salted.class)
+        Secret secret;
 
-        @Convert(converter = Hashed.class) String password;
+        @Convert(converter = Hashed.class)
+        String password;
 
-        @Column(columnDefinition = "uuid") String trace;
+        @Column(columnDefinition = "uuid")
+        String trace;
 
-        @Column(columnDefinition = "date") LocalDateTime due;
+        @Column(columnDefinition = "date")
+        LocalDateTime due;
 
-        @Column(columnDefinition = "integer") double weight;
+        @Column(columnDefinition = "integer")
+        double weight;
 
-        @ColumnTransformer(write = "upper(?)") String unit;
+        @ColumnTransformer(write = "upper(?)")
+        String unit;
 
-        @ColumnDefault("'new'") @Nullable String state = "set";
+        @ColumnDefault("'new'")
+        @Nullable
+        String state = "set";
     }
 
     private static void alter(Message message, String column) {
         switch (column) {
-            case "payload" -> message.payload = "{\"b\": [1.0, 1e2, \"\\u0041\\/\"],\n \"a\": " + message.attempts + "}";
+            case "payload" ->
+                message.payload = "{\"b\": [1.0, 1e2, \"\\u0041\\/\"],\n \"a\": " + message.attempts + "}";
             case "secret" -> message.secret = new Secret("attempt " + message.attempts);
             case "password" -> message.password = "attempt " + message.attempts;
             case "trace" -> message.trace = "ABCDEF00-0000-0000-0000-00000000000" + message.attempts;
@@ -135,7 +151,8 @@ class LockedJpaProofTest {
                 message.attempts++;
                 service.lockedTransaction(message, () -> alter(message, column));
                 service.lockedTransaction(message, () -> message.attempts++);
-                assertThat(APPLICATION.number("select attempts from message where id = " + message.id)).isEqualTo(2);
+                assertThat(APPLICATION.number("select attempts from message where id = " + message.id))
+                        .isEqualTo(2);
                 assertRefusedAfter("attempts = 9", message);
             });
         }

@@ -43,6 +43,11 @@ final class LockerRuntimeHints implements RuntimeHintsRegistrar {
                         type -> type.withField("entityManager"));
         hints.reflection()
                 .registerTypeIfPresent(
+                        loader,
+                        "org.springframework.web.context.request.ServletRequestAttributes",
+                        type -> type.withField("request"));
+        hints.reflection()
+                .registerTypeIfPresent(
                         loader, "com.zaxxer.hikari.HikariDataSource", MemberCategory.INVOKE_PUBLIC_METHODS);
     }
 }

@@ -175,7 +175,9 @@ record Attribute(
 
     @SuppressWarnings("unchecked") // the converter gets only values of this attribute
     private @Nullable BasicValueConverter<Object, Object> converter() {
-        return type instanceof BasicType<?> basic ? (BasicValueConverter<Object, Object>) basic.getValueConverter() : null;
+        return type instanceof BasicType<?> basic
+                ? (BasicValueConverter<Object, Object>) basic.getValueConverter()
+                : null;
     }
 
     boolean isConverted() {

@@ -98,7 +98,9 @@ final class ColumnCopy {
             return true;
         }
         Object value = replacements.get(at);
-        return value == null ? !getterOf(at).getReturnTypeClass().isPrimitive() : isSame(column, value, copy(at, value));
+        return value == null
+                ? !getterOf(at).getReturnTypeClass().isPrimitive()
+                : isSame(column, value, copy(at, value));
     }
 
     private boolean hasAccessors() {
@@ -145,7 +147,9 @@ final class ColumnCopy {
     }
 
     private @Nullable Object copy(int property, @Nullable Object value) {
-        return value == null ? null : typeOf(property).deepCopy(value, entity.session().getFactory());
+        return value == null
+                ? null
+                : typeOf(property).deepCopy(value, entity.session().getFactory());
     }
 
     private boolean isBasic(Attribute column) {

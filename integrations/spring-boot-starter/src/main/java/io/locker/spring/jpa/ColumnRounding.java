@@ -24,13 +24,21 @@ import org.hibernate.metamodel.mapping.SelectableMapping;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes a value that the database has only rounded, padded or reformatted. A session remembers what it wrote, not what the
- * column stored, and that difference is not the work of another writer.
+ * Recognizes a value that the database has only rounded, padded or reformatted. A session remembers what it wrote, not
+ * what the column stored, and that difference is not the work of another writer.
  */
 final class ColumnRounding {
     private static final Column UNKNOWN = new Column(Types.NULL, "", 0, 0);
     private static final Set<Integer> INTEGERS = Set.of(Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT);
-    private static final Set<Integer> TEXTS = Set.of(Types.CHAR, Types.VARCHAR, Types.LONGVARCHAR, Types.CLOB, Types.NCHAR, Types.NVARCHAR, Types.LONGNVARCHAR, Types.NCLOB);
+    private static final Set<Integer> TEXTS = Set.of(
+            Types.CHAR,
+            Types.VARCHAR,
+            Types.LONGVARCHAR,
+            Types.CLOB,
+            Types.NCHAR,
+            Types.NVARCHAR,
+            Types.LONGNVARCHAR,
+            Types.NCLOB);
 
     private final RowReader reader;
     private final Map<String, Column> columns = new HashMap<>();
@@ -133,7 +141,9 @@ final class ColumnRounding {
             return false;
         }
         Column column = columnOf(attribute);
-        return (column.jdbcType == Types.NUMERIC || column.jdbcType == Types.DECIMAL || INTEGERS.contains(column.jdbcType))
+        return (column.jdbcType == Types.NUMERIC
+                        || column.jdbcType == Types.DECIMAL
+                        || INTEGERS.contains(column.jdbcType))
                 && column.precision > 0
                 && roundsTo(known, column.scale, stored);
     }
@@ -162,7 +172,8 @@ final class ColumnRounding {
         try (Statement statement = connection.createStatement();
                 ResultSet empty = statement.executeQuery(query)) {
             ResultSetMetaData column = empty.getMetaData();
-            return new Column(column.getColumnType(1), column.getColumnTypeName(1), column.getPrecision(1), column.getScale(1));
+            return new Column(
+                    column.getColumnType(1), column.getColumnTypeName(1), column.getPrecision(1), column.getScale(1));
         }
     }
 }

@@ -14,8 +14,8 @@ import org.springframework.core.env.Environment;
  *
  * <ul>
  *   <li>Locker changes no version, collection or association, runs no callback, and restores nothing after the call.
- *   <li>Unless {@code locker.refresh-entities} is false, it copies a newer row into an entity that the method uses,
- *       and that has no version, unflushed change or load callback.
+ *   <li>Unless {@code locker.refresh-entities} is false, it copies a newer row into an entity that the method uses, and
+ *       that has no version, unflushed change or load callback.
  *   <li>Any other write that is certain to lose an update throws. Where Locker cannot tell, it warns.
  * </ul>
  */
@@ -45,13 +45,20 @@ public final class EntityRules {
 
     /** Takes consumers of the text and fields of each warning, and of each use of a deprecated default. */
     public EntityRules(
-            BiConsumer<String, String> warnings, BiConsumer<String, String> deprecations, ConfigurableListableBeanFactory beans, Environment environment) {
+            BiConsumer<String, String> warnings,
+            BiConsumer<String, String> deprecations,
+            ConfigurableListableBeanFactory beans,
+            Environment environment) {
         this.warnings = warnings;
         this.deprecations = deprecations;
         this.beans = beans;
         Binder properties = Binder.get(environment);
-        refreshEntities = properties.bind("locker.refresh-entities", Boolean.class).map(Optional::of).orElse(Optional.empty());
-        refreshVersioned = properties.bind("locker.refresh-versioned", Boolean.class).orElse(false);
+        refreshEntities = properties
+                .bind("locker.refresh-entities", Boolean.class)
+                .map(Optional::of)
+                .orElse(Optional.empty());
+        refreshVersioned =
+                properties.bind("locker.refresh-versioned", Boolean.class).orElse(false);
     }
 
     /** Starts to note which entities their own sessions write, because callers do that before a locked call. */

@@ -89,7 +89,8 @@ final class EntityScope {
             writeCheck.markCurrent(entity);
         } else if (entity.hasOptimisticLock()) {
             refreshVersioned(row);
-        } else if (rules.copiesColumns() && entity.changedColumns().isEmpty()
+        } else if (rules.copiesColumns()
+                && entity.changedColumns().isEmpty()
                 && !entity.hasLoadCallback()
                 && new ColumnCopy(row).apply(finder, writeCheck)) {
             rules.afterCopy(entity.describe());

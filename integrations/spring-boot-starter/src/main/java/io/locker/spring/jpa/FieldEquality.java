@@ -52,15 +52,18 @@ final class FieldEquality {
         if (one instanceof Set<?> set && other instanceof Set<?> second) {
             return set.size() == second.size() && containsAll(set, second);
         }
-        return one instanceof Collection<?> elements && other instanceof Collection<?> second
-                ? isSame(elements.toArray(), second.toArray())
-                : Objects.deepEquals(one, other);
+        if (one instanceof Collection<?> elements && other instanceof Collection<?> second) {
+            return isSame(elements.toArray(), second.toArray());
+        }
+        return Objects.deepEquals(one, other);
     }
 
     private boolean containsAll(Set<?> set, Set<?> wanted) {
         List<@Nullable Object> left = new ArrayList<>(set);
         for (Object each : wanted) {
-            var match = IntStream.range(0, left.size()).filter(at -> isSame(left.get(at), each)).findFirst();
+            var match = IntStream.range(0, left.size())
+                    .filter(at -> isSame(left.get(at), each))
+                    .findFirst();
             if (match.isEmpty()) {
                 return false;
             }
@@ -74,7 +77,9 @@ final class FieldEquality {
             for (Field field : type.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers())
                         && !(field.trySetAccessible()
-                                && isSame(ReflectionUtils.getField(field, one), ReflectionUtils.getField(field, other)))) {
+                                && isSame(
+                                        ReflectionUtils.getField(field, one),
+                                        ReflectionUtils.getField(field, other)))) {
                     return false;
                 }
             }
@@ -83,6 +88,8 @@ final class FieldEquality {
     }
 
     private static boolean isPlatformClass(Class<?> type) {
-        return type.isArray() || type.getName().startsWith("java.") || type.getName().startsWith("javax.");
+        return type.isArray()
+                || type.getName().startsWith("java.")
+                || type.getName().startsWith("javax.");
     }
 }

@@ -31,7 +31,8 @@ final class JsonText {
     }
 
     private static Object parse(String text) {
-        Iterator<String> tokens = TOKEN.matcher(text).results().map(MatchResult::group).iterator();
+        Iterator<String> tokens =
+                TOKEN.matcher(text).results().map(MatchResult::group).iterator();
         return value(tokens.next(), tokens);
     }
 

@@ -103,7 +103,8 @@ final class SessionListener {
         forEachFactory(beans, WrittenStates::track);
     }
 
-    private static void forEachFactory(ConfigurableListableBeanFactory beans, Consumer<SessionFactoryImplementor> action) {
+    private static void forEachFactory(
+            ConfigurableListableBeanFactory beans, Consumer<SessionFactoryImplementor> action) {
         for (String name : beans.getBeanNamesForType(EntityManagerFactory.class, false, false)) {
             if (beans.containsSingleton(name)
                     && !beans.isCurrentlyInCreation(name)

@@ -37,7 +37,10 @@ record StoredRow(LoadedEntity entity, boolean gone, Map<Attribute, @Nullable Obj
     @Nullable
     Object valueOf(int property) {
         var persister = entity.persister();
-        return build("e." + persister.getPropertyNames()[property], persister.getPropertyTypes()[property], entity.loadedValues()[property]);
+        return build(
+                "e." + persister.getPropertyNames()[property],
+                persister.getPropertyTypes()[property],
+                entity.loadedValues()[property]);
     }
 
     private @Nullable Object build(String path, Type type, @Nullable Object present) {
@@ -53,12 +56,8 @@ record StoredRow(LoadedEntity entity, boolean gone, Map<Attribute, @Nullable Obj
         for (int at = 0; at < types.length; at++) {
             Object old = present == null ? null : embedded.getPropertyValue(present, at, session);
             Object part = build(path + "." + embedded.getPropertyNames()[at], types[at], old);
-            parts[at] = part == null
-                    ? null
-                    : types[at].disassemble(part, session, entity.instance());
+            parts[at] = part == null ? null : types[at].disassemble(part, session, entity.instance());
         }
-        return Stream.of(parts).allMatch(Objects::isNull)
-                ? null
-                : type.assemble(parts, session, entity.instance());
+        return Stream.of(parts).allMatch(Objects::isNull) ? null : type.assemble(parts, session, entity.instance());
     }
 }

@@ -42,6 +42,8 @@ final class WrittenStates {
 
     /** The second-level cache hands out what other sessions have written. */
     static boolean mayBeWritten(LoadedEntity entity) {
-        return wasInserted(entity) || UPDATED.contains(entity.loadedValues()) || entity.persister().canReadFromCache();
+        return wasInserted(entity)
+                || UPDATED.contains(entity.loadedValues())
+                || entity.persister().canReadFromCache();
     }
 }
