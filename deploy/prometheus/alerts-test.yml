@@ -176,3 +176,35 @@ tests:
           - exp_labels: {job: shop, lock: sync, severity: warning}
             exp_annotations:
               summary: The job sync is overdue, has failed or has died. locker jobs shows its runs.
+  # The instance of "restarted" is down while the tick is missed, and "caught-up" runs its tick after the restart.
+  - interval: 1m
+    input_series:
+      - {series: 'locker_job_missed_age_seconds{job="shop",instance="a",lock="restarted"}', values: _x30 600+60x99}
+      - {series: 'locker_job_missed_age_seconds{job="shop",instance="a",lock="caught-up"}', values: _x44 600 NaN NaN}
+      - {series: 'locker_job_missed_age_seconds{job="shop",instance="a",lock="old"}', values: 9000+60x99}
+      - {series: 'locker_job_missed_age_seconds{job="shop",instance="a",lock="never"}', values: _x42 NaN NaN NaN NaN}
+    alert_rule_test:
+      - {alertname: LockerJobMissedTick, eval_time: 20m, exp_alerts: []}
+      - alertname: LockerJobMissedTick
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: shop, lock: restarted, severity: warning}
+            exp_annotations:
+              summary: The job restarted has missed a tick within the last hour. locker jobs lists the ticks.
+      - {alertname: LockerJobMissedTick, eval_time: 90m, exp_alerts: []}
+  # A short outage is silent, and so is a job that one instance can still read.
+  - interval: 1m
+    input_series:
+      - {series: 'locker_job_state{job="shop",instance="a",lock="export",state="died"}',
+         values: 0x17 NaN NaN NaN 0x18 NaN NaN NaN NaN NaN NaN}
+      - {series: 'locker_job_state{job="shop",instance="a",lock="report",state="died"}',
+         values: 0x39 NaN NaN NaN NaN NaN NaN}
+      - {series: 'locker_job_state{job="shop",instance="b",lock="report",state="died"}', values: 0x60}
+    alert_rule_test:
+      - {alertname: LockerJobStateUnreadable, eval_time: 20m, exp_alerts: []}
+      - alertname: LockerJobStateUnreadable
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: shop, lock: export, severity: warning}
+            exp_annotations:
+              summary: No instance can read the state of the job export. Check the backend with locker doctor.

@@ -68,6 +68,13 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The scheduler of Quarkus brings this parser. -->
+    <dependency>
+      <groupId>com.cronutils</groupId>
+      <artifactId>cron-utils</artifactId>
+      <version>9.2.1</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- Not "provided", because Quarkus warns of an annotation that it cannot find. The API alone starts nothing. -->
     <dependency>
       <groupId>org.eclipse.microprofile.health</groupId>

@@ -3,6 +3,8 @@ package io.locker.api;
 import io.locker.api.DistributedLock.LockedAction;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Work that several processes start, and that only one of them is to do. An instance only describes the job; it is
@@ -12,10 +14,24 @@ import java.time.Instant;
  * locker.job("nightly-report").runOncePer(Duration.ofHours(20), hold -> reports.sendAll());
  * }</pre>
  *
+ * <table class="striped">
+ * <caption>Which method to choose</caption>
+ * <tr><th scope="col">To</th><th scope="col">Call</th></tr>
+ * <tr><td>succeed once in a period, and let the next caller retry a failure</td><td>{@link #runOncePer}</td></tr>
+ * <tr><td>start at most once for each tick of a scheduler</td>
+ *     <td>{@link #runOnceFor(Instant, Instant, DistributedLock.LockedAction) runOnceFor}</td></tr>
+ * <tr><td>run out of turn, but never beside another run</td><td>{@link #runNow}</td></tr>
+ * <tr><td>see whether the job has run</td><td>{@link #inspect}, {@link #inspectSchedule}</td></tr>
+ * <tr><td>stop the job in all processes for a while</td><td>{@link #pause}, {@link #resume}</td></tr>
+ * <tr><td>retire the job</td><td>{@link #forget}</td></tr>
+ * </table>
+ *
+ * <p>In Spring Boot and Quarkus, annotate the scheduled method with {@code @LockedJob} instead.
+ *
  * <p>The work runs on the calling thread, under the exclusive lock that has the job's name. It receives the
  * {@link Hold}, and must not release it. Each run is recorded in the backend, in the same history as those of
  * {@code locker run}. A failure to record a run is written to the logger {@code io.locker.jobs}, and does not fail the
- * call.
+ * call. An open client keeps trying to record the end for an hour.
  *
  * <p>On a backend that cannot keep a value with a free lock, all methods that run work throw a
  * {@link NotPermittedException}. All methods may be called from any thread.
@@ -71,6 +87,9 @@ public interface DistributedJob {
      * even if its run fails or dies. Ticks are only compared with each other, and never with a clock. Old ticks are
      * remembered as ranges, so one that lies between two old ticks may be skipped although it never ran.
      *
+     * <p>A call that throws before the work has begun does not use the tick up. This client can retry at once, and
+     * others can as soon as this client has reached the backend again.
+     *
      * <p>This method does not wait for another run to end. If the backend cannot tell whether the lock's holder is
      * alive, it waits for that holder's next heartbeat, and at most for its lease.
      *
@@ -87,8 +106,8 @@ public interface DistributedJob {
 
     /**
      * Runs the work at most once for a tick, as the method without {@code nextTick} does, and records when the job is
-     * due again. The job is overdue if the next run is late by the time between the two ticks, but at least by a minute
-     * and at most by an hour.
+     * due again. The job is overdue if the next run is late by half the time between the two ticks, but at least by a
+     * minute and at most by an hour. The time counts from this call, however long the work takes.
      *
      * @param tick the time for which the run was scheduled
      * @param nextTick the following tick of the schedule
@@ -113,8 +132,43 @@ public interface DistributedJob {
     JobInfo inspect();
 
     /**
-     * Deletes the history of this job and the record of its ticks, so that a retired job does not become overdue. A
-     * success of {@link #runOncePer} still counts until its period ends.
+     * Reads the next tick, the missed ticks and the pause of this job, without taking a lock.
+     *
+     * @return the snapshot; the default implementation returns an empty one
+     * @throws BackendUnavailableException if the backend did not respond; a retry is safe
+     */
+    default JobScheduleInfo inspectSchedule() {
+        return new JobScheduleInfo(Optional.empty(), 0, List.of(), Optional.empty());
+    }
+
+    /**
+     * Pauses this job in all processes until {@link #resume} is called. {@code runOnceFor}, {@code runOncePer} and
+     * scheduled calls then skip the work, and the job neither misses ticks nor becomes overdue. A run that is starting
+     * or has started goes on, and {@link #runNow} still runs. Clients of version 5 and earlier ignore the pause.
+     *
+     * @return false if the job was already paused
+     * @throws InterruptedException if interrupted while another client updates the records
+     * @throws LockException if the backend failed or refused; the job may be paused, and a retry is safe
+     * @throws UnsupportedOperationException in the default implementation, which no job of a {@code Locker} uses
+     */
+    default boolean pause() throws InterruptedException {
+        throw new UnsupportedOperationException("This job cannot be paused. name=" + name());
+    }
+
+    /**
+     * Ends the pause of this job. The ticks that fell into the pause are not made up.
+     *
+     * @return false if the job was not paused, as in the default implementation
+     * @throws InterruptedException if interrupted while another client updates the records
+     * @throws LockException if the backend failed or refused; the pause may have ended, and a retry is safe
+     */
+    default boolean resume() throws InterruptedException {
+        return false;
+    }
+
+    /**
+     * Deletes the history of this job, its pause and the records of its ticks, so that a retired job does not become
+     * overdue. A success of {@link #runOncePer} still counts until its period ends.
      *
      * @return whether the job had recorded runs
      * @throws InterruptedException if interrupted while another client updates the records

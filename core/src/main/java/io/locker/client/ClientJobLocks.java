@@ -5,13 +5,14 @@ import io.locker.api.DistributedLock;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
+import io.locker.jobs.JobBacklog;
 import io.locker.jobs.JobClient;
 import io.locker.spi.Capabilities;
 import io.locker.spi.TimeSource;
 import java.util.List;
 
 /** Gives jobs access to the locks of a client. */
-record ClientJobLocks(LockClient client, boolean recoversFromOutages) implements JobClient {
+record ClientJobLocks(LockClient client, boolean recoversFromOutages, JobBacklog backlog) implements JobClient {
 
     @Override
     public DistributedLock lock(LockName name) {

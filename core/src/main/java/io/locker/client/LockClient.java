@@ -29,6 +29,7 @@ import io.locker.hold.HoldContext;
 import io.locker.hold.LocalDeadlockDetector;
 import io.locker.hold.LockFailureTranslator;
 import io.locker.hold.UnicodeValidation;
+import io.locker.jobs.JobBacklog;
 import io.locker.jobs.LockJob;
 import io.locker.merging.MergePointRegistry;
 import io.locker.service.ServiceConnector;
@@ -61,6 +62,7 @@ public final class LockClient implements AutoCloseable {
     private final ClaimReporter reporter;
     private final Acquirer acquirer;
     private final KeptLockSelector keptLocks;
+    private final JobBacklog jobBacklog;
     private final ClientLock.Services lockServices;
     private final JucLock.Registry reentrantLocks = new JucLock.Registry();
     private final AtomicReference<@Nullable ElectionRuntime> elections = new AtomicReference<>();
@@ -98,6 +100,7 @@ public final class LockClient implements AutoCloseable {
 
     private LockClient(Backend opened, ClientSettings settings, Function<ClientContext, PartitionRouter> routing) {
         context = new ClientContext(settings, opened.capabilities());
+        jobBacklog = new JobBacklog(context.time(), context.threads().workers());
         sessions = new SessionPool(context);
         router = routing.apply(context);
         backend = new ClientBackend(context, router, sessions);
@@ -222,7 +225,9 @@ public final class LockClient implements AutoCloseable {
     /** Returns a job. No I/O. */
     public DistributedJob job(LockName name) {
         return new LockJob(
-                new ClientJobLocks(this, router.any().recoversFromOutages()), name, AcquireOptions.defaults());
+                new ClientJobLocks(this, router.any().recoversFromOutages(), jobBacklog),
+                name,
+                AcquireOptions.defaults());
     }
 
     /** Returns a shard group. No I/O. */
@@ -346,6 +351,7 @@ public final class LockClient implements AutoCloseable {
 
     /** Ends all that could make a new claim, and returns the open sessions. */
     private List<SessionDriver> stopAcquiring(CallDeadline releaseBy) {
+        jobBacklog.close();
         keptLocks.close();
         acquirer.close();
         MergePointRegistry merging = mergePoints.get();

@@ -8,6 +8,8 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,6 +32,11 @@ public final class IntervalCondition implements RunCondition {
     private volatile String written = "";
     private volatile Seen seen = new Seen("", 0, false);
     private volatile Duration untilDue = Duration.ZERO;
+
+    /** The records of claims whose work has not begun. */
+    private final Set<String> abandoned = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean claiming;
 
     private record Seen(String text, long since, boolean own) {}
 
@@ -55,15 +62,26 @@ public final class IntervalCondition implements RunCondition {
         try (Hold hold = record.acquire()) {
             boolean due = check(hold.attached());
             if (due) {
+                claiming = true;
                 write(hold);
             }
             return due;
         }
     }
 
+    @Override
+    public void abandon() {
+        if (claiming) {
+            claiming = false;
+            abandoned.add(written);
+        }
+    }
+
     /** Slow writes before the work must not count towards the interval. */
     @Override
     public void workBegins() {
+        claiming = false;
+        abandoned.clear();
         seen = new Seen(written, client.time().nanos(), true);
     }
 
@@ -79,13 +97,13 @@ public final class IntervalCondition implements RunCondition {
     private void write(Hold hold) {
         String text = HEADER + hold.token() + " " + Instant.now().toEpochMilli();
         long now = client.time().nanos();
-        record.write(hold, text, JobRecord.retention(interval));
         written = text;
+        record.write(hold, text, JobRecord.retention(interval));
         seen = new Seen(text, now, true);
     }
 
     private boolean check(Optional<AttachedValue> stored) {
-        Duration left = stored.filter(value -> !value.text().isEmpty())
+        Duration left = stored.filter(value -> !value.text().isEmpty() && !abandoned.contains(value.text()))
                 .map(this::remaining)
                 .orElse(Duration.ZERO);
         untilDue = left;

@@ -31,6 +31,12 @@ public interface JobClient {
     /** Returns the options for a lock that is held only briefly. */
     AcquireOptions briefWait();
 
+    /** Returns false for a backend whose outages only a test can end. */
+    boolean recoversFromOutages();
+
+    /** Returns the backlog that all jobs of the client share. */
+    JobBacklog backlog();
+
     /** Returns the monotonic clock. */
     TimeSource time();
 

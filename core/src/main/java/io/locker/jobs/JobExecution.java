@@ -5,13 +5,18 @@ import io.locker.api.LockException;
 import io.locker.api.LockLostException;
 import io.locker.internal.concurrent.Uninterruptibly;
 import io.locker.internal.holding.LossCheck;
+import io.locker.jobs.LockJob.Work;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs Java code under a job's lock, and records how it ended. A failure to record is only logged. Not thread-safe. */
+/**
+ * Runs Java code under a job's lock, and records how it ended. A failure to record does not fail the run. Not
+ * thread-safe.
+ */
 final class JobExecution {
     private static final Logger LOG = System.getLogger("io.locker.jobs");
 
@@ -19,10 +24,8 @@ final class JobExecution {
     private final RecordedRun run;
     private final Hold hold;
 
-    /** A write to a record of the job. */
-    interface Write {
-        void send() throws InterruptedException;
-    }
+    /** The failure of the last write, if a retry may succeed. */
+    private @Nullable RuntimeException outage;
 
     JobExecution(JobClient client, RecordedRun run, Hold hold) {
         this.client = client;
@@ -31,10 +34,39 @@ final class JobExecution {
     }
 
     /** Runs the work, and then the release, which may discover that the hold was lost during the work. */
-    <X extends Throwable> void run(LockJob.Work<X> work, Runnable release) throws X {
-        attempt(() -> run.recordStart(hold.token()).ifPresent(this::warnIfDead));
+    <X extends Throwable> void run(Work<X> work, Runnable release) throws X {
+        recordStart();
+        Work<X> checked = held -> {
+            held.check();
+            work.run(held);
+        };
+        complete(checked, release);
+    }
+
+    /**
+     * Records the start of a claimed run. Takes the start back and throws if the hold is lost meanwhile, or if the
+     * backend fails and the run may be postponed: work that begins in an outage would soon lose its hold.
+     */
+    void start(BooleanSupplier mayPostpone) {
+        recordStart();
         try {
+            if (outage != null && mayPostpone.getAsBoolean()) {
+                throw outage;
+            }
             hold.check();
+        } catch (LockException e) {
+            client.backlog().owe(hold.name(), run::withdrawStart);
+            throw e;
+        }
+    }
+
+    private void recordStart() {
+        attempt(() -> run.recordStart(hold.token()).ifPresent(this::warnIfDead));
+    }
+
+    /** Runs the work and the release of a run whose start is recorded. */
+    <X extends Throwable> void complete(Work<X> work, Runnable release) throws X {
+        try {
             work.run(hold);
         } catch (Throwable failure) {
             finish(failure, release);
@@ -59,11 +91,11 @@ final class JobExecution {
         run.workEnded();
         LossCheck check = LossCheck.atEndOfWork(List.of(hold));
         Optional<String> known = check.failureOf(null, failure).map(JobExecution::className);
-        boolean recorded = recordEnd(known);
+        boolean recorded = attempt(end(known));
         release.run();
         Optional<Throwable> outcome = check.failureOf(null, failure);
         if (!recorded || !outcome.map(JobExecution::className).equals(known)) {
-            recordEnd(outcome.map(JobExecution::className));
+            sendOrOwe(end(outcome.map(JobExecution::className)));
         }
         if (outcome.orElse(null) instanceof LockLostException lost) {
             throw lost;
@@ -75,18 +107,35 @@ final class JobExecution {
         return failure.getClass().getName();
     }
 
-    private boolean recordEnd(Optional<String> exception) {
-        return attempt(() -> run.recordEnd(JobRun.Ending.EXITED, exception.isEmpty() ? 0 : 1, exception));
+    private JobWrite end(Optional<String> exception) {
+        return () -> run.recordEnd(JobRun.Ending.EXITED, exception.isEmpty() ? 0 : 1, exception);
+    }
+
+    private void sendOrOwe(JobWrite write) {
+        if (!attempt(write) && outage != null) {
+            client.backlog().owe(hold.name(), write);
+        }
+    }
+
+    /** Sends a write that follows the run. In an outage, the caller does not wait for yet another timeout. */
+    void sendAfterRun(JobWrite write) {
+        if (outage != null) {
+            client.backlog().owe(hold.name(), write);
+        } else {
+            sendOrOwe(write);
+        }
     }
 
     /** Writes even if the work has left the thread interrupted, and returns whether that succeeded. */
-    boolean attempt(Write write) {
+    boolean attempt(JobWrite write) {
+        outage = null;
         try {
             return Uninterruptibly.until(client.time(), client.time().nanos(), unused -> {
                 write.send();
                 return true;
             });
         } catch (LockException | IllegalStateException failedOrClosed) {
+            outage = JobBacklog.isTransient(failedOrClosed) ? failedOrClosed : null;
             warn(failedOrClosed);
             return false;
         }

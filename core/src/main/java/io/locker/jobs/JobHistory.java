@@ -1,5 +1,6 @@
 package io.locker.jobs;
 
+import io.locker.api.FencingToken;
 import io.locker.api.JobInfo;
 import io.locker.api.JobState;
 import io.locker.api.Liveness;
@@ -8,6 +9,7 @@ import io.locker.api.LockName;
 import io.locker.api.LockStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +26,14 @@ import java.util.stream.Stream;
  * @param runs the finished runs, the most recently finished first
  * @param running the unfinished runs, the oldest first; {@link JobReader} moves those that have died to {@code runs}
  * @param schedule how often the job is expected to run, if that is known
+ * @param status what the announced schedule adds; not stored here, set by {@link JobReader}, and not kept by copies
  */
-public record JobHistory(LockName job, List<JobRun> runs, List<JobStart> running, Optional<JobSchedule> schedule) {
+public record JobHistory(
+        LockName job,
+        List<JobRun> runs,
+        List<JobStart> running,
+        Optional<JobSchedule> schedule,
+        ScheduleStatus status) {
     /**
      * The maximum number of recent runs in a history. Together with one older success, they fit into a value even with
      * the longest names.
@@ -41,6 +49,11 @@ public record JobHistory(LockName job, List<JobRun> runs, List<JobStart> running
         running = List.copyOf(running);
     }
 
+    /** Creates a history without an announced schedule. */
+    public JobHistory(LockName job, List<JobRun> runs, List<JobStart> running, Optional<JobSchedule> schedule) {
+        this(job, runs, running, schedule, ScheduleStatus.NONE);
+    }
+
     /** Creates a history of finished runs, without a schedule. */
     public JobHistory(LockName job, List<JobRun> runs) {
         this(job, runs, List.of(), Optional.empty());
@@ -51,7 +64,7 @@ public record JobHistory(LockName job, List<JobRun> runs, List<JobStart> running
         if (!runs.isEmpty() && !runs.get(0).succeeded()) {
             return runs.get(0).state();
         }
-        if (schedule.filter(expected -> isOverdue(expected.overdueAfter())).isPresent()) {
+        if (isOverdue()) {
             return JobState.OVERDUE;
         }
         if (!running.isEmpty()) {
@@ -60,13 +73,35 @@ public record JobHistory(LockName job, List<JobRun> runs, List<JobStart> running
         return runs.isEmpty() ? JobState.UNKNOWN : JobState.SUCCEEDED;
     }
 
+    private boolean isOverdue() {
+        if (status.info().pause().isPresent()) {
+            return false;
+        }
+        return (running.isEmpty() && status.setsDeadline())
+                ? status.overdueRun().isPresent()
+                : schedule.filter(expected -> exceeds(expected.overdueAfter())).isPresent();
+    }
+
+    /** Returns why an overdue job is so, for people. The function formats a duration. */
+    public String whyOverdue(Function<Duration, String> format) {
+        return status.overdueRun()
+                .filter(due -> running.isEmpty())
+                .map(due -> "the run that was due at " + due.truncatedTo(ChronoUnit.SECONDS) + " has not started")
+                .orElseGet(() -> "no run has finished within "
+                        + format.apply(schedule.orElseThrow().overdueAfter()));
+    }
+
     /**
      * A job may take longer than its period, so a run hangs only if it also takes twice as long as each recorded
      * success. A run from far in the future was recorded with a wrong clock, and must not keep the job from being late.
      */
-    private boolean isOverdue(Duration limit) {
+    private boolean exceeds(Duration limit) {
         if (running.isEmpty()) {
-            return !runs.isEmpty() && runs.get(0).timing().sinceEnd().abs().compareTo(limit) > 0;
+            return !runs.isEmpty()
+                    && runs.get(0).timing().sinceEnd().abs().compareTo(limit) > 0
+                    && status.sinceResume()
+                            .map(time -> time.compareTo(limit) > 0)
+                            .orElse(true);
         }
         Duration age = running.get(0).age().abs();
         return age.compareTo(limit) > 0
@@ -85,13 +120,13 @@ public record JobHistory(LockName job, List<JobRun> runs, List<JobStart> running
     }
 
     /**
-     * Returns whether a lock with this name can store a history.
+     * Returns whether a lock with this name can store a history or an announced schedule.
      *
      * @param name the name of any lock
-     * @return true if the name has the suffix of a history
+     * @return true if the name has the suffix of such a record
      */
     public static boolean mayBeStoredIn(String name) {
-        return name.endsWith(JobRecordKind.RUNS.suffix());
+        return name.endsWith(JobRecordKind.RUNS.suffix()) || name.endsWith(JobRecordKind.SCHEDULE.suffix());
     }
 
     /**
@@ -146,6 +181,29 @@ public record JobHistory(LockName job, List<JobRun> runs, List<JobStart> running
                 .filter(start -> !run.isRunOf(start.holder(), start.token()))
                 .toList();
         return new JobHistory(job, all, others, schedule).trimmed(maxAge);
+    }
+
+    JobHistory withStatus(ScheduleStatus other) {
+        return new JobHistory(job, runs, running, schedule, other);
+    }
+
+    JobHistory without(String holder, FencingToken token) {
+        return new JobHistory(
+                job,
+                runs.stream().filter(run -> !run.isRunOf(holder, token)).toList(),
+                running.stream()
+                        .filter(start -> !start.died().isRunOf(holder, token))
+                        .toList(),
+                schedule);
+    }
+
+    boolean hasEndOf(long token) {
+        return runs.stream().anyMatch(run -> run.token().value() == token && run.ending() != JobRun.Ending.DIED);
+    }
+
+    boolean hasRunWith(long token) {
+        return Stream.concat(runs.stream().map(JobRun::token), running.stream().map(JobStart::token))
+                .anyMatch(each -> each.value() == token);
     }
 
     /** Returns a copy without old runs. The last success outlasts any number of failures, up to the maximum age. */

@@ -29,8 +29,13 @@ public final class JobHistoryStore {
         record = new JobRecord(client, job, JobRecordKind.RUNS);
     }
 
-    /** Returns the history, which has no runs if none is recorded. */
+    /** Returns the history with the status of the schedule. It has no runs if none is recorded. */
     public JobHistory read() {
+        return new JobReader(client::statusOf, client.backendHasClock()).withSchedule(readRuns());
+    }
+
+    /** Returns the history without the status of the schedule. */
+    JobHistory readRuns() {
         return new JobReader(client::statusOf, client.backendHasClock())
                 .historiesIn(List.of(record.inspect()))
                 .getOrDefault(JobHistory.lockOf(job), new JobHistory(job, List.of()));
@@ -86,6 +91,18 @@ public final class JobHistoryStore {
                 .isPresent()) {
             try (Hold hold = record.acquire()) {
                 write(hold, current(hold).with(schedule));
+            }
+        }
+    }
+
+    /** Removes this client's run with the given token, even if another client has recorded it as dead. */
+    void remove(FencingToken token) throws InterruptedException {
+        try (Hold hold = record.acquire()) {
+            JobHistory rest = current(hold).without(client.holder(), token);
+            if (rest.state() == JobState.UNKNOWN) {
+                hold.attach("", Duration.ZERO);
+            } else {
+                write(hold, rest);
             }
         }
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Reads job histories, and finds the runs that have died.
@@ -34,13 +35,84 @@ public final class JobReader {
     }
 
     /**
+     * Returns the jobs among locks that were just read, with the status of their schedules. Reads their other records
+     * unless those are among the locks.
+     *
+     * @param locks any locks
+     * @return each job under the name of the lock that stores its history or, if it has none, its schedule
+     */
+    public Map<LockName, JobHistory> jobsIn(List<LockInfo> locks) {
+        Map<LockName, JobHistory> jobs = historiesIn(locks);
+        List<LockName> announced = locks.stream()
+                .flatMap(lock -> scheduleIn(lock).stream())
+                .filter(schedule -> schedule.isAnnounced() || schedule.pause != null || schedule.missedCount > 0)
+                .map(schedule -> schedule.job)
+                .toList();
+        Map<LockName, LockInfo> records = new HashMap<>();
+        locks.forEach(lock -> records.put(lock.name(), lock));
+        readMissing(announced.stream().map(JobHistory::lockOf), records);
+        for (LockName job : announced) {
+            if (Optional.ofNullable(records.get(JobHistory.lockOf(job)))
+                    .flatMap(this::storedIn)
+                    .isEmpty()) {
+                jobs.put(JobRecordKind.SCHEDULE.lockOf(job), new JobHistory(job, List.of()));
+            }
+        }
+        readMissing(jobs.values().stream().flatMap(JobReader::scheduleLocksOf), records);
+        jobs.replaceAll((name, history) -> withScheduleAmong(records, history));
+        return jobs;
+    }
+
+    JobHistory withSchedule(JobHistory history) {
+        Map<LockName, LockInfo> records = new HashMap<>();
+        readMissing(scheduleLocksOf(history), records);
+        return withScheduleAmong(records, history);
+    }
+
+    private static Stream<LockName> scheduleLocksOf(JobHistory history) {
+        return Stream.of(JobRecordKind.SCHEDULE, JobRecordKind.TICKS).map(kind -> kind.lockOf(history.job()));
+    }
+
+    private void readMissing(Stream<LockName> names, Map<LockName, LockInfo> records) {
+        read(names.filter(name -> !records.containsKey(name)).toList())
+                .forEach(lock -> records.put(lock.info().name(), lock.info()));
+    }
+
+    private JobHistory withScheduleAmong(Map<LockName, LockInfo> records, JobHistory history) {
+        StartedTicks ticks = ticksIn(Optional.ofNullable(records.get(JobRecordKind.TICKS.lockOf(history.job()))));
+        return Optional.ofNullable(records.get(JobRecordKind.SCHEDULE.lockOf(history.job())))
+                .flatMap(this::scheduleIn)
+                .map(schedule -> history.withStatus(schedule.status(new TickEvidence(history, ticks))))
+                .orElse(history);
+    }
+
+    private Optional<AnnouncedSchedule> scheduleIn(LockInfo lock) {
+        return lock.value()
+                .filter(value -> JobRecordKind.SCHEDULE.isStoredIn(lock))
+                .flatMap(value -> AnnouncedScheduleCodec.decode(value, backendHasClock))
+                .filter(schedule -> JobRecordKind.SCHEDULE.lockOf(schedule.job).equals(lock.name()));
+    }
+
+    StartedTicks ticksOf(LockName job) {
+        return ticksIn(read(List.of(JobRecordKind.TICKS.lockOf(job))).stream()
+                .findFirst()
+                .map(LockStatus::info));
+    }
+
+    private static StartedTicks ticksIn(Optional<LockInfo> lock) {
+        return lock.flatMap(LockInfo::value)
+                .flatMap(value -> StartedTicks.decode(value.text()))
+                .orElseGet(StartedTicks::new);
+    }
+
+    /**
      * Returns the histories among locks that were just read. Reads the backend once more if a job has an unfinished
      * run, and twice if such a run has lost its lock.
      *
      * @param locks any locks
      * @return the histories by the names of the locks that store them
      */
-    public Map<LockName, JobHistory> historiesIn(List<LockInfo> locks) {
+    Map<LockName, JobHistory> historiesIn(List<LockInfo> locks) {
         Map<LockName, JobHistory> histories = new HashMap<>();
         locks.forEach(lock -> storedIn(lock).ifPresent(history -> histories.put(lock.name(), history)));
         Map<LockName, JobHistory> suspects = new HashMap<>();

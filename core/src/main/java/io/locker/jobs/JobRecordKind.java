@@ -15,7 +15,9 @@ public enum JobRecordKind {
     /** The ticks that have started. */
     TICKS("ticks"),
     /** The last run of a fixed rate or delay. */
-    INTERVAL("interval");
+    INTERVAL("interval"),
+    /** The announced and the missed ticks, and the pause. */
+    SCHEDULE("schedule");
 
     private final String word;
 

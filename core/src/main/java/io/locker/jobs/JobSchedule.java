@@ -19,8 +19,18 @@ public record JobSchedule(Duration period, Duration overdueAfter) {
 
     /** Returns the schedule of a job whose next run is due after the given time, and may be late by as much again. */
     public static JobSchedule dueIn(Duration time) {
-        Duration due = clamp(time, Duration.ZERO, JobRecord.UNTIL_REPLACED);
-        return new JobSchedule(Duration.ZERO, due.plus(clamp(due, SHORTEST_GRACE, LONGEST_GRACE)));
+        return dueIn(time, graceFor(time));
+    }
+
+    static JobSchedule dueIn(Duration time, Duration grace) {
+        return new JobSchedule(
+                Duration.ZERO,
+                clamp(time, Duration.ZERO, JobRecord.UNTIL_REPLACED).plus(grace));
+    }
+
+    /** Returns the given time, but at least a minute and at most an hour. */
+    public static Duration graceFor(Duration time) {
+        return clamp(time, SHORTEST_GRACE, LONGEST_GRACE);
     }
 
     /** Returns the schedule of a job that has no further tick. */

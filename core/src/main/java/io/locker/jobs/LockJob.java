@@ -6,9 +6,9 @@ import io.locker.api.DistributedLock.LockedAction;
 import io.locker.api.DurationText;
 import io.locker.api.Hold;
 import io.locker.api.JobInfo;
+import io.locker.api.JobScheduleInfo;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
-import io.locker.api.Waiting;
 import io.locker.internal.failure.LogThrottle;
 import io.locker.spi.Capability;
 import java.time.Duration;
@@ -23,6 +23,7 @@ public final class LockJob implements DistributedJob {
     private final LockName name;
     private final AcquireOptions options;
     private final JobHistoryStore history;
+    private final ScheduleStore schedules;
     private final LogThrottle clockWarnings = new LogThrottle();
 
     /**
@@ -42,6 +43,7 @@ public final class LockJob implements DistributedJob {
         this.name = name;
         this.options = options;
         history = new JobHistoryStore(client, name);
+        schedules = new ScheduleStore(client, name, history);
     }
 
     /** Returns the implementation of a job that a {@code Locker} has created. */
@@ -88,6 +90,9 @@ public final class LockJob implements DistributedJob {
                 schedule.ifPresent(current -> execution.attempt(() -> history.updateSchedule(current)));
                 return false;
             }
+            if (currentPause().isPresent()) {
+                return false;
+            }
             Work<X> remembered = held -> {
                 long startedAt = client.time().nanos();
                 work.run(held);
@@ -100,7 +105,8 @@ public final class LockJob implements DistributedJob {
 
     @Override
     public <X extends Exception> boolean runOnceFor(Instant tick, LockedAction<X> work) throws X, InterruptedException {
-        return runTick(onceFor(Objects.requireNonNull(tick, "tick"), tick), Optional::empty, work);
+        TickCondition condition = onceFor(Objects.requireNonNull(tick, "tick"), tick);
+        return runTick(condition, new RunAttempt(this, condition, Optional::empty), work);
     }
 
     @Override
@@ -110,24 +116,27 @@ public final class LockJob implements DistributedJob {
             throw new IllegalArgumentException(
                     "The next tick must be after this one. tick=" + tick + " nextTick=" + nextTick);
         }
-        return runTick(
-                onceFor(tick, nextTick), () -> Optional.of(JobSchedule.dueIn(Duration.between(tick, nextTick))), work);
+        TickCondition condition = onceFor(tick, nextTick);
+        TwoTicks ticks = new TwoTicks(
+                client,
+                new Tick(tick, Duration.between(tick, nextTick)),
+                client.time().nanos());
+        return runTick(condition, new RunAttempt(this, condition, ticks::schedule).announcing(ticks), work);
     }
 
     /** A program that ends after this call would never watch a dead holder for a whole lease. */
-    private <X extends Exception> boolean runTick(
-            TickCondition tick, Supplier<Optional<JobSchedule>> schedule, LockedAction<X> work)
+    private <X extends Exception> boolean runTick(TickCondition tick, RunAttempt attempt, LockedAction<X> work)
             throws X, InterruptedException {
         Work<X> body = Objects.requireNonNull(work, "work")::run;
-        return runIf(tick, schedule, body)
-                || (tick.wasLeftOpen()
-                        && tick.isDue()
-                        && client.expireDeadSessions(name)
-                        && runIf(tick, schedule, body));
+        if (attempt.run(body) == RunAttempt.Outcome.BUSY && tick.isDue() && client.expireDeadSessions(name)) {
+            attempt.run(body);
+        }
+        return attempt.hasBegun();
     }
 
     /**
-     * Runs the work if it is due and the lock is free, and returns whether it did. Does not wait for the lock.
+     * Runs the work if it is due and not paused, and the lock is free, and returns whether it did. Does not wait for
+     * the lock.
      *
      * @param schedule says when the job is due again, counted from the moment at which it is asked; empty to keep the
      *     recorded schedule
@@ -135,30 +144,7 @@ public final class LockJob implements DistributedJob {
     public <X extends Throwable> boolean runIf(
             RunCondition condition, Supplier<Optional<JobSchedule>> schedule, Work<X> work)
             throws X, InterruptedException {
-        requireSupport();
-        if (!condition.isDue()) {
-            return false;
-        }
-        AcquireOptions atOnce = options.waitAtMost(Duration.ZERO).waiting(Waiting.queue());
-        try (Hold hold = client.lock(name).tryAcquire(atOnce).orElse(null)) {
-            if (hold == null || !condition.claim()) {
-                return false;
-            }
-            JobExecution execution = execution(hold, schedule);
-            Work<X> announced = held -> {
-                condition.workBegins();
-                work.run(held);
-            };
-            execution.run(announced, () -> endAndRelease(condition, execution, hold));
-            return true;
-        }
-    }
-
-    private static void endAndRelease(RunCondition condition, JobExecution execution, Hold hold) {
-        if (hold.isValid()) {
-            execution.attempt(condition::runEnded);
-        }
-        hold.close();
+        return new RunAttempt(this, condition, schedule).run(work) == RunAttempt.Outcome.RAN;
     }
 
     /** Runs and records work under a hold of the job's lock that the caller has acquired, and will release. */
@@ -167,7 +153,7 @@ public final class LockJob implements DistributedJob {
         execution(hold, schedule).run(work, () -> {});
     }
 
-    private JobExecution execution(Hold hold, Supplier<Optional<JobSchedule>> schedule) {
+    JobExecution execution(Hold hold, Supplier<Optional<JobSchedule>> schedule) {
         return new JobExecution(client, newRun(schedule), hold);
     }
 
@@ -195,6 +181,23 @@ public final class LockJob implements DistributedJob {
         return history;
     }
 
+    ScheduleStore schedules() {
+        return schedules;
+    }
+
+    JobClient client() {
+        return client;
+    }
+
+    AcquireOptions options() {
+        return options;
+    }
+
+    /** Reads the pause of this job, with one request. */
+    public Optional<JobScheduleInfo.Pause> currentPause() {
+        return schedules.read().map(schedule -> schedule.pause);
+    }
+
     /** Returns whether the backend can keep a value with a free lock. */
     public boolean isSupported() {
         return client.backendHasClock() || client.capabilities().has(Capability.FIFO);
@@ -214,7 +217,30 @@ public final class LockJob implements DistributedJob {
     }
 
     @Override
+    public JobScheduleInfo inspectSchedule() {
+        return history.read().status().info();
+    }
+
+    @Override
+    public boolean pause() throws InterruptedException {
+        return pauseAs(client.holder());
+    }
+
+    /** Pauses this job in the name of a person, and returns false if it was already paused. */
+    public boolean pauseAs(String who) throws InterruptedException {
+        requireSupport();
+        return schedules.setPause(new JobScheduleInfo.Pause(who.replaceAll("\\R", " "), Instant.now()));
+    }
+
+    @Override
+    public boolean resume() throws InterruptedException {
+        requireSupport();
+        return schedules.setPause(null);
+    }
+
+    @Override
     public boolean forget() throws InterruptedException {
+        new JobRecord(client, name, JobRecordKind.SCHEDULE).deleteIfPresent();
         new JobRecord(client, name, JobRecordKind.TICKS).deleteIfPresent();
         new JobRecord(client, name, JobRecordKind.INTERVAL).deleteIfPresent();
         return history.delete();

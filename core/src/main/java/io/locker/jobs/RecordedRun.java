@@ -37,6 +37,11 @@ public final class RecordedRun {
         }
     }
 
+    /** Removes the start of a run whose work never began. */
+    void withdrawStart() throws InterruptedException {
+        history.remove(Objects.requireNonNull(grant));
+    }
+
     /** Notes the duration of the work. No I/O. */
     public void workEnded() {
         took = client.since(startedAt);

@@ -1,13 +1,21 @@
 package io.locker.jobs;
 
+import io.locker.api.FencingToken;
+
 /** Decides whether a scheduled call runs the job. Failures of the backend reach the caller. */
 public interface RunCondition {
 
     /** Returns whether the run seems due. Takes no lock, so a caller that skips cannot make another one skip. */
     boolean isDue();
 
+    /** Called before {@link #claim} with the token of the job's lock. No I/O. */
+    default void lockAcquired(FencingToken token) {}
+
     /** Checks again and, if the run is due, records that it has started. The caller holds the job's lock. */
     boolean claim() throws InterruptedException;
+
+    /** Called if the work will not begin under this hold, so that a claim does not use the run up. No I/O. */
+    void abandon();
 
     /** Called just before the work of a claimed run begins. No I/O. */
     default void workBegins() {}

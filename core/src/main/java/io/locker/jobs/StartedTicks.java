@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ticks for which a job has started, as sorted ranges of epoch milliseconds. The latest tick alone would not do:
@@ -18,13 +19,22 @@ import java.util.stream.Stream;
  *
  * <p>A range grows by the tick that its last run announced as the next one, and any other tick begins a new range.
  * Surplus ranges are joined and never dropped, so no tick starts twice.
+ *
+ * <p>The last entry may name the latest claim, as {@code 2^63-1,2^62+TICK,TOKEN}. Version 5 takes it for an empty range
+ * after all ticks, and keeps it.
  */
 final class StartedTicks {
     static final int MAX_RANGES = 32;
 
     private static final String HEADER = JobRecordKind.TICKS.header();
 
+    private static final long CLAIM_OFFSET = 1L << 62;
+
     private final List<Range> ranges = new ArrayList<>();
+    private @Nullable Claim claim;
+
+    /** A tick, and the token with which its claimant held the job's lock. */
+    record Claim(long tick, long token) {}
 
     private record Range(long first, long last, long next) {}
 
@@ -38,6 +48,39 @@ final class StartedTicks {
                 .filter(range -> range.first <= tick && tick <= range.last)
                 .map(Range::last)
                 .findFirst();
+    }
+
+    Optional<Claim> latestClaim() {
+        return Optional.ofNullable(claim);
+    }
+
+    Optional<Claim> claimOf(long tick) {
+        return latestClaim().filter(latest -> latest.tick == tick);
+    }
+
+    void setLatestClaim(Claim latest) {
+        claim = latest;
+    }
+
+    /** Removes a tick whose work has not begun, with its claim. */
+    void remove(long tick) {
+        List<Range> before = List.copyOf(ranges);
+        ranges.clear();
+        for (Range range : before) {
+            if (range.first < tick) {
+                ranges.add(range.last < tick ? range : new Range(range.first, tick - 1, tick));
+            }
+            if (range.last > tick) {
+                ranges.add(range.first > tick ? range : new Range(tick + 1, range.last, range.next));
+            }
+        }
+        if (claimOf(tick).isPresent()) {
+            claim = null;
+        }
+    }
+
+    boolean isEmpty() {
+        return ranges.isEmpty();
     }
 
     /** Adds a tick that is not contained yet. */
@@ -66,7 +109,9 @@ final class StartedTicks {
     }
 
     String encode() {
-        return ranges.stream()
+        Optional<Range> last =
+                latestClaim().map(latest -> new Range(Long.MAX_VALUE, CLAIM_OFFSET + latest.tick, latest.token));
+        return Stream.concat(ranges.stream(), last.stream())
                 .map(range -> range.first + "," + range.last + "," + range.next)
                 .collect(Collectors.joining(" ", HEADER, ""));
     }
@@ -85,7 +130,11 @@ final class StartedTicks {
                 if (fields.length != 3) {
                     return Optional.empty();
                 }
-                ticks.ranges.add(new Range(fields[0], fields[1], fields[2]));
+                if (fields[0] == Long.MAX_VALUE && fields[1] < Long.MAX_VALUE) {
+                    ticks.claim = new Claim(fields[1] - CLAIM_OFFSET, fields[2]);
+                } else {
+                    ticks.ranges.add(new Range(fields[0], fields[1], fields[2]));
+                }
             }
         } catch (NumberFormatException malformed) {
             return Optional.empty();

@@ -1,9 +1,11 @@
 package io.locker.jobs;
 
+import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.api.LockInfo.AttachedValue;
 import io.locker.api.LockName;
 import io.locker.internal.failure.LogThrottle;
+import io.locker.jobs.StartedTicks.Claim;
 import io.locker.spi.TimeSource;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -11,7 +13,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Lets one tick of a schedule start at most once. Not thread-safe. */
+/**
+ * Lets one tick of a schedule start at most once. Not thread-safe.
+ *
+ * <p>Only the client that wrote a claim can know that its work never began. So only that client withdraws a claim.
+ */
 public final class TickCondition implements RunCondition {
     private static final Logger LOG = System.getLogger("io.locker.jobs");
     private static final long SUSPICIOUS_LAG_MILLIS = 60_000;
@@ -22,11 +28,15 @@ public final class TickCondition implements RunCondition {
     private final LockName job;
     private final LogThrottle warnings;
     private final TimeSource time;
-    private boolean open;
+    private final JobBacklog backlog;
+    private Optional<Claim> own = Optional.empty();
+    private boolean written;
+    private Optional<Claim> latestSeen = Optional.empty();
 
     TickCondition(JobClient client, LockName job, Instant tick, Instant next, LogThrottle warnings) {
         this.warnings = warnings;
         time = client.time();
+        backlog = client.backlog();
         this.job = job;
         record = new JobRecord(client, job, JobRecordKind.TICKS);
         this.tick = tick.toEpochMilli();
@@ -35,12 +45,11 @@ public final class TickCondition implements RunCondition {
 
     @Override
     public boolean isDue() {
-        Optional<Long> startedUntil = decode(record.inspect().value()).endOfRangeWith(tick);
+        Optional<Long> startedUntil = check(record.inspect().value()).endOfRangeWith(tick);
         startedUntil
                 .filter(last -> last - tick > SUSPICIOUS_LAG_MILLIS && warnings.tryAcquire(time.nanos()))
                 .ifPresent(this::warnOfClocks);
-        open = startedUntil.isEmpty();
-        return open;
+        return startedUntil.isEmpty();
     }
 
     /** The record cannot show whose clock is right, and repeating the ticks would be the greater harm. */
@@ -52,23 +61,78 @@ public final class TickCondition implements RunCondition {
                         + Instant.ofEpochMilli(tick) + " startedUntil=" + Instant.ofEpochMilli(last));
     }
 
-    /** Returns whether the tick was due at the last check, and no claim has followed because the lock was held. */
-    public boolean wasLeftOpen() {
-        return open;
+    Instant tick() {
+        return Instant.ofEpochMilli(tick);
+    }
+
+    /** Returns the claim that the last check has found for this tick, if the record names it. */
+    Optional<Claim> rivalClaim() {
+        return latestSeen.filter(claim -> claim.tick() == tick);
+    }
+
+    /** Returns the claim of another tick that the record named before this one. */
+    Optional<Claim> replacedClaim() {
+        return latestSeen.filter(claim -> claim.tick() != tick);
+    }
+
+    @Override
+    public void lockAcquired(FencingToken token) {
+        own = Optional.of(new Claim(tick, token.value()));
+        written = false;
     }
 
     @Override
     public boolean claim() throws InterruptedException {
-        open = false;
         try (Hold hold = record.acquire()) {
-            StartedTicks started = decode(hold.attached());
+            StartedTicks started = check(hold.attached());
             if (started.contains(tick)) {
                 return false;
             }
             started.add(tick, next);
-            record.write(hold, started.encode(), JobRecord.retention(Duration.ofMillis(next - tick)));
+            own.ifPresent(started::setLatestClaim);
+            written = true;
+            write(hold, started);
             return true;
         }
+    }
+
+    @Override
+    public void abandon() {
+        if (written && own.isPresent()) {
+            backlog.abandon(job, own.get());
+            backlog.owe(job, this::withdraw);
+        }
+    }
+
+    /** Frees the tick for other clients. Any thread may call this method. */
+    private void withdraw() throws InterruptedException {
+        try (Hold hold = record.acquire()) {
+            StartedTicks started = decode(hold.attached());
+            if (removeAbandoned(started)) {
+                write(hold, started);
+            }
+        }
+    }
+
+    private boolean removeAbandoned(StartedTicks started) {
+        Optional<Claim> abandoned = started.latestClaim().filter(claim -> backlog.isAbandoned(job, claim));
+        abandoned.ifPresent(claim -> started.remove(claim.tick()));
+        return abandoned.isPresent();
+    }
+
+    private void write(Hold hold, StartedTicks started) {
+        if (started.isEmpty()) {
+            hold.attach("", Duration.ZERO);
+        } else {
+            record.write(hold, started.encode(), JobRecord.retention(Duration.ofMillis(next - tick)));
+        }
+    }
+
+    private StartedTicks check(Optional<AttachedValue> stored) {
+        StartedTicks started = decode(stored);
+        removeAbandoned(started);
+        latestSeen = started.latestClaim();
+        return started;
     }
 
     private StartedTicks decode(Optional<AttachedValue> stored) {

@@ -1,6 +1,7 @@
 package io.locker.cli.commands;
 
 import io.locker.api.FencingToken;
+import io.locker.api.JobScheduleInfo;
 import io.locker.api.JobState;
 import io.locker.api.Liveness;
 import io.locker.cli.support.Durations;
@@ -27,11 +28,12 @@ final class JobOutput {
     static String line(JobHistory history) {
         List<String> parts = new ArrayList<>();
         JobState state = history.state();
+        history.status().describePause(holder -> HolderText.who(holder, "")).ifPresent(parts::add);
         if (state == JobState.UNKNOWN) {
             parts.add("no recorded runs");
+            history.status().info().nextTick().ifPresent(tick -> parts.add("next tick at " + tick));
         } else if (state == JobState.OVERDUE) {
-            Duration limit = history.schedule().orElseThrow().overdueAfter();
-            parts.add("overdue: no run has finished within " + Durations.describe(limit));
+            parts.add("overdue: " + history.whyOverdue(Durations::describe));
         } else if (state != JobState.RUNNING) {
             parts.add(result(history.runs().get(0)));
         }
@@ -43,6 +45,7 @@ final class JobOutput {
             parts.add(
                     history.lastSuccess().map(run -> "last success " + ago(run)).orElse("no recorded success"));
         }
+        history.status().describeMisses().ifPresent(parts::add);
         return SafeText.of(history.job().value()) + "  " + String.join("; ", parts);
     }
 
@@ -57,7 +60,7 @@ final class JobOutput {
                 + (start.liveness() == Liveness.UNKNOWN ? ", liveness unknown" : "");
     }
 
-    /** Returns {@link #line}, and one more line for each run. */
+    /** Returns {@link #line}, and one more line for each run and each recent missed tick. */
     static String page(JobHistory history) {
         StringBuilder page = new StringBuilder(line(history));
         for (int i = history.running().size() - 1; i >= 0; i--) {
@@ -75,6 +78,7 @@ final class JobOutput {
             };
             page.append(row(run.timing().startedAt(), end + " on " + HolderText.who(run.holder(), ""), run.token()));
         }
+        history.status().info().missedTicks().forEach(missed -> page.append("\n  " + missed.tick() + "  missed"));
         return page.toString();
     }
 
@@ -89,6 +93,7 @@ final class JobOutput {
 
     static String json(JobHistory history) {
         Optional<JobSchedule> schedule = history.schedule();
+        JobScheduleInfo ticks = history.status().info();
         return new JsonObject()
                 .put("name", history.job().value())
                 .put("state", history.state().label())
@@ -103,6 +108,19 @@ final class JobOutput {
                         history.lastSuccess().map(run -> run.timing().sinceEnd().toMillis()))
                 .put("running", history.running().stream().map(JobOutput::json).toList())
                 .put("runs", history.runs().stream().map(JobOutput::json).toList())
+                .put("nextTick", ticks.nextTick().map(Instant::toString))
+                .put("missedCount", ticks.missedCount())
+                .put(
+                        "missedTicks",
+                        ticks.missedTicks().stream()
+                                .map(missed -> missed.tick().toString())
+                                .toList())
+                .put(
+                        "paused",
+                        ticks.pause()
+                                .map(pause -> new JsonObject()
+                                        .put("by", pause.by())
+                                        .put("at", pause.at().toString())))
                 .toString();
     }
 

@@ -1,9 +1,11 @@
 package io.locker.cli.commands;
 
 import io.locker.Locker;
+import io.locker.api.JobState;
 import io.locker.api.Liveness;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
+import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.Durations;
 import io.locker.cli.support.ExitCode;
@@ -24,7 +26,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code locker jobs}: lists the recorded runs of jobs, and checks for monitoring that they have succeeded. */
+/**
+ * {@code locker jobs}: lists the recorded runs of jobs, pauses jobs, and checks for monitoring that they have
+ * succeeded.
+ */
 @Command(
         name = "jobs",
         description = "Shows the state and the runs of the jobs that locker run and Java programs have recorded.",
@@ -49,6 +54,12 @@ final class JobsCommand implements Callable<Integer> {
     @Option(names = "--forget", description = "Delete the recorded runs of the named jobs.")
     boolean forget;
 
+    @Option(names = "--pause", description = "Skip the scheduled runs of the named jobs on all machines.")
+    boolean pause;
+
+    @Option(names = "--resume", description = "End the pause of the named jobs.")
+    boolean resume;
+
     @Parameters(paramLabel = "NAME", description = "The jobs whose runs to list. Default: one line for every job.")
     List<String> names = new ArrayList<>();
 
@@ -56,6 +67,9 @@ final class JobsCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         List<LockName> jobs =
                 names.stream().map(LockNames::checked).map(LockName::new).toList();
+        if (pause || resume) {
+            return steer(jobs);
+        }
         if (forget) {
             forget(jobs);
             return ExitCode.OK;
@@ -65,7 +79,12 @@ final class JobsCommand implements Callable<Integer> {
         List<JobHistory> histories = read(jobs);
         print(histories, jobs.isEmpty() || check || limit != null);
         if (check || limit != null) {
-            return check(histories, limit);
+            // A job that only waits for its first tick fails no check, unless it is named.
+            return check(
+                    histories.stream()
+                            .filter(job -> !jobs.isEmpty() || job.state() != JobState.UNKNOWN)
+                            .toList(),
+                    limit);
         }
         if (histories.isEmpty() && Terminal.isTerminal()) {
             where.reportNone("recorded jobs");
@@ -109,7 +128,7 @@ final class JobsCommand implements Callable<Integer> {
             }
         });
         JobReader reader = new JobReader(locker::statusOf, locker.capabilities().has(Capability.STORE_TIME));
-        return reader.historiesIn(locker.inspectAll(candidates)).values().stream()
+        return reader.jobsIn(locker.inspectAll(candidates)).values().stream()
                 .sorted(Comparator.comparing(JobHistory::job))
                 .toList();
     }
@@ -143,6 +162,34 @@ final class JobsCommand implements Callable<Integer> {
         }
         complaints.forEach(Terminal::say);
         return complaints.isEmpty() ? ExitCode.OK : ExitCode.UNEXPECTED;
+    }
+
+    private int steer(List<LockName> jobs) throws InterruptedException {
+        if (jobs.isEmpty() || (pause && resume) || forget || json || check || succeededWithin != null) {
+            throw CommandException.usage("--pause and --resume require a job name, and take no option but --at.");
+        }
+        try (Locker locker = where.open()) {
+            for (LockName name : jobs) {
+                LockJob job = LockJob.of(locker.job(name.value()));
+                if (pause) {
+                    pause(job);
+                } else {
+                    Terminal.say((job.resume() ? "The job was resumed." : "The job is not paused.") + " name=" + name);
+                }
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    private static void pause(LockJob job) throws InterruptedException {
+        JobHistory before = job.history().read();
+        boolean paused = job.pauseAs(System.getProperty("user.name") + "@" + CliLockerFactory.holder());
+        Terminal.say((paused ? "The job is paused." : "The job was already paused.")
+                + " A run in progress goes on, and older clients (version 5 and earlier) ignore the pause. name="
+                + job.name());
+        if (before.state() == JobState.UNKNOWN && !before.status().setsDeadline()) {
+            Terminal.say("The job has no recorded runs and no schedule; check its name. name=" + job.name());
+        }
     }
 
     private void forget(List<LockName> jobs) throws InterruptedException {

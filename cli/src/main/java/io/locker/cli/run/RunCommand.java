@@ -2,6 +2,7 @@ package io.locker.cli.run;
 
 import io.locker.Locker;
 import io.locker.api.Hold;
+import io.locker.api.JobScheduleInfo;
 import io.locker.api.LockLostException;
 import io.locker.api.NotPermittedException;
 import io.locker.cli.run.RunEvent.Signalled;
@@ -9,6 +10,7 @@ import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.Durations;
 import io.locker.cli.support.ExitCode;
+import io.locker.cli.support.SafeText;
 import io.locker.cli.support.Terminal;
 import io.locker.cli.support.WaitAndRetryPolicy;
 import io.locker.jobs.JobRun.Ending;
@@ -86,7 +88,7 @@ public final class RunCommand {
         OncePer once = period == null ? null : oncePer(locker, period);
         recorder.requireSupport();
         try (Hold hold = new LockAcquirer(target, options, events, retryDeadline).take(signals)) {
-            if (once == null || !isDone(hold, once)) {
+            if (once == null || !(isDone(hold, once) || isPaused(locker))) {
                 return runUnder(hold, command, once, recorder);
             }
         }
@@ -126,6 +128,16 @@ public final class RunCommand {
                     + Durations.describe(TerminationSchedule.greatest(age.get(), Duration.ZERO)));
         }
         return age.isPresent();
+    }
+
+    private boolean isPaused(Locker locker) {
+        Optional<JobScheduleInfo.Pause> pause =
+                LockJob.of(locker.job(options.name().value())).currentPause();
+        if (pause.isPresent() && !options.care().quiet()) {
+            Terminal.say("Not run: the job is paused until locker jobs --resume. name=" + options.name() + " by="
+                    + SafeText.of(pause.get().by()) + " at=" + pause.get().at());
+        }
+        return pause.isPresent();
     }
 
     private int runUnder(Hold hold, List<String> command, @Nullable OncePer once, RunRecorder recorder)

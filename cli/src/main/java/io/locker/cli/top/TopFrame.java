@@ -180,6 +180,13 @@ public final class TopFrame {
                         .toList(),
                 "running job",
                 this::job);
+        addList(
+                lines,
+                all.jobs().stream()
+                        .filter(job -> job.isPaused() && !job.needsAttention() && !job.running())
+                        .toList(),
+                "paused job",
+                this::job);
     }
 
     private String job(JobStatus job) {

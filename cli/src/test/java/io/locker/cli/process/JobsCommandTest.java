@@ -77,6 +77,24 @@ final class JobsCommandTest extends CommandTest {
         }
     }
 
+    @Test
+    void aPausedJobIsSkippedAndShownUntilItIsResumed() {
+        assertThat(output(0, "run", "--history", "other", "--", "true")).isEmpty();
+        TestProcess pause = locker("jobs", "--pause", "job");
+        assertThat(pause.exitCode()).isZero();
+        assertThat(pause.err()).contains("older clients", "check its name");
+
+        assertThat(output(0, "run", "--once-per", "1h", "job", "--", "echo", "ran"))
+                .isEmpty();
+        assertThat(output(0, "jobs", "--check")).startsWith("job  paused by " + System.getProperty("user.name"));
+        assertThat(output(0, "jobs", "--json", "job")).contains("\"missedCount\":0", "\"paused\":{\"by\":");
+        assertThat(output(0, "top", "--once")).contains("paused by").doesNotContain("~schedule");
+
+        assertThat(output(0, "jobs", "--resume", "job")).isEmpty();
+        assertThat(output(0, "run", "--once-per", "1h", "job", "--", "echo", "ran"))
+                .isEqualTo("ran\n");
+    }
+
     private String output(int exitCode, String... arguments) {
         TestProcess process = locker(arguments);
         assertThat(process.exitCode()).as(process::err).isEqualTo(exitCode);

@@ -29,6 +29,7 @@ public final class RunningCalls {
     private final TimeSource time;
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Long> deadline = new CompletableFuture<>();
+    private final Set<CompletableFuture<?>> writes = ConcurrentHashMap.newKeySet();
     private volatile boolean finished;
 
     /** One running call. */
@@ -106,6 +107,13 @@ public final class RunningCalls {
         return call;
     }
 
+    /** Lets the shutdown wait, within its limit, for a write that a call has left behind. It needs no lock. */
+    @SuppressWarnings("CollectionUndefinedEquality") // a future equals only itself
+    public void awaitAtShutdown(CompletableFuture<?> write) {
+        writes.add(write);
+        CompletableFuture<?> unused = write.thenRun(() -> writes.remove(write));
+    }
+
     /** Returns whether the shutdown has begun. */
     public boolean isStopping() {
         return deadline.isDone();
@@ -118,7 +126,9 @@ public final class RunningCalls {
 
     /** Waits until no call runs, or the limit has passed. Does not wait unless the shutdown has begun. */
     public void await() {
-        awaitUntil(deadline.getNow(time.nanos()));
+        long end = deadline.getNow(time.nanos());
+        awaitUntil(end);
+        boolean unused = time.await(end, CompletableFuture.allOf(writes.toArray(CompletableFuture<?>[]::new)));
     }
 
     private void awaitUntil(long end) {

@@ -2,6 +2,7 @@ package io.locker.micrometer;
 
 import io.locker.api.DistributedJob;
 import io.locker.api.JobInfo;
+import io.locker.api.JobScheduleInfo;
 import io.locker.api.JobState;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Shows the state of jobs as gauges, whichever process runs them. The tag {@code lock} is the job's name.
@@ -24,6 +26,11 @@ import java.util.concurrent.TimeUnit;
  *   <li>{@code locker.job.state} is 1 for the job's present {@code state}, and 0 for the others.
  *   <li>{@code locker.job.success.age} is the time in seconds since the last success ended.
  *   <li>{@code locker.job.failure} is 1 while the job has failed; its tag {@code exception} has the class name.
+ *   <li>{@code locker.job.missed} is the number of missed ticks.
+ *   <li>{@code locker.job.missed.age} is the time in seconds since a tick was last missed.
+ *   <li>{@code locker.job.paused} is 1 while the job is paused, and otherwise 0.
+ *   <li>{@code locker.job.pause.start} is the start of a pause in seconds since 1970; its tag {@code by} says who
+ *       paused.
  * </ul>
  *
  * <p>Reading a gauge reads all jobs from the backend, at most every five seconds and on another thread. The gauges wait
@@ -73,6 +80,8 @@ public final class JobMetrics {
     private final class WatchedJob {
         private final DistributedJob job;
         private final MultiGauge failure;
+        private final MultiGauge pauseStart;
+        private volatile Optional<JobScheduleInfo> schedule = Optional.empty();
         private volatile Optional<JobInfo> info = Optional.empty();
 
         WatchedJob(DistributedJob job) {
@@ -93,6 +102,40 @@ public final class JobMetrics {
                     .baseUnit("seconds")
                     .tags(tags)
                     .register(registry);
+            pauseStart = MultiGauge.builder("locker.job.pause.start")
+                    .description("When the job was paused")
+                    .baseUnit("seconds")
+                    .tags(tags)
+                    .register(registry);
+            registerSchedule(tags);
+        }
+
+        private void registerSchedule(Tags tags) {
+            Gauge.builder("locker.job.missed", () -> ofSchedule(known -> (double) known.missedCount()))
+                    .description("Ticks that did not start")
+                    .tags(tags)
+                    .register(registry);
+            Gauge.builder("locker.job.missed.age", () -> ofSchedule(WatchedJob::secondsSinceMiss))
+                    .description("Time since the job last missed a tick")
+                    .baseUnit("seconds")
+                    .tags(tags)
+                    .register(registry);
+            Gauge.builder(
+                            "locker.job.paused",
+                            () -> ofSchedule(known -> known.pause().isPresent() ? 1.0 : 0.0))
+                    .description("Whether the job is paused")
+                    .tags(tags)
+                    .register(registry);
+        }
+
+        private double ofSchedule(Function<JobScheduleInfo, Double> value) {
+            return current().flatMap(readable -> schedule).map(value).orElse(Double.NaN);
+        }
+
+        private static double secondsSinceMiss(JobScheduleInfo known) {
+            return known.missedTicks().isEmpty()
+                    ? Double.NaN
+                    : known.missedTicks().get(0).age().toMillis() / 1000.0;
         }
 
         private double isIn(JobState state) {
@@ -115,6 +158,7 @@ public final class JobMetrics {
             Optional<JobInfo> read;
             try {
                 read = Optional.of(job.inspect());
+                schedule = Optional.of(job.inspectSchedule());
             } catch (LockException | IllegalStateException failedOrClosed) {
                 read = Optional.empty();
             }
@@ -124,7 +168,16 @@ public final class JobMetrics {
                     .limit(1)
                     .<MultiGauge.Row<?>>map(reason -> MultiGauge.Row.of(Tags.of("exception", reason), 1))
                     .toList());
+            pauseStart.register(schedule.flatMap(JobScheduleInfo::pause).stream()
+                    .<MultiGauge.Row<?>>map(pause -> MultiGauge.Row.of(Tags.of("by", pause.by()), this::startOfPause))
+                    .toList());
             info = read;
+        }
+
+        private double startOfPause() {
+            return schedule.flatMap(JobScheduleInfo::pause)
+                    .map(pause -> pause.at().toEpochMilli() / 1000.0)
+                    .orElse(Double.NaN);
         }
     }
 }

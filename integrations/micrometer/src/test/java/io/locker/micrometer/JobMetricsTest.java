@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
+import io.locker.LockerOptions;
 import io.locker.api.DistributedJob;
 import io.locker.api.Hold;
 import io.locker.testkit.Await;
@@ -12,6 +13,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MockClock;
 import io.micrometer.core.instrument.simple.SimpleConfig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -50,5 +52,28 @@ class JobMetricsTest {
             assertThat(registry.get("locker.job.success.age").gauge().value()).isBetween(0.0, 600.0);
         }
         awaitState("failed", Double.NaN);
+    }
+
+    @Test
+    void theGaugesShowMissedTicksAndWhoPausedTheJob() throws InterruptedException {
+        try (Locker locker = Locker.open(
+                "memory:" + UUID.randomUUID(), LockerOptions.defaults().withHolder("ann"))) {
+            DistributedJob job = locker.job("report");
+            try (Hold hold = locker.lock("report~schedule").acquire()) {
+                hold.attach("locker schedule/1 report\nclock 9000 0\ntick 1000 1000", Duration.ofHours(1));
+            }
+            job.pause();
+            new JobMetrics(registry).watch(job);
+            awaitState("unknown", 1.0);
+
+            assertThat(registry.get("locker.job.missed").gauge().value()).isOne();
+            assertThat(registry.get("locker.job.missed.age").gauge().value()).isBetween(7.0, 600.0);
+            assertThat(registry.get("locker.job.paused").gauge().value()).isOne();
+            assertThat(registry.get("locker.job.pause.start")
+                            .tag("by", "ann")
+                            .gauge()
+                            .value())
+                    .isPositive();
+        }
     }
 }

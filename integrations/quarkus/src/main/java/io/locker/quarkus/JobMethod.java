@@ -1,56 +1,70 @@
 package io.locker.quarkus;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.locker.Locker;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
-import io.locker.jobs.JobSchedule;
-import io.locker.jobs.LockJob;
-import io.locker.jobs.RunCondition;
+import io.locker.jobs.ScheduledJob;
 import io.quarkus.scheduler.Scheduled;
-import io.quarkus.scheduler.ScheduledExecution;
-import io.quarkus.scheduler.Trigger;
 import jakarta.enterprise.util.AnnotationLiteral;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A method with its validated {@link LockedJob} annotation. Only this class needs the scheduler of Quarkus. */
+/** A method with its validated {@link LockedJob} annotation. */
 final class JobMethod {
-    private final String methodName;
+    private final Method method;
+    private final LockedJob job;
+    private final Optional<Duration> defaultWaitTime;
     private final LockedMethod locked;
-    private final LockName name;
-    private final boolean hasCron;
-
-    @GuardedBy("this")
-    private @Nullable RunCondition interval;
-
-    /** What a call of the scheduler says about the job. */
-    record Firing(RunCondition condition, Supplier<Optional<JobSchedule>> schedule) {}
+    private final Optional<Duration> overdueAfter;
+    private final Duration catchUp;
 
     /** Throws an {@link IllegalArgumentException} that names the method if the annotation cannot be honoured. */
     JobMethod(Method method, LockedJob job, Optional<Duration> defaultWaitTime) {
-        methodName = method.getName();
-        locked = new LockedMethod(method, new AsLocked(job), defaultWaitTime);
+        this.method = method;
+        this.job = job;
+        this.defaultWaitTime = defaultWaitTime;
+        locked = new LockedMethod(
+                method,
+                new AsLocked(job),
+                defaultWaitTime,
+                () -> new NameTemplate(job.value(), method.getDeclaringClass()));
         require(
                 method.getParameterCount() == 1
                         && method.getParameterTypes()[0].getName().equals("io.quarkus.scheduler.ScheduledExecution"),
                 "A @LockedJob method must have one parameter, a ScheduledExecution, which says which tick is due.");
         require(method.getReturnType() == void.class, "A @LockedJob method must return void.");
-        require(!job.value().contains("{"), "The name of a @LockedJob must not contain a placeholder.");
+        require(
+                !dependsOnBean() || !Modifier.isStatic(method.getModifiers()),
+                "The name of a static @LockedJob method must not contain a placeholder.");
         require(!method.isAnnotationPresent(Locked.class), "A @LockedJob method must not also be @Locked.");
         Scheduled[] schedules = method.getAnnotationsByType(Scheduled.class);
-        require(schedules.length > 0, "A @LockedJob method must be @Scheduled; otherwise use Locker.job.");
-        hasCron = Stream.of(schedules).allMatch(each -> each.every().isEmpty());
+        require(
+                schedules.length > 0,
+                "A @LockedJob method must be @Scheduled; for a method that other code calls, use"
+                        + " @Locked(onBusy = SKIP), and for another scheduler, Locker.job.");
+        boolean hasCron = Stream.of(schedules).allMatch(each -> each.every().isEmpty());
         require(
                 hasCron || (schedules.length == 1 && schedules[0].cron().isEmpty()),
                 "A @LockedJob method with every must have no other schedule.");
-        name = LockName.encode(job.value());
+        overdueAfter = time("overdueAfter", job.overdueAfter());
+        catchUp = time("catchUp", job.catchUp()).orElse(Duration.ZERO);
+        require(
+                catchUp.isZero()
+                        || (hasCron
+                                && Stream.of(schedules)
+                                        .allMatch(each -> each.skipExecutionIf() == Scheduled.Never.class)),
+                "catchUp needs a cron schedule without skipExecutionIf.");
+    }
+
+    private Optional<Duration> time(String attribute, String text) {
+        try {
+            return Settings.parseDuration(attribute, text).map(time -> ScheduledJob.checkTime(attribute, time));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(e.getMessage() + " method=" + locked, e);
+        }
     }
 
     private void require(boolean condition, String message) {
@@ -59,46 +73,30 @@ final class JobMethod {
         }
     }
 
-    LockedMethod locked() {
-        return locked;
+    Method method() {
+        return method;
     }
 
-    LockJob jobOn(Locker locker) {
-        return LockJob.of(locker.job(name.value())).withOptions(locked.options());
+    Optional<Duration> overdueAfter() {
+        return overdueAfter;
     }
 
-    /** Returns empty for a direct call, which passes null or the execution of another method. */
-    Optional<Firing> firingOf(@Nullable Object argument, LockJob job) {
-        if (!(argument instanceof ScheduledExecution execution)) {
-            return Optional.empty();
-        }
-        Trigger trigger = execution.getTrigger();
-        String caller = trigger.getMethodDescription();
-        if (caller != null && !caller.endsWith("#" + methodName)) {
-            return Optional.empty();
-        }
-        Instant tick = execution.getScheduledFireTime();
-        RunCondition condition = hasCron
-                ? job.onceFor(tick, Objects.requireNonNullElse(trigger.getNextFireTime(), tick))
-                : intervalOf(trigger, job);
-        return Optional.of(new Firing(condition, () -> Optional.of(scheduleOf(trigger))));
+    Duration catchUp() {
+        return catchUp;
     }
 
-    /** The trigger has resolved the annotation's property expressions. It may fire again between two reads. */
-    private synchronized RunCondition intervalOf(Trigger trigger, LockJob job) {
-        while (interval == null) {
-            Instant previous = trigger.getPreviousFireTime();
-            Instant next = trigger.getNextFireTime();
-            if (previous.equals(trigger.getPreviousFireTime())) {
-                interval = job.every(Duration.between(previous, next), false);
-            }
-        }
-        return interval;
+    boolean dependsOnBean() {
+        return job.value().contains("{");
     }
 
-    private static JobSchedule scheduleOf(Trigger trigger) {
-        Instant next = trigger.getNextFireTime();
-        return next == null ? JobSchedule.neverDue() : JobSchedule.dueIn(Duration.between(Instant.now(), next));
+    /** Returns the name of the job. The bean may be null unless the name depends on it. */
+    LockName nameOf(@Nullable Object bean) {
+        return locked.lockName(new Object[] {bean});
+    }
+
+    /** Returns the method as one that locks the given name. */
+    LockedMethod locking(LockName name) {
+        return new LockedMethod(method, new AsLocked(job), defaultWaitTime, () -> new NameTemplate(name));
     }
 
     /** The annotation that gives a job its lock. */
@@ -132,7 +130,7 @@ final class JobMethod {
 
         @Override
         public OnBusy onBusy() {
-            return OnBusy.THROW;
+            return job.onBusy();
         }
 
         @Override

@@ -18,7 +18,7 @@ import java.lang.annotation.Target;
  *   <li>With {@code cron}, each tick starts at most once, even if the clocks differ or the run fails.
  *   <li>With {@code every}, one instance keeps the interval. If it stops, another takes over within two intervals.
  *   <li>Runs never overlap. A scheduled call that finds the job running or done returns at once. If the backend cannot
- *       be reached, it throws.
+ *       be reached, it throws, and is repeated for up to an hour, but not past the next tick.
  *   <li>A direct call passes null. It waits for the lock, runs, and uses up no tick.
  * </ul>
  *
@@ -30,11 +30,31 @@ import java.lang.annotation.Target;
 @Target({ElementType.METHOD, ElementType.TYPE})
 public @interface LockedJob {
 
-    /** {@return the name of the job and of its lock} */
+    /**
+     * {@return the name of the job and of its lock, which may use getters of the bean as in {@code report/{tenant}}}
+     */
     @Nonbinding
     String value();
 
     /** {@return the time after which the hold is lost; by default, unlimited} */
     @Nonbinding
     String maxHold() default "";
+
+    /** {@return what a direct call does if the job is running: {@code THROW} after its wait, or {@code SKIP}} */
+    @Nonbinding
+    OnBusy onBusy() default OnBusy.THROW;
+
+    /**
+     * {@return how old a missed tick may be, such as {@code 6h}, for a starting instance to run it; by default, none is
+     * made up} Only the latest tick of a {@code cron} schedule runs, and only if it was announced and not in a pause.
+     */
+    @Nonbinding
+    String catchUp() default "";
+
+    /**
+     * {@return how long after a tick without a run the job is overdue} The default is half the time until the following
+     * tick, or a whole interval of {@code every}, but at least a minute and at most an hour.
+     */
+    @Nonbinding
+    String overdueAfter() default "";
 }

@@ -1,19 +1,16 @@
 package io.locker.quarkus;
 
 import io.locker.Locker;
+import io.locker.api.Hold;
+import io.locker.api.LockName;
 import io.locker.internal.holding.RunningCalls;
-import io.locker.jobs.LockJob;
+import io.locker.jobs.RunOffer;
 import jakarta.annotation.Priority;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;
-import jakarta.inject.Singleton;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
-import java.lang.reflect.Method;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link LockedJob}: decides whether a call runs, records it, and leaves the rest to {@link Locked}. */
@@ -21,17 +18,9 @@ import org.jspecify.annotations.Nullable;
 @Interceptor
 @Priority(Interceptor.Priority.PLATFORM_BEFORE + 189)
 final class LockedJobInterceptor {
-    private final Provider<Locker> locker;
-    private final Settings settings;
     private final CurrentHolds current;
     private final LockedInterceptor locking;
-    private final Methods methods;
-
-    /** The state of a job must outlive its interceptor, which the container creates for each bean instance. */
-    @Singleton
-    static final class Methods {
-        private final Map<Method, JobMethod> parsed = new ConcurrentHashMap<>();
-    }
+    private final ScheduledJobs jobs;
 
     @Inject
     LockedJobInterceptor(
@@ -39,48 +28,42 @@ final class LockedJobInterceptor {
             Settings settings,
             CurrentHolds current,
             TransactionHolds transaction,
-            Methods methods) {
-        this.locker = locker;
-        this.settings = settings;
+            ScheduledJobs jobs) {
         this.current = current;
-        this.methods = methods;
+        this.jobs = jobs;
         locking = new LockedInterceptor(locker, settings, current, transaction);
     }
 
     @AroundInvoke
     @Nullable
     Object intercept(InvocationContext call) throws Exception {
-        JobMethod method = methods.parsed.computeIfAbsent(
-                call.getMethod(),
-                called -> new JobMethod(called, call.getInterceptorBinding(LockedJob.class), settings.waitTime()));
-        LockedInterceptor.refuseEventLoop(method.locked());
-        LockJob job = method.jobOn(locker.get());
-        job.requireSupport();
-        if (current.find(job.name()).isPresent()) {
-            return locking.run(call, method.locked(), call::proceed);
+        JobMethod method = jobs.parsed(call.getMethod(), call.getInterceptorBinding(LockedJob.class));
+        LockName name = method.nameOf(method.dependsOnBean() ? call.getTarget() : null);
+        BeanJob job = jobs.jobOf(method, name);
+        LockedInterceptor.refuseEventLoop(job.locked());
+        job.scheduled().job().requireSupport();
+        if (current.find(name).isPresent()) {
+            return locking.run(call, job.locked(), call::proceed);
         }
-        JobMethod.Firing firing = method.firingOf(call.getParameters()[0], job).orElse(null);
-        if (firing == null) {
-            return locking.run(call, method.locked(), () -> {
-                job.runUnder(current.get(), Optional::empty, hold -> call.proceed());
+        RunOffer offer = job.offerOf(call.getParameters()[0]).orElse(null);
+        if (offer == null) {
+            return locking.run(call, job.locked(), () -> {
+                job.scheduled().runUnder(current.get(), hold -> call.proceed());
                 return null;
             });
         }
-        try (RunningCalls.Call tick =
-                current.runningCalls().beginTick(job.name().value()).orElse(null)) {
-            if (tick == null) {
-                return null;
-            }
-            job.runIf(firing.condition(), firing.schedule(), hold -> {
-                CountedHold lent = new CountedHold(hold, tick);
-                current.add(lent);
-                try {
-                    locking.run(call, method.locked(), call::proceed);
-                } finally {
-                    current.remove(lent);
-                }
-            });
-        }
+        offer.run(hold -> runUnder(hold, call, job.locked()));
         return null;
+    }
+
+    private void runUnder(Hold hold, InvocationContext call, LockedMethod method) throws Exception {
+        RunningCalls.Call running = current.runningCalls().begin(hold.name().value());
+        CountedHold lent = new CountedHold(hold, running);
+        current.add(lent);
+        try (running) {
+            locking.run(call, method, call::proceed);
+        } finally {
+            current.remove(lent);
+        }
     }
 }

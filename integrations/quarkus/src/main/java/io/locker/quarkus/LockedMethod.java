@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A method with its validated {@link Locked} annotation. */
@@ -25,11 +26,15 @@ final class LockedMethod {
 
     /** Throws an {@link IllegalArgumentException} that names the method if the annotation cannot be honoured. */
     LockedMethod(Method method, Locked locked, Optional<Duration> defaultWaitTime) {
+        this(method, locked, defaultWaitTime, () -> new NameTemplate(locked.value(), method));
+    }
+
+    LockedMethod(Method method, Locked locked, Optional<Duration> defaultWaitTime, Supplier<NameTemplate> template) {
         this.method = method;
         this.locked = locked;
         try {
             checkSignature(method, locked);
-            name = new NameTemplate(locked.value(), method);
+            name = template.get();
             options = optionsOf(locked, defaultWaitTime);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(e.getMessage() + " method=" + nameOf(method), e);

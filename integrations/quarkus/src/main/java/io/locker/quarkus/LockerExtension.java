@@ -98,7 +98,8 @@ public final class LockerExtension implements BuildCompatibleExtension {
             if (job == null || method.isSynthetic()) {
                 continue;
             }
-            Method first = jobs.computeIfAbsent(job.value(), name -> method);
+            String scope = job.value().contains("{") ? type.getName() : "";
+            Method first = jobs.computeIfAbsent(scope + job.value(), name -> method);
             if (!first.equals(method)) {
                 problems.add("Two methods have the same job name. method=" + method + " other=" + first);
             }

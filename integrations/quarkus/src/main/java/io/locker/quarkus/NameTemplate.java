@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,6 +20,7 @@ final class NameTemplate {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}]*)}");
 
     private final String text;
+    private final @Nullable LockName fixed;
     private final List<Part> parts = new ArrayList<>();
 
     private interface Part {
@@ -34,7 +36,31 @@ final class NameTemplate {
 
     /** Parses a template, and throws an {@link IllegalArgumentException} if it does not fit the method. */
     NameTemplate(String text, Method method) {
+        this(text, (template, path) -> template.addPlaceholder(path, method.getParameters()));
+    }
+
+    /** Parses a template over the getters of a bean, which {@link #expand} takes as its only argument. */
+    NameTemplate(String text, Class<?> bean) {
+        this(text, (template, path) -> {
+            // A client proxy forwards methods, but not fields.
+            if (getterOf(bean, path.get(0)).isEmpty()) {
+                throw new IllegalArgumentException(
+                        "The job's name refers to a property that has no public getter. found=" + path.get(0) + " type="
+                                + bean.getName());
+            }
+            template.addProperty(0, bean, path);
+        });
+    }
+
+    /** Creates the template of a fixed name, whose braces are text. */
+    NameTemplate(LockName name) {
+        text = name.value();
+        fixed = name;
+    }
+
+    private NameTemplate(String text, BiConsumer<NameTemplate, List<String>> placeholders) {
         this.text = text;
+        fixed = null;
         if (text.isBlank()) {
             throw new IllegalArgumentException("The lock name must not be blank.");
         }
@@ -42,7 +68,7 @@ final class NameTemplate {
         int end = 0;
         while (placeholder.find()) {
             addLiteral(text.substring(end, placeholder.start()));
-            addPlaceholder(List.of(placeholder.group(1).split("\\.", -1)), method.getParameters());
+            placeholders.accept(this, List.of(placeholder.group(1).split("\\.", -1)));
             end = placeholder.end();
         }
         addLiteral(text.substring(end));
@@ -57,9 +83,13 @@ final class NameTemplate {
 
     private void addPlaceholder(List<String> path, Parameter[] parameters) {
         int position = positionOf(path.get(0), parameters);
-        Class<?> type = parameters[position].getType();
+        addProperty(position, parameters[position].getType(), path.subList(1, path.size()));
+    }
+
+    private void addProperty(int position, Class<?> owner, List<String> path) {
+        Class<?> type = owner;
         List<Reader> readers = new ArrayList<>();
-        for (String name : path.subList(1, path.size())) {
+        for (String name : path) {
             Property property = propertyOf(type, name);
             readers.add(property.reader);
             type = property.type;
@@ -81,17 +111,21 @@ final class NameTemplate {
 
     /** Prefers a getter: Quarkus generates one for each field of an entity, and only that loads a lazy value. */
     private static Property propertyOf(Class<?> type, String property) {
+        return getterOf(type, property)
+                .or(() -> publicField(type, property))
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "The lock name refers to a property that has no public getter or field. found=" + property
+                                + " type=" + type.getName()));
+    }
+
+    private static Optional<Property> getterOf(Class<?> type, String property) {
         String capitalized =
                 property.isEmpty() ? "" : property.substring(0, 1).toUpperCase(Locale.ROOT) + property.substring(1);
         return Stream.of(property, "get" + capitalized, "is" + capitalized)
                 .flatMap(name -> publicMethod(type, name).stream())
                 .filter(getter -> getter.getReturnType() != void.class && getter.trySetAccessible())
                 .findFirst()
-                .map(getter -> new Property(getter.getReturnType(), getter::invoke))
-                .or(() -> publicField(type, property))
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "The lock name refers to a property that has no public getter or field. found=" + property
-                                + " type=" + type.getName()));
+                .map(getter -> new Property(getter.getReturnType(), getter::invoke));
     }
 
     private static Optional<Method> publicMethod(Class<?> type, String name) {
@@ -114,6 +148,9 @@ final class NameTemplate {
 
     /** Returns the name for one call. */
     LockName expand(@Nullable Object[] arguments) {
+        if (fixed != null) {
+            return fixed;
+        }
         StringBuilder name = new StringBuilder();
         parts.forEach(part -> name.append(part.textFor(arguments)));
         return LockName.encode(name.toString());

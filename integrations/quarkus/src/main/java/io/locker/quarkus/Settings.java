@@ -120,7 +120,7 @@ final class Settings {
         return Boolean.parseBoolean(value);
     }
 
-    private Optional<String> text(String name) {
+    Optional<String> text(String name) {
         return properties.apply(name).map(String::strip).filter(value -> !value.isEmpty());
     }
 

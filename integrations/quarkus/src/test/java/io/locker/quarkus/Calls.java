@@ -8,15 +8,22 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Stands in for the container: calls the interceptor, and inside it begins a transaction as the method asks. */
 final class Calls {
     final CurrentHolds holds = new CurrentHolds();
-    final LockedJobInterceptor.Methods methods = new LockedJobInterceptor.Methods();
+
+    /** The arguments of the calls out of turn that jobs have asked for. */
+    final List<Object> outOfTurn = new CopyOnWriteArrayList<>();
+
+    final ScheduledJobs scheduled;
+    Object target = this;
     private final TransactionHolds transactions = new TransactionHolds(holds, Narayana.REGISTRY);
     private final LockedInterceptor interceptor;
     private final LockedJobInterceptor jobs;
@@ -26,7 +33,8 @@ final class Calls {
         this.bean = bean;
         Settings settings = new Settings(name -> Optional.ofNullable(properties.get(name)));
         interceptor = new LockedInterceptor(() -> locker, settings, holds, transactions);
-        jobs = new LockedJobInterceptor(() -> locker, settings, holds, transactions, methods);
+        scheduled = new ScheduledJobs(() -> locker, settings, holds, (delay, method, call) -> outOfTurn.add(call));
+        jobs = new LockedJobInterceptor(() -> locker, settings, holds, transactions, scheduled);
     }
 
     static Method method(Class<?> bean, String name) {
@@ -45,6 +53,7 @@ final class Calls {
                 new Class<?>[] {InvocationContext.class},
                 (proxy, called, args) -> switch (called.getName()) {
                     case "getMethod" -> method;
+                    case "getTarget" -> target;
                     case "getParameters" -> arguments;
                     case "getInterceptorBinding" ->
                         method.getAnnotation(((Class<?>) args[0]).asSubclass(Annotation.class));

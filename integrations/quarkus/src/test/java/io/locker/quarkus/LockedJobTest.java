@@ -3,6 +3,7 @@ package io.locker.quarkus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.JobState;
 import io.locker.api.LockLostException;
 import io.locker.test.TestLocker;
@@ -11,14 +12,17 @@ import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.scheduler.Trigger;
 import jakarta.transaction.RollbackException;
 import jakarta.transaction.Transactional;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,6 +121,47 @@ class LockedJobTest {
                 .isInstanceOf(LockLostException.class)
                 .hasCauseInstanceOf(RollbackException.class);
         assertThat(locks.locker().job("poll").inspect().state()).isEqualTo(JobState.FAILED);
+    }
+
+    record Tenant(String id) {
+        @Scheduled(cron = "${cron:0 30 2 * * ?}", timeZone = "{zone}")
+        @LockedJob(value = "report/{id}", onBusy = OnBusy.SKIP)
+        void report(ScheduledExecution execution) {}
+    }
+
+    @Test
+    void aNameMayUseThePropertiesOfTheBean() throws Exception {
+        Calls calls = new Calls(Tenant.class, locks.locker(), Map.of("zone", "UTC"));
+        locks.holdElsewhere("report/busy");
+        for (String id : List.of("north", "{50%}\n", "busy")) {
+            calls.target = new Tenant(id);
+            calls.call("report", runs::incrementAndGet, execution("report", 0));
+            calls.call("report", runs::incrementAndGet, (Object) null);
+        }
+        assertThat(runs).hasValue(4);
+        assertThat(locks.locker().job("report/north").inspect().runs()).hasSize(2);
+    }
+
+    @Test
+    void daylightSavingDropsATickAtHalfPastTwoButDoublesNone() {
+        Method method = Calls.method(Tenant.class, "report");
+        JobTimetable ticks = new JobTimetable(
+                first.scheduled.parsed(method, method.getAnnotation(LockedJob.class)),
+                new Settings(name -> Optional.of("Europe/Berlin").filter(zone -> name.equals("zone"))));
+        assertThat(Stream.of("2027-03-27T23:00:00Z", "2027-10-30T23:00:00Z", "2027-10-31T00:30:00Z"))
+                .map(time -> ticks.timeAfter(Instant.parse(time)).orElseThrow().toString())
+                .containsExactly("2027-03-29T00:30:00Z", "2027-10-31T00:30:00Z", "2027-11-01T01:30:00Z");
+    }
+
+    @Test
+    void aCallThatAnOutageFailsIsRepeated() throws Exception {
+        locks.refuseRequests();
+        assertThatThrownBy(() -> first.call("poll", runs::incrementAndGet, execution("poll", 0)))
+                .isInstanceOf(BackendUnavailableException.class);
+        locks.reset();
+        first.call("poll", runs::incrementAndGet, first.outOfTurn.remove(0));
+        assertThat(runs).hasValue(1);
+        assertThat(first.outOfTurn).isEmpty();
     }
 
     static class Misused {

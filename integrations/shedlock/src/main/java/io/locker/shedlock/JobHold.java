@@ -3,6 +3,8 @@ package io.locker.shedlock;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.api.LockLostException;
+import io.locker.jobs.LockJob;
+import io.locker.jobs.UnrecordedRuns;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
 import java.lang.System.Logger;
@@ -57,9 +59,9 @@ final class JobHold {
         coveredByLease = times.atMost();
     }
 
-    /** Returns whether the job may start. If the lock of an earlier run still lasts, releases the hold. */
-    boolean start() {
-        if (hold.attached().filter(value -> stillLocks(value.text())).isEmpty()) {
+    /** Returns whether the job may start. If an earlier run rules that out, releases the hold. */
+    boolean start(LockJob job) {
+        if (hold.attached().filter(value -> stillLocks(value.text())).isEmpty() && isAdmitted(job)) {
             try {
                 attachDeadline(times);
             } catch (LockException e) {
@@ -68,12 +70,28 @@ final class JobHold {
             }
             return true;
         }
+        releaseAtOnce();
+        return false;
+    }
+
+    private boolean isAdmitted(LockJob job) {
+        try {
+            return UnrecordedRuns.admit(job, times.atLeast());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        } catch (LockException e) {
+            releaseAtOnce();
+            throw e;
+        }
+    }
+
+    private void releaseAtOnce() {
         try (hold) {
             hold.extend(times.atMost(), Duration.ZERO);
         } catch (LockLostException alreadyOver) {
             // There is no minimum time left to cancel.
         }
-        return false;
     }
 
     private static boolean stillLocks(String attached) {

@@ -5,6 +5,7 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.LockException;
 import io.locker.api.LockLostException;
 import io.locker.api.LockName;
+import io.locker.jobs.LockJob;
 import io.locker.shedlock.JobHold.Cover;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,6 +22,9 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * <p>A running job keeps its lock for {@code lockAtMostFor}, even if its process pauses, loses the backend or closes
  * the client. {@link #withFastRecovery()} trades that for an earlier takeover after a crash. Failures of the backend
  * are thrown as Locker's {@link LockException}.
+ *
+ * <p>If other instances run the job with {@code @LockedJob}, this provider skips the ticks that they have run, and they
+ * skip those that it has.
  *
  * <p>Without the capability {@code STORE_TIME}, expiry depends on the instances' wall clocks once the client is closed
  * or the first {@code lockAtMostFor} has elapsed. If the backend also lacks {@code FIFO}, closing the client releases
@@ -76,10 +80,11 @@ public final class LockerLockProvider implements ExtensibleLockProvider {
                 .maxHold(times.atMost())
                 .holdAtLeast(cover == Cover.STORE_CLOCK ? times.atMost() : times.atLeast())
                 .nameTemplate(nameTemplates.apply(job.getName()));
-        return locker.lock(LockName.encode(job.getName()).value())
+        String name = LockName.encode(job.getName()).value();
+        return locker.lock(name)
                 .tryAcquire(fastRecovery ? options : options.lease(times.lease()))
                 .map(hold -> new JobHold(hold, times, cover))
-                .filter(JobHold::start)
+                .filter(hold -> hold.start(LockJob.of(locker.job(name))))
                 .map(hold -> new JobLock(job, hold));
     }
 

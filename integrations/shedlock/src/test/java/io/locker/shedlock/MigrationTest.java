@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.DistributedJob;
+import io.locker.api.Hold;
 import io.locker.test.TestLocker;
 import io.locker.test.TestLockerConfiguration;
 import java.time.Duration;
@@ -114,5 +116,28 @@ class MigrationTest {
         assertThat(before.lock(job)).isEmpty();
         both.unlock();
         assertThat(before.lock(job)).isPresent();
+    }
+
+    @Test
+    void aTickRunsOnceWhicheverAnnotationComesFirst() throws InterruptedException {
+        DistributedJob recorded = locks.locker().job("job");
+        Instant second = Instant.EPOCH.plus(ofHours(1));
+        assertThat(recorded.runOnceFor(Instant.EPOCH, second, Hold::check)).isTrue();
+        assertThat(after.lock(job)).isEmpty();
+
+        locks.advance(ofHours(1));
+        after.lock(job).orElseThrow().unlock();
+        assertThat(recorded.runOnceFor(second, Hold::check)).isFalse();
+        locks.advance(ofHours(1));
+        assertThat(recorded.inspectSchedule().missedCount()).isZero();
+    }
+
+    @Test
+    void aRecordedRunCountsForLockAtLeastFor() throws InterruptedException {
+        LockConfiguration spaced = new LockConfiguration(Instant.now(), "job", ofHours(2), ofHours(1));
+        locks.locker().job("job").runNow(Hold::check);
+        assertThat(after.lock(spaced)).isEmpty();
+        locks.advance(ofHours(1));
+        assertThat(after.lock(spaced)).isPresent();
     }
 }

@@ -1,15 +1,13 @@
 package io.locker.spring;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.locker.jobs.RunCondition;
-import io.locker.jobs.TickCondition;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.TaskScheduler;
@@ -27,10 +25,6 @@ final class CronJobTask extends JobTask {
     /** A call that is earlier than this was scheduled by a clock that has since been corrected. */
     private static final Duration CLOCK_STEP = Duration.ofMinutes(1);
 
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
-    private static final Duration LAST_PAUSE = Duration.ofMillis(400);
-
-    private final TaskScheduler scheduler;
     private final Trigger trigger;
 
     @GuardedBy("this")
@@ -42,21 +36,23 @@ final class CronJobTask extends JobTask {
     private volatile @Nullable ScheduledFuture<?> schedule;
     private volatile Clock clock = Clock.system(ZoneId.systemDefault());
 
-    CronJobTask(Runnable task, ScheduledJobs jobs, TaskScheduler scheduler, Trigger trigger) {
-        super(task, jobs);
-        this.scheduler = scheduler;
+    CronJobTask(Target target, TaskScheduler scheduler, Trigger trigger) {
+        super(target, scheduler);
         this.trigger = trigger;
     }
 
     @Nullable
     ScheduledFuture<?> start() {
+        job.timetable().addTrigger(trigger);
         schedule = scheduler.schedule(this, this::nextTick);
+        job.taskScheduled(this);
         return schedule;
     }
 
     /** Spring's trigger never goes back behind its last tick, so it starts afresh after a clock that was far ahead. */
     private synchronized @Nullable Instant nextTick(TriggerContext context) {
         clock = context.getClock();
+        job.timetable().setClock(clock);
         Instant last = context.lastScheduledExecution();
         boolean wasAhead = last != null && last.isAfter(clock.instant().plus(CLOCK_STEP));
         if (wasAhead) {
@@ -74,7 +70,7 @@ final class CronJobTask extends JobTask {
     public void run() {
         Instant tick = takeTick();
         if (tick != null) {
-            new Attempt(tick, FIRST_PAUSE).run();
+            fire(called -> Optional.of(called.scheduled().offerTick(tick, this)));
         }
     }
 
@@ -93,44 +89,9 @@ final class CronJobTask extends JobTask {
         return pending.pollFirst();
     }
 
-    /**
-     * One attempt to start a tick. If the tick has not started and the lock is held, the scheduler gets a few more
-     * attempts: clocks that differ by whole periods offer different ticks at the same moment, and all of them are to
-     * run.
-     */
-    private final class Attempt extends JobTask {
-        private final Instant tick;
-        private final Duration pause;
-        private @Nullable TickCondition condition;
-
-        Attempt(Instant tick, Duration pause) {
-            super(CronJobTask.this);
-            this.tick = tick;
-            this.pause = pause;
-        }
-
-        @Override
-        public void run() {
-            ScheduledFuture<?> current = schedule;
-            if (current != null && current.isCancelled()) {
-                return;
-            }
-            fire(this::conditionOf);
-            if (condition != null && condition.wasLeftOpen() && pause.compareTo(LAST_PAUSE) <= 0) {
-                try {
-                    ScheduledFuture<?> unused = scheduler.schedule(
-                            new Attempt(tick, pause.multipliedBy(2)),
-                            clock.instant().plus(pause));
-                } catch (RejectedExecutionException shuttingDown) {
-                    // The tick is left to the other instances.
-                }
-            }
-        }
-
-        private RunCondition conditionOf(JobMethod job) {
-            job.timetable().setClock(clock);
-            condition = job.job().onceFor(tick, job.timetable().tickAfter(tick).orElse(tick));
-            return condition;
-        }
+    @Override
+    public boolean isCancelled() {
+        ScheduledFuture<?> current = schedule;
+        return current != null && current.isCancelled();
     }
 }

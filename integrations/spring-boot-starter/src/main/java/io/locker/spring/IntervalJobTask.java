@@ -1,12 +1,13 @@
 package io.locker.spring;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.locker.jobs.IntervalCondition;
-import io.locker.jobs.RunCondition;
+import io.locker.jobs.RunOffer;
+import io.locker.jobs.Timetable;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.RejectedExecutionException;
@@ -23,33 +24,46 @@ import org.springframework.scheduling.TaskScheduler;
  * job is due. Otherwise a restart, or the end of the instance that ran last, could double an interval.
  */
 final class IntervalJobTask extends JobTask {
-    private final TaskScheduler scheduler;
     private final Duration interval;
     private final boolean countsFromEnd;
     private final MovableFuture future = new MovableFuture();
-    private volatile @Nullable IntervalCondition condition;
 
-    IntervalJobTask(
-            Runnable task, ScheduledJobs jobs, TaskScheduler scheduler, Duration interval, boolean countsFromEnd) {
-        super(task, jobs);
-        this.scheduler = scheduler;
+    IntervalJobTask(Target target, TaskScheduler scheduler, Duration interval, boolean countsFromEnd) {
+        super(target, scheduler);
         this.interval = interval;
         this.countsFromEnd = countsFromEnd;
     }
 
-    ScheduledFuture<?> start(Function<Runnable, ScheduledFuture<?>> schedule) {
+    /** Schedules this task. Without a first call, the scheduler makes it at once. */
+    ScheduledFuture<?> start(@Nullable Instant firstCall, Function<Runnable, ScheduledFuture<?>> schedule) {
+        JobTimetable timetable = job.timetable();
+        timetable.setClock(schedulersClock());
+        timetable.setInterval(new Timetable.Interval(
+                interval, countsFromEnd, Objects.requireNonNullElse(firstCall, timetable.now())));
         future.moveTo(() -> schedule.apply(this));
+        job.taskScheduled(this);
         return future;
     }
 
     @Override
     public void run() {
-        fire(this::conditionOf);
-        IntervalCondition checked = condition;
-        Duration early = checked == null ? Duration.ZERO : checked.untilDue();
+        fire(called -> {
+            job.timetable().interval().ifPresent(called.timetable()::setInterval);
+            return Optional.of(called.scheduled().offerInterval(this));
+        });
+    }
+
+    @Override
+    public boolean isCancelled() {
+        return future.isCancelled();
+    }
+
+    @Override
+    void afterCall(RunOffer offer) {
+        Duration early = offer.untilDue();
         if (!early.isZero()) {
             try {
-                Instant due = schedulersTime().plus(early);
+                Instant due = job.timetable().now().plus(early);
                 future.moveTo(() -> countsFromEnd
                         ? scheduler.scheduleWithFixedDelay(this, due, interval)
                         : scheduler.scheduleAtFixedRate(this, due, interval));
@@ -59,22 +73,14 @@ final class IntervalJobTask extends JobTask {
         }
     }
 
-    private synchronized RunCondition conditionOf(JobMethod job) {
-        IntervalCondition shared =
-                Objects.requireNonNullElseGet(condition, () -> job.job().every(interval, countsFromEnd));
-        condition = shared;
-        job.timetable().setInterval(interval);
-        return shared;
-    }
-
     /** Spring's router of tasks shows the clock of their scheduler only to a trigger; this one never fires. */
-    private Instant schedulersTime() {
+    private Clock schedulersClock() {
         AtomicReference<Clock> clock = new AtomicReference<>(scheduler.getClock());
         ScheduledFuture<?> unused = scheduler.schedule(this, context -> {
             clock.set(context.getClock());
             return null;
         });
-        return Objects.requireNonNull(clock.get()).instant();
+        return Objects.requireNonNull(clock.get());
     }
 
     /** Stands for whichever schedule is current. Like the future of any periodic task, it ends by cancellation. */

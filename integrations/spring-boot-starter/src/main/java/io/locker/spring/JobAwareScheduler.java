@@ -26,9 +26,8 @@ final class JobAwareScheduler implements TaskScheduler {
 
     @Override
     public @Nullable ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
-        return jobs.recognize(task)
-                ? new CronJobTask(task, jobs, scheduler, trigger).start()
-                : scheduler.schedule(task, trigger);
+        JobTask.Target target = jobs.recognize(task, JobTimetable::awaitsCron).orElse(null);
+        return target == null ? scheduler.schedule(task, trigger) : new CronJobTask(target, scheduler, trigger).start();
     }
 
     @Override
@@ -38,28 +37,34 @@ final class JobAwareScheduler implements TaskScheduler {
 
     @Override
     public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Instant start, Duration period) {
-        return repeat(task, period, false, each -> scheduler.scheduleAtFixedRate(each, start, period));
+        return repeat(task, start, period, false, each -> scheduler.scheduleAtFixedRate(each, start, period));
     }
 
     @Override
     public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Duration period) {
-        return repeat(task, period, false, each -> scheduler.scheduleAtFixedRate(each, period));
+        return repeat(task, null, period, false, each -> scheduler.scheduleAtFixedRate(each, period));
     }
 
     @Override
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Instant start, Duration delay) {
-        return repeat(task, delay, true, each -> scheduler.scheduleWithFixedDelay(each, start, delay));
+        return repeat(task, start, delay, true, each -> scheduler.scheduleWithFixedDelay(each, start, delay));
     }
 
     @Override
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Duration delay) {
-        return repeat(task, delay, true, each -> scheduler.scheduleWithFixedDelay(each, delay));
+        return repeat(task, null, delay, true, each -> scheduler.scheduleWithFixedDelay(each, delay));
     }
 
     private ScheduledFuture<?> repeat(
-            Runnable task, Duration interval, boolean countsFromEnd, Function<Runnable, ScheduledFuture<?>> schedule) {
-        return jobs.recognize(task)
-                ? new IntervalJobTask(task, jobs, scheduler, interval, countsFromEnd).start(schedule)
-                : schedule.apply(task);
+            Runnable task,
+            @Nullable Instant start,
+            Duration interval,
+            boolean countsFromEnd,
+            Function<Runnable, ScheduledFuture<?>> schedule) {
+        JobTask.Target target =
+                jobs.recognize(task, JobTimetable::awaitsInterval).orElse(null);
+        return target == null
+                ? schedule.apply(task)
+                : new IntervalJobTask(target, scheduler, interval, countsFromEnd).start(start, schedule);
     }
 }

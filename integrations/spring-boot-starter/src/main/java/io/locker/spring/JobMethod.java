@@ -4,28 +4,41 @@ import io.locker.Locker;
 import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
-import io.locker.internal.holding.RunningCalls;
 import io.locker.jobs.LockJob;
-import io.locker.jobs.RunCondition;
+import io.locker.jobs.RunOffer;
+import io.locker.jobs.ScheduledJob;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 
-/** The job of a {@link LockedJob} method. Its {@link LockedMethod} sees to transactions, guards and a lost lock. */
+/**
+ * A {@link LockedJob} method, which has a job for each bean. Its {@link LockedMethod} sees to transactions, guards and
+ * a lost lock.
+ */
 final class JobMethod {
     private final Method method;
-    private final LockName name;
-    private final Supplier<LockJob> job;
-    private final JobTimetable timetable;
+    private final JobName name;
+    private final AcquireOptions options;
+    private final ConfigurableListableBeanFactory beans;
+    private final Optional<Duration> overdueAfter;
+    private final Duration catchUp;
+    private final Map<LockName, BeanJob> jobs = new ConcurrentHashMap<>();
     private final Set<String> taskNames = new HashSet<>();
 
     /** The rest of an intercepted call. */
@@ -40,14 +53,19 @@ final class JobMethod {
         LockedMethod.require(
                 ReturnKind.of(method, beanClass) == ReturnKind.VALUE
                         && ReturnKind.locksOnCallersThread(method, beanClass),
-                "A job must not be @Async, or return a future or a publisher; wait for the work in the method.");
-        LockedMethod.require(
-                !options.nameTemplate().contains("#{"), "The name of a job must not contain an expression.");
+                "A job must not be @Async, or return a future or a publisher, because the lock ends with the call;"
+                        + " if another thread does the work, wait for it in the method.");
         this.method = method;
-        name = LockName.encode(options.nameTemplate());
-        timetable = new JobTimetable(method, new EmbeddedValueResolver(beans));
-        job = SingletonSupplier.of(
-                () -> LockJob.of(beans.getBean(Locker.class).job(name.value())).withOptions(options))::obtain;
+        this.options = options;
+        this.beans = beans;
+        name = new JobName(options.nameTemplate(), beans);
+        LockedJob job = Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, LockedJob.class));
+        overdueAfter = time("overdueAfter", job.overdueAfter());
+        catchUp = time("catchUp", job.catchUp()).orElse(Duration.ZERO);
+        JobTimetable timetable = newTimetable();
+        LockedMethod.require(
+                catchUp.isZero() || timetable.awaitsCron() || !timetable.awaitsInterval(),
+                "catchUp needs a cron schedule; a fixed rate or delay runs at the start if it is due.");
         taskNames.add(ClassUtils.getQualifiedMethodName(method));
         for (Class<?> proxied : ClassUtils.getAllInterfacesForClassAsSet(beanClass)) {
             Optional.ofNullable(ClassUtils.getMethodIfAvailable(proxied, method.getName(), method.getParameterTypes()))
@@ -55,20 +73,55 @@ final class JobMethod {
         }
     }
 
+    private Optional<Duration> time(String attribute, String text) {
+        return Optional.ofNullable(beans.resolveEmbeddedValue(text))
+                .filter(StringUtils::hasText)
+                .map(time -> ScheduledJob.checkTime(attribute, DurationStyle.detectAndParse(time.strip())));
+    }
+
+    private JobTimetable newTimetable() {
+        return new JobTimetable(method, new EmbeddedValueResolver(beans), overdueAfter);
+    }
+
     Method method() {
         return method;
     }
 
-    LockName name() {
+    JobName name() {
         return name;
     }
 
-    LockJob job() {
-        return job.get();
+    AcquireOptions options() {
+        return options;
     }
 
-    JobTimetable timetable() {
-        return timetable;
+    Duration catchUp() {
+        return catchUp;
+    }
+
+    /** Creates the job of a new bean. */
+    BeanJob addBean(Object bean) {
+        try {
+            BeanJob job = newJob(name.of(bean));
+            LockedMethod.require(job.name().equals(name.of(bean)), "The name of a job must not change.");
+            jobs.put(job.name(), job);
+            return job;
+        } catch (RuntimeException e) {
+            throw LockedMethod.refusal(method, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    BeanJob jobNamed(LockName jobName) {
+        return jobs.computeIfAbsent(jobName, this::newJob);
+    }
+
+    private BeanJob newJob(LockName jobName) {
+        JobTimetable timetable = newTimetable();
+        Supplier<ScheduledJob> scheduled = () -> new ScheduledJob(
+                LockJob.of(beans.getBean(Locker.class).job(jobName.value())).withOptions(options),
+                timetable,
+                beans.getBean(CurrentHolds.class).runningCalls());
+        return new BeanJob(this, jobName, timetable, SingletonSupplier.of(scheduled)::obtain);
     }
 
     /** Spring names a task after its method, or after the declaration in an interface if the proxy has only that. */
@@ -78,14 +131,10 @@ final class JobMethod {
 
     /** Runs a call of the scheduler if it is due. The body finds the hold among those of its thread. */
     @Nullable
-    Object runIf(RunCondition due, CurrentHolds holds, Body body) throws Throwable {
+    Object runIf(Optional<RunOffer> offer, CurrentHolds holds, Body body) throws Throwable {
         AtomicReference<@Nullable Object> result = new AtomicReference<>();
-        try (RunningCalls.Call tick =
-                holds.runningCalls().beginTick(name.value()).orElse(null)) {
-            boolean ran =
-                    tick != null && job().runIf(due, timetable::schedule, hold -> result.set(holds.lend(hold, body)));
-            return ran ? result.get() : skippedResult();
-        }
+        boolean ran = offer.isPresent() && offer.get().run(hold -> result.set(holds.lend(hold, body)));
+        return ran ? result.get() : skippedResult();
     }
 
     /** The scheduler ignores the result, but a proxy refuses null in place of a primitive value. */
@@ -98,7 +147,7 @@ final class JobMethod {
     @Nullable
     Object runUnder(Hold hold, Body body) throws Throwable {
         AtomicReference<@Nullable Object> result = new AtomicReference<>();
-        job().runUnder(hold, timetable::schedule, same -> result.set(body.run()));
+        jobNamed(hold.name()).scheduled().runUnder(hold, same -> result.set(body.run()));
         return result.get();
     }
 }

@@ -1,29 +1,62 @@
 package io.locker.spring;
 
-import io.locker.jobs.RunCondition;
+import io.locker.jobs.JobScheduler;
+import io.locker.jobs.RunOffer;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.SchedulingAwareRunnable;
+import org.springframework.scheduling.TaskScheduler;
 
 /**
- * A wrapper of the task that calls a {@link LockedJob} method. It keeps the task's name and its choice of scheduler.
+ * A wrapper of the task that calls a {@link LockedJob} method. It keeps the task's name and its choice of scheduler,
+ * also for the calls out of turn.
  */
-abstract class JobTask implements SchedulingAwareRunnable {
+abstract class JobTask implements SchedulingAwareRunnable, JobScheduler {
+    final TaskScheduler scheduler;
+    final BeanJob job;
     private final Runnable task;
     private final ScheduledJobs jobs;
 
-    JobTask(Runnable task, ScheduledJobs jobs) {
-        this.task = task;
-        this.jobs = jobs;
+    /** A task of Spring, and the job that it is taken to call. */
+    record Target(Runnable task, BeanJob job, ScheduledJobs jobs) {}
+
+    JobTask(Target target, TaskScheduler scheduler) {
+        task = target.task;
+        job = target.job;
+        jobs = target.jobs;
+        this.scheduler = scheduler;
     }
 
-    JobTask(JobTask other) {
-        this(other.task, other.jobs);
+    /** Calls the method, whose job runs only on the offer that the function makes for it. */
+    final void fire(Function<BeanJob, Optional<RunOffer>> offer) {
+        AtomicReference<Optional<RunOffer>> made = new AtomicReference<>(Optional.empty());
+        if (!isCancelled()) {
+            jobs.fire(task, called -> {
+                Optional<RunOffer> own = offer.apply(called.name().equals(job.name()) ? job : called);
+                made.set(own);
+                return own;
+            });
+            Objects.requireNonNull(made.get()).ifPresent(this::afterCall);
+        }
     }
 
-    /** Calls the method, whose job starts only on the given condition. */
-    final void fire(Function<JobMethod, RunCondition> condition) {
-        jobs.fire(task, condition);
+    /** Called after a call that has returned normally. */
+    void afterCall(RunOffer offer) {}
+
+    @Override
+    public final void schedule(RunOffer offer, Duration delay) {
+        try {
+            ScheduledFuture<?> unused = scheduler.schedule(
+                    new CallOutOfTurn(offer), job.timetable().now().plus(delay));
+        } catch (RejectedExecutionException shuttingDown) {
+            // The run is left to the other instances.
+        }
     }
 
     @Override
@@ -34,5 +67,28 @@ abstract class JobTask implements SchedulingAwareRunnable {
     @Override
     public final String toString() {
         return task.toString();
+    }
+
+    private final class CallOutOfTurn implements SchedulingAwareRunnable {
+        private final RunOffer offer;
+
+        CallOutOfTurn(RunOffer offer) {
+            this.offer = offer;
+        }
+
+        @Override
+        public void run() {
+            fire(called -> called.name().equals(offer.name()) ? Optional.of(offer) : Optional.empty());
+        }
+
+        @Override
+        public @Nullable String getQualifier() {
+            return JobTask.this.getQualifier();
+        }
+
+        @Override
+        public String toString() {
+            return task.toString();
+        }
     }
 }

@@ -1,6 +1,6 @@
 package io.locker.spring;
 
-import io.locker.jobs.JobSchedule;
+import io.locker.jobs.Timetable;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.TriggerContext;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
@@ -24,19 +26,27 @@ import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
 
 /** The {@link Scheduled} annotations of a {@link LockedJob} method, which say when the job is due again. */
-final class JobTimetable {
+final class JobTimetable implements Timetable {
     private final List<CronTrigger> crons = new ArrayList<>();
     private final boolean hasInterval;
+    private final Optional<Duration> overdueAfter;
 
-    /** The clock and the interval are those of the scheduler, and are known from its first call. */
+    /** The triggers that Spring has scheduled. A placeholder with a random value makes them differ from the above. */
+    private final List<Trigger> triggers = new CopyOnWriteArrayList<>();
+
+    /** The clock and the interval are those of the scheduler, and are known once it has the task. */
     private volatile Clock clock = Clock.system(ZoneId.systemDefault());
 
-    private volatile @Nullable Duration interval;
+    private volatile @Nullable Interval interval;
 
     /** Throws an {@link IllegalArgumentException} if the instances could not agree on these schedules. */
-    JobTimetable(Method method, StringValueResolver values) {
+    JobTimetable(Method method, StringValueResolver values, Optional<Duration> overdueAfter) {
+        this.overdueAfter = overdueAfter;
         Set<Scheduled> schedules = schedulesOf(method);
-        LockedMethod.require(!schedules.isEmpty(), "A job must be @Scheduled; for another scheduler, use Locker.job.");
+        LockedMethod.require(
+                !schedules.isEmpty(),
+                "A job must be @Scheduled. For a method that other code calls, use @Locked(onBusy = SKIP),"
+                        + " with holdAtLeast for lockAtLeastFor; for another scheduler, use Locker.job.");
         int intervals = 0;
         for (Scheduled each : schedules) {
             String cron = resolve(each.cron(), values);
@@ -77,24 +87,47 @@ final class JobTimetable {
         this.clock = clock;
     }
 
-    void setInterval(Duration interval) {
+    boolean awaitsCron() {
+        return triggers.size() < crons.size();
+    }
+
+    boolean awaitsInterval() {
+        return hasInterval && interval == null;
+    }
+
+    void addTrigger(Trigger trigger) {
+        triggers.add(trigger);
+    }
+
+    void setInterval(Interval interval) {
         this.interval = interval;
     }
 
-    /** Returns the earliest tick of all cron expressions after the given time. */
-    Optional<Instant> tickAfter(Instant time) {
+    @Override
+    public Instant now() {
+        return clock.instant();
+    }
+
+    /** Any other trigger than a cron expression may have state, so only the scheduler asks it. */
+    @Override
+    public Optional<Instant> timeAfter(Instant time) {
         TriggerContext context = new SimpleTriggerContext(Clock.fixed(time, clock.getZone()));
-        return crons.stream()
+        List<? extends Trigger> known =
+                !awaitsCron() && triggers.stream().allMatch(each -> each.getClass() == CronTrigger.class)
+                        ? triggers
+                        : crons;
+        return known.stream()
                 .flatMap(cron -> Stream.ofNullable(cron.nextExecution(context)))
                 .min(Comparator.naturalOrder());
     }
 
-    /** Returns when the job is due again, counted from now; empty if this instance does not know. */
-    Optional<JobSchedule> schedule() {
-        Instant now = clock.instant();
-        return Stream.concat(
-                        tickAfter(now).map(tick -> Duration.between(now, tick)).stream(), Stream.ofNullable(interval))
-                .min(Comparator.naturalOrder())
-                .map(JobSchedule::dueIn);
+    @Override
+    public Optional<Interval> interval() {
+        return Optional.ofNullable(interval);
+    }
+
+    @Override
+    public Optional<Duration> overdueAfter() {
+        return overdueAfter;
     }
 }

@@ -17,8 +17,10 @@ import org.springframework.scheduling.annotation.Scheduled;
  *   <li>With {@code cron}, each tick starts at most once, even if the clocks differ or the run fails.
  *   <li>With {@code fixedRate} or {@code fixedDelay}, all instances together keep the interval.
  *   <li>Runs never overlap. A scheduled call that finds the job running or done returns at once. If the backend cannot
- *       be reached, it throws, and the scheduler's error handler gets the exception.
- *   <li>Any other call through the bean's proxy waits for the lock, runs, and uses up no tick.
+ *       be reached, the scheduler's error handler gets the exception, and the call is repeated for up to an hour, but
+ *       not past the next tick.
+ *   <li>Any other call through the bean's proxy waits for the lock, runs, and uses up no tick. It also runs while the
+ *       job is paused.
  * </ul>
  *
  * <p>Transactions and a lost lock are treated as with {@link Locked}, and {@link CurrentHolds} returns the hold. The
@@ -30,7 +32,10 @@ import org.springframework.scheduling.annotation.Scheduled;
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 public @interface LockedJob {
 
-    /** {@return the name of the job and of its lock, which may contain placeholders but no expressions} */
+    /**
+     * {@return the name of the job and of its lock, which may contain placeholders, and properties of the bean as in
+     * {@code report/#{tenant}}}
+     */
     @AliasFor(annotation = Locked.class)
     String value();
 
@@ -49,4 +54,20 @@ public @interface LockedJob {
     /** {@return how long a direct call waits for the lock; by default {@code locker.wait-time}} */
     @AliasFor(annotation = Locked.class)
     String waitTime() default "";
+
+    /** {@return what a direct call does if the job is running: {@code THROW} after its wait, or {@code SKIP}} */
+    @AliasFor(annotation = Locked.class)
+    OnBusy onBusy() default OnBusy.THROW;
+
+    /**
+     * {@return how old a missed tick may be, such as {@code 6h}, for a starting instance to run it; by default, none is
+     * made up} Only the latest tick of a {@code cron} schedule runs, and only if it was announced and not in a pause.
+     */
+    String catchUp() default "";
+
+    /**
+     * {@return how long after a tick without a run the job is overdue} The default is half the time until the following
+     * tick, but at least a minute and at most an hour.
+     */
+    String overdueAfter() default "";
 }

@@ -71,21 +71,23 @@ final class LockedMethod {
                             || type == Optional.class,
                     "A skipped call has no result; return void or an Optional, or name a fallback.");
             checkAttributes();
-            names = (locked.all().length == 0 ? Stream.of(locked.value()) : Stream.of(locked.all()))
-                    .map(text -> new NameTemplate(environment.resolveRequiredPlaceholders(text), method, beans))
-                    .toList();
+            options = readTimes(locked, environment)
+                    .purpose(StringUtils.truncate(beanClass.getSimpleName() + "." + method.getName()));
+            String jobName = environment.resolveRequiredPlaceholders(locked.value());
+            job = isJob(method) ? new JobMethod(method, beanClass, options.nameTemplate(jobName), beans) : null;
+            names = job != null && job.name().dependsOnBean()
+                    ? List.of()
+                    : (locked.all().length == 0 ? Stream.of(locked.value()) : Stream.of(locked.all()))
+                            .map(text -> new NameTemplate(environment.resolveRequiredPlaceholders(text), method, beans))
+                            .toList();
             // Rejects a template that is too long now, rather than at the first call.
             names.forEach(name -> AcquireOptions.defaults().nameTemplate(name.text()));
             suspendsTransaction = TransactionHoldBinder.suspendsCallersTransaction(method, beanClass);
-            options = readTimes(locked, environment)
-                    .purpose(StringUtils.truncate(beanClass.getSimpleName() + "." + method.getName()));
             fallback = findFallback(method, beanClass, locked);
             transactional = TransactionHoldBinder.isTransactional(method, beanClass);
             Set<Integer> nameParameters = new TreeSet<>();
             names.forEach(name -> nameParameters.addAll(name.usedPositions()));
             handler = new HandlerSignature(method, beanClass, nameParameters, warnings);
-            String jobName = environment.resolveRequiredPlaceholders(locked.value());
-            job = isJob(method) ? new JobMethod(method, beanClass, options.nameTemplate(jobName), beans) : null;
             hintAtLockedJob();
         } catch (RuntimeException e) {
             throw refusal(method, String.valueOf(e.getMessage()), e);
@@ -118,6 +120,7 @@ final class LockedMethod {
     private void checkAttributes() {
         boolean several = locked.all().length > 0;
         boolean reactive = returnKind == ReturnKind.MONO || returnKind == ReturnKind.FLUX;
+        require(!isJob(method) || locked.onBusy() != OnBusy.FALLBACK, "A job has no fallback; use THROW or SKIP.");
         require(!several || locked.value().isEmpty(), "The attributes value and all must not both be set.");
         require(
                 !several
@@ -246,6 +249,11 @@ final class LockedMethod {
             }
         }
         return List.copyOf(requests.values());
+    }
+
+    /** Returns the lock of a job whose name depends on its bean. */
+    LockRequest requestFor(BeanJob beanJob, Locker locker) {
+        return new LockRequest(locker, beanJob.name(), locked, beanJob.method().options());
     }
 
     /** Goes on with a copy of the call, so that a retry or another subscription begins at the same place. */

@@ -5,9 +5,12 @@ import io.locker.api.DistributedJob;
 import io.locker.spring.jpa.EntityRules;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -155,7 +158,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
      * @param listener receives each job at least once
      */
     public void forEachJob(Consumer<DistributedJob> listener) {
-        jobs.forEach(method -> listener.accept(method.job()));
+        jobs.forEach(job -> listener.accept(job.scheduled().job()));
     }
 
     private static void forEachLockedMethod(Class<?> beanClass, ReflectionUtils.MethodCallback action) {
@@ -173,12 +176,15 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         Object result = super.postProcessAfterInitialization(bean, beanName);
         if (result instanceof Advised proxy && proxy.indexOf(locking) >= 0) {
             Class<?> beanClass = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
+            Set<JobMethod> jobMethods = new LinkedHashSet<>();
             forEachLockedMethod(beanClass, method -> {
-                Optional.ofNullable(parsed(method, beanClass).job()).ifPresent(jobs::add);
+                Optional.ofNullable(parsed(method, beanClass).job()).ifPresent(jobMethods::add);
                 if (parsed(method, beanClass).annotation().guard()) {
                     guardTables.add(method, beanClass);
                 }
             });
+            Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(result), bean);
+            jobMethods.forEach(method -> jobs.add(method.addBean(target), beanName));
             moveInsideAsync(proxy);
             addInnerAdvisors(proxy);
             for (String lockerName : beans.getBeanNamesForType(Locker.class, false, false)) {
@@ -245,8 +251,9 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         }
         JobMethod job = method.job();
         if (job != null) {
+            BeanJob called = job.jobNamed(job.name().of(call.getThis()));
             return jobs.call(
-                    job, holds.obtain(), () -> blockingCall(method, call).run());
+                    called, holds.obtain(), () -> jobCall(method, call, called).run());
         }
         return switch (method.returnKind()) {
             case VALUE -> blockingCall(method, call).run();
@@ -259,6 +266,14 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
                                 holds.obtain().runningCalls())
                         .assemble();
         };
+    }
+
+    private BlockingCall jobCall(LockedMethod method, ProxyMethodInvocation call, BeanJob job) {
+        if (!job.method().name().dependsOnBean()) {
+            return blockingCall(method, call);
+        }
+        List<LockRequest> lock = List.of(method.requestFor(job, locker.obtain()));
+        return new BlockingCall(method, call, new CallHolds(method, lock, holds.obtain(), poolDeadlocks));
     }
 
     private BlockingCall blockingCall(LockedMethod method, ProxyMethodInvocation call) {

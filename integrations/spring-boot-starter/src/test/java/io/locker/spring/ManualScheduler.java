@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -23,12 +24,12 @@ import org.springframework.scheduling.support.SimpleTriggerContext;
 /** A scheduler with a clock of its own. A test moves that clock, and the due tasks run on the test's thread. */
 final class ManualScheduler implements TaskScheduler {
     final List<RuntimeException> errors = new ArrayList<>();
-    Instant now;
+    volatile Instant now;
 
     /** Runs a call; one that only stores it stands for a scheduler with a thread for each call. */
     Consumer<Runnable> executor = Runnable::run;
 
-    private final List<Entry> entries = new ArrayList<>();
+    private final List<Entry> entries = new CopyOnWriteArrayList<>();
 
     private final class Entry extends CompletableFuture<Object> implements ScheduledFuture<Object> {
         private final Runnable task;

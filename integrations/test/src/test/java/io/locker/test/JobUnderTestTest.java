@@ -93,4 +93,30 @@ class JobUnderTestTest {
         threads.shutdown();
         assertThat(states).hasSize(17).containsOnly(JobState.RUNNING);
     }
+
+    @Test
+    void theDeadlineDoesNotDependOnTheLastRunsDuration(TestLocker locks) throws Exception {
+        DistributedJob job = locks.locker().job("report");
+        job.runOnceFor(FRIDAY, FRIDAY.plus(ofDays(1)), hold -> locks.advance(ofHours(6)));
+        locks.advance(ofHours(20));
+        assertThat(job.inspect().state()).isEqualTo(JobState.OVERDUE);
+        job.runOnceFor(FRIDAY.plus(ofDays(2)), FRIDAY.plus(ofDays(3)), Hold::check);
+        assertThat(job.inspectSchedule().missedCount()).isOne();
+    }
+
+    @Test
+    void aPauseStopsAllButARunOutOfTurn(TestLocker locks) throws Exception {
+        DistributedJob job = locks.locker().job("report");
+        job.runOncePer(ofHours(1), Hold::check);
+        job.pause();
+        job.runNow(Hold::check);
+        locks.advance(ofDays(1));
+        assertThat(job.runOncePer(ofHours(1), Hold::check)).isFalse();
+        assertThat(job.runOnceFor(FRIDAY, Hold::check)).isFalse();
+        job.resume();
+        assertThat(job.inspect().runs()).hasSize(2);
+        assertThat(job.inspect().state()).isEqualTo(JobState.SUCCEEDED);
+        locks.advance(ofHours(3));
+        assertThat(job.inspect().state()).isEqualTo(JobState.OVERDUE);
+    }
 }

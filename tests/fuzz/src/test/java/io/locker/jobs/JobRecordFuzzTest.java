@@ -1,8 +1,11 @@
 package io.locker.jobs;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.locker.api.LockInfo.AttachedValue;
 import io.locker.fuzz.RefusalChecks;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -15,6 +18,9 @@ class JobRecordFuzzTest {
         return Stream.of(
                         "locker ticks/1 10,30,40 -60,60,70",
                         "locker ticks/1 9999999999999999999,1,1",
+                        "locker ticks/1 10,30,40 9223372036854775807,4611686018427387934,7",
+                        "locker schedule/1 job\nclock 9 9\ntick 1 2\nrate 0 1\nmissed 1\nmiss 0 1 1\nresumed 2",
+                        "locker schedule/1 job\nclock 9 9\nunserved 0 1\noverdue-after 3\npaused 4 a b",
                         "locker interval/1 7 -999999999999999999",
                         "locker runs/1 job\n1 2 3 1 5 a\nexception a.B\nschedule 6 12\nstarted 1 2 7 b")
                 .map(text -> text.getBytes(StandardCharsets.UTF_8));
@@ -31,6 +37,14 @@ class JobRecordFuzzTest {
                 .map(StartedTicks::encode)
                 .ifPresent(ticks -> RefusalChecks.checkSame(
                         Optional.of(ticks), StartedTicks.decode(ticks).map(StartedTicks::encode)));
+        AnnouncedScheduleCodec.decode(new AttachedValue(text, Duration.ZERO), true)
+                .ifPresent(schedule -> {
+                    TickEvidence none = new TickEvidence(new JobHistory(schedule.job, List.of()), new StartedTicks());
+                    AttachedValue stored = new AttachedValue(AnnouncedScheduleCodec.encode(schedule), Duration.ZERO);
+                    RefusalChecks.checkSame(
+                            Optional.of(schedule.status(none)),
+                            AnnouncedScheduleCodec.decode(stored, true).map(read -> read.status(none)));
+                });
         JobHistory.decode(text)
                 .map(JobHistory::encode)
                 .ifPresent(runs -> RefusalChecks.checkSame(

@@ -47,15 +47,21 @@ public record JobStatus(JobHistory history, boolean running, long readAt) {
 
     /** Returns whether the job has failed, has died or is overdue. */
     public boolean needsAttention() {
-        return state().needsAttention();
+        return state() != JobState.UNKNOWN && state().needsAttention();
+    }
+
+    public boolean isPaused() {
+        return history.status().info().pause().isPresent();
     }
 
     /** Returns the reason for the state and any current run, or an empty string. The function formats a holder. */
     public String detail(View view, UnaryOperator<String> holder) {
         List<String> parts = new ArrayList<>();
-        if (state() == JobState.OVERDUE) {
-            parts.add("no run has finished within "
-                    + DurationText.of(history.schedule().orElseThrow().overdueAfter()));
+        history.status().describePause(holder).ifPresent(parts::add);
+        if (state() == JobState.UNKNOWN) {
+            history.status().info().nextTick().ifPresent(tick -> parts.add("next tick at " + tick));
+        } else if (state() == JobState.OVERDUE) {
+            parts.add(history.whyOverdue(DurationText::of));
         } else if (state() == JobState.FAILED || state() == JobState.DIED) {
             JobRun last = history.runs().get(0);
             parts.add(failure(last) + " " + elapsed(view, endOf(last)) + " ago on " + holder.apply(last.holder()));
@@ -65,6 +71,7 @@ public record JobStatus(JobHistory history, boolean running, long readAt) {
             parts.add("running for " + elapsed(view, before(oldest.age())) + " on " + holder.apply(oldest.holder())
                     + (oldest.liveness() == Liveness.UNKNOWN ? ", liveness unknown" : ""));
         }
+        history.status().describeMisses().ifPresent(parts::add);
         return String.join("; ", parts);
     }
 

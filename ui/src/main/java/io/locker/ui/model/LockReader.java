@@ -173,7 +173,7 @@ final class LockReader {
             batch = (int) Math.max(MIN_BATCH, Math.min(BATCH, fitting));
         }
         Map<LockName, JobHistory> jobs = new JobReader(source::statusOf, source.hasClock())
-                .historiesIn(statuses.stream().map(LockStatus::info).toList());
+                .jobsIn(statuses.stream().map(LockStatus::info).toList());
         LockTracker tracker = new LockTracker(readAt.getAsLong(), jobs);
         for (LockStatus status : statuses) {
             ObservedLock previous = previous(status.info().name());

@@ -149,11 +149,12 @@ public record ObservedLock(
         return Optional.ofNullable(value).map(Value::job);
     }
 
-    /** Returns whether this lock only stores when a job last started, which listings omit. */
+    /** Returns whether this lock only stores when a job starts, which listings omit. */
     boolean storesSchedule() {
         return value != null
                 && (JobRecordKind.TICKS.matches(name, value.text())
-                        || JobRecordKind.INTERVAL.matches(name, value.text()));
+                        || JobRecordKind.INTERVAL.matches(name, value.text())
+                        || (value.job() == null && JobRecordKind.SCHEDULE.matches(name, value.text())));
     }
 
     boolean isIdle() {

@@ -263,7 +263,9 @@ final class ViewJson {
                         "runs",
                         job.history().runs().stream()
                                 .map(run -> run(run, job.endOf(run)))
-                                .toList());
+                                .toList())
+                .put("paused", job.isPaused())
+                .put("missedCount", job.history().status().info().missedCount());
     }
 
     private JsonObject run(JobRun run, Since end) {

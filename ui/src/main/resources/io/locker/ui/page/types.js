@@ -90,7 +90,7 @@
  */
 /**
  * @typedef {{name: string, running: boolean, failed: boolean, sinceSuccessMillis: number | null, runs: Run[],
- *     state?: string, detail?: string}} Job
+ *     state?: string, detail?: string, paused?: boolean}} Job
  */
 
 /**

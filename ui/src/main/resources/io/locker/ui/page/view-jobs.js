@@ -32,10 +32,10 @@ export const jobs = {
  */
 export function jobState(job) {
     const state = job.state ?? (job.failed ? 'failed' : 'succeeded');
-    const tone = job.failed ? 'bad' : state === 'running' ? 'info' : 'good';
+    const tone = job.failed ? 'bad' : state === 'running' ? 'info' : state === 'unknown' ? 'neutral' : 'good';
     const detail = job.detail || (job.runs[0] && !job.running && `on ${job.runs[0].client}`);
     return row(badge(state, tone), job.running && state !== 'running' && badge('running', 'info'),
-        detail ? note(userText(detail)) : null);
+        job.paused ? badge('paused', 'warn') : null, detail ? note(userText(detail)) : null);
 }
 
 /** @param {Run} run the end of a run that died is unknown */

@@ -2,6 +2,7 @@ package io.locker.spring.boot;
 
 import io.locker.Locker;
 import io.locker.api.JobInfo;
+import io.locker.api.JobScheduleInfo;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.jobs.JobHistory;
@@ -46,9 +47,9 @@ public final class LocksEndpoint {
                 names.stream().map(name -> locker.lock(name.value()).inspect()).toList();
         page.put("locks", locks.stream().map(LocksEndpoint::describe).toList());
         JobReader reader = new JobReader(locker::statusOf, locker.capabilities().has(Capability.STORE_TIME));
-        List<Map<String, Object>> jobs = reader.historiesIn(locks).values().stream()
+        List<Map<String, Object>> jobs = reader.jobsIn(locks).values().stream()
                 .sorted(Comparator.comparing(JobHistory::job))
-                .map(history -> job(history.info()))
+                .map(history -> job(history.info(), history.status().info()))
                 .toList();
         if (!jobs.isEmpty()) {
             page.put("jobs", jobs);
@@ -81,10 +82,15 @@ public final class LocksEndpoint {
         return fields;
     }
 
-    private static Map<String, Object> job(JobInfo job) {
+    private static Map<String, Object> job(JobInfo job, JobScheduleInfo schedule) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("name", job.name().value());
         fields.put("state", job.state().label());
+        schedule.nextTick().ifPresent(tick -> fields.put("nextTick", tick.toString()));
+        fields.put("missedCount", schedule.missedCount());
+        schedule.pause()
+                .ifPresent(pause -> fields.put(
+                        "paused", Map.of("by", pause.by(), "at", pause.at().toString())));
         fields.put("runs", job.runs().stream().map(LocksEndpoint::run).toList());
         return fields;
     }

@@ -1,0 +1,69 @@
+package io.locker.quarkus;
+
+import io.locker.api.LockName;
+import io.quarkus.scheduler.ScheduledExecution;
+import io.quarkus.scheduler.Scheduler;
+import io.quarkus.scheduler.Trigger;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.CDI;
+import java.lang.System.Logger.Level;
+import java.lang.reflect.Method;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the {@link LockedJob} methods that Quarkus has scheduled, and announces their ticks. */
+final class JobAnnouncer {
+    private JobAnnouncer() {}
+
+    /** A failure is only logged, because the first run announces the ticks too. */
+    static void announceAll(ScheduledJobs jobs) {
+        Instance<Scheduler> found = CDI.current().select(Scheduler.class);
+        Set<Method> announced = new HashSet<>();
+        for (Trigger trigger : triggersOf(found)) {
+            try {
+                methodOf(trigger).filter(announced::add).ifPresent(method -> {
+                    JobMethod job = jobs.parsed(method, method.getAnnotation(LockedJob.class));
+                    LockName name = job.dependsOnBean() ? BeanCaller.withBeanOf(method, job::nameOf) : job.nameOf(null);
+                    jobs.jobOf(job, name)
+                            .announce(
+                                    trigger,
+                                    found.get().isRunning() && !found.get().isPaused(trigger.getId()));
+                });
+            } catch (RuntimeException e) {
+                System.getLogger("io.locker.jobs")
+                        .log(
+                                Level.WARNING,
+                                "Cannot announce the ticks of a job. method=" + trigger.getMethodDescription(),
+                                e);
+            }
+        }
+    }
+
+    private static List<Trigger> triggersOf(Instance<Scheduler> found) {
+        try {
+            return found.isResolvable() ? found.get().getScheduledJobs() : List.of();
+        } catch (UnsupportedOperationException notStarted) {
+            return List.of();
+        }
+    }
+
+    /** The description of a trigger is {@code CLASS#METHOD}, or null if the application has built it. */
+    private static Optional<Method> methodOf(Trigger trigger) {
+        String[] parts = Objects.toString(trigger.getMethodDescription(), "").split("#", 2);
+        try {
+            return parts.length < 2
+                    ? Optional.empty()
+                    : Optional.of(Class.forName(
+                                            parts[0],
+                                            false,
+                                            Thread.currentThread().getContextClassLoader())
+                                    .getDeclaredMethod(parts[1], ScheduledExecution.class))
+                            .filter(method -> method.isAnnotationPresent(LockedJob.class));
+        } catch (ClassNotFoundException | NoSuchMethodException notAJob) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.locker.quarkus;
+
+import io.locker.Locker;
+import io.locker.api.LockName;
+import io.locker.internal.holding.RunningCalls;
+import io.locker.jobs.LockJob;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Startup;
+import jakarta.inject.Inject;
+import jakarta.inject.Provider;
+import jakarta.inject.Singleton;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The jobs of an application. Their state must outlive the interceptors, which the container creates for each bean
+ * instance. This bean names no type of the scheduler, which the application may lack.
+ */
+@Singleton
+final class ScheduledJobs {
+    private final Map<Method, JobMethod> methods = new ConcurrentHashMap<>();
+    private final Map<Map.Entry<Method, LockName>, BeanJob> jobs = new ConcurrentHashMap<>();
+    private final Set<LockName> names = ConcurrentHashMap.newKeySet();
+    private final Provider<Locker> locker;
+    private final Settings settings;
+    private final RunningCalls calls;
+    private final Caller caller;
+
+    /** Calls a scheduled method out of turn, through its interceptors. */
+    interface Caller {
+        void callAfter(Duration delay, Method method, Object execution);
+    }
+
+    @Inject
+    ScheduledJobs(Provider<Locker> locker, Settings settings, CurrentHolds holds) {
+        this(locker, settings, holds, new BeanCaller(holds.runningCalls()));
+    }
+
+    ScheduledJobs(Provider<Locker> locker, Settings settings, CurrentHolds holds, Caller caller) {
+        this.locker = locker;
+        this.settings = settings;
+        this.caller = caller;
+        calls = holds.runningCalls();
+    }
+
+    /** Runs after the application's own observers, whose work a job that catches up may need. */
+    void announce(@Observes @Priority(Integer.MAX_VALUE) Startup event) {
+        try {
+            Class.forName("io.quarkus.scheduler.Scheduler");
+            JobAnnouncer.announceAll(this);
+        } catch (ClassNotFoundException noScheduler) {
+            // Such an application has no jobs.
+        }
+    }
+
+    JobMethod parsed(Method method, LockedJob annotation) {
+        return methods.computeIfAbsent(method, same -> new JobMethod(method, annotation, settings.waitTime()));
+    }
+
+    BeanJob jobOf(JobMethod method, LockName name) {
+        return jobs.computeIfAbsent(Map.entry(method.method(), name), key -> {
+            BeanJob job = new BeanJob(method, LockJob.of(locker.get().job(name.value())), settings, calls, caller);
+            if (!names.add(name)) {
+                job.warn("Two beans share the name of one job, so only one of them runs each tick; rename one.");
+            }
+            return job;
+        });
+    }
+}
