@@ -89,16 +89,15 @@ public final class ClaimHandle {
     }
 
     /**
-     * Returns whether to submit an operation. A second release would end the claim here before the backend has the
-     * first. Requires the driver's mutex.
+     * Returns whether to submit an operation. Any that follows the release would end the claim here before the backend
+     * has that release. Requires the driver's mutex.
      */
     boolean admit(LockOperation operation) {
-        if (!(operation instanceof LockOperation.Release)) {
-            return true;
+        if (releasing) {
+            return false;
         }
-        boolean first = !releasing;
-        releasing = true;
-        return first;
+        releasing = operation instanceof LockOperation.Release;
+        return true;
     }
 
     /** Sends the queued operations, and waits until the claim ends or the deadline passes. */
@@ -118,7 +117,11 @@ public final class ClaimHandle {
         } else {
             attachment = pending;
         }
-        driver.want(operation);
+        if (end.isDone()) {
+            pending.complete(end.join());
+        } else {
+            driver.want(operation);
+        }
         return pending;
     }
 
@@ -149,8 +152,8 @@ public final class ClaimHandle {
             complete(changed(update), update);
         }
         if (after == ClaimPhase.ENDED) {
+            end.complete(update); // first, so that a concurrent change either sees the end or is found here
             endChanges(update);
-            end.complete(update);
         }
         return after == ClaimPhase.ENDED;
     }

@@ -59,16 +59,20 @@ final class CombiningMutex {
         while (!posted.isEmpty() && lock.tryLock()) {
             try {
                 doPosted();
-                afterwards.run();
             } finally {
                 lock.unlock();
             }
         }
     }
 
+    /** Dispatches the results too, or the next action could withdraw a claim that a posted release has just granted. */
     private void doPosted() {
+        if (posted.isEmpty()) {
+            return;
+        }
         for (Runnable act = posted.poll(); act != null; act = posted.poll()) {
             act.run();
         }
+        afterwards.run();
     }
 }

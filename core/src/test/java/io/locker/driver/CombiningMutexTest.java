@@ -1,5 +1,7 @@
 package io.locker.driver;
 
+import io.locker.internal.concurrent.DaemonThreads;
+import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -86,4 +88,17 @@ class CombiningMutexTest {
             throw new IllegalStateException(e);
         }
     }
+
+@Test
+void anActionSeesTheDispatchedResultsOfPostedOnes() {
+List<String> events = new ArrayList<>();
+CombiningMutex driver = new CombiningMutex(() -> events.add("dispatch"));
+
+driver.with(() -> {
+CompletableFuture.runAsync(() -> driver.post(() -> events.add("hand over")), task -> DaemonThreads.start("poster", task)).join();
+driver.with(() -> { events.add("withdraw unless granted"); });
+});
+
+assertThat(events).startsWith("hand over", "dispatch", "withdraw unless granted");
+}
 }

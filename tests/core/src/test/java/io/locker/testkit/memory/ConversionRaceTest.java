@@ -1,7 +1,13 @@
 package io.locker.testkit.memory;
 
+import io.locker.api.Release;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.hold.LeakDetectingHold;
+import io.locker.hold.ClientHold;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.AcquireOptions;
@@ -19,21 +25,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Something happens to a grant after its old hold has ended, and before the caller has the hold in the new mode. */
+/** Something happens to a grant in the middle of a change of mode or a release. */
 final class ConversionRaceTest {
     private static final Duration MAX_HOLD = Duration.ofDays(1);
 
     private final String address = "memory:" + UUID.randomUUID();
     private final AtomicReference<Runnable> betweenHolds = new AtomicReference<>(() -> {});
-    private final LockerOptions options = LockerOptions.defaults().withTime(new HookedClock());
+    private final AtomicReference<Runnable> duringCheck = new AtomicReference<>(() -> {});
+private volatile @Nullable Thread checking;
+ private final LockerOptions options = LockerOptions.defaults().withTime(new HookedClock());
     private final Locker client = Locker.open(address, options);
     private final Locker other = Locker.open(address, options);
 
-    /** Stands still, and runs the hook when a hold cancels the timer of its maximum hold time. */
+    /** Stands still, and runs the hooks when a hold checks its validity, or cancels the timer of its maximum hold time. */
     private final class HookedClock implements TimeSource {
         @Override
         public long nanos() {
-            return 0;
+            if (Thread.currentThread().equals(checking)) { duringCheck.getAndSet(() -> {}).run(); }
+return 0;
         }
 
         @Override
@@ -99,8 +108,31 @@ final class ConversionRaceTest {
         assertThat(other.lock("x").tryAcquire()).isEmpty();
     }
 
-    @Test
-    void aCloseDuringAReleaseKeepsTheMinimumHoldTime() throws Exception {
+    private void assertRefusedAfter(Runnable release, Hold hold, LockMode mode) {
+duringCheck.set(release);
+Future<Hold> changed = InterceptedBackend.start(() -> { checking = Thread.currentThread(); return convert(hold, mode, () -> {}); });
+
+assertThatThrownBy(() -> Await.get(changed)).hasMessageContaining("The hold was released.");
+assertThat(hold.release()).isEqualTo(Release.RELEASED);
+}
+
+@ParameterizedTest
+@EnumSource(names = {"EXCLUSIVE", "SHARED"})
+void aChangeThatAReleaseHasOvertakenEnds(LockMode mode) throws Exception {
+Hold hold = acquire(Duration.ZERO);
+assertRefusedAfter(hold::close, hold, mode);
+}
+
+@ParameterizedTest
+@EnumSource(names = {"EXCLUSIVE", "SHARED"})
+void aChangeDoesNotTurnAQueuedReleaseIntoALoss(LockMode mode) throws Exception {
+Hold hold = acquire(Duration.ZERO);
+ClientHold inner = (ClientHold) ((LeakDetectingHold) hold).delegate();
+assertRefusedAfter(() -> inner.endBy(unsent -> {}), hold, mode);
+}
+
+@Test
+void aCloseDuringAReleaseKeepsTheMinimumHoldTime() throws Exception {
         Hold hold = acquire(Duration.ofHours(1));
         betweenHolds.set(client::close);
         hold.close();
