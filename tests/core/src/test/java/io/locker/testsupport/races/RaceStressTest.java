@@ -1,0 +1,20 @@
+package io.locker.testsupport.races;
+
+import io.locker.testsupport.Repetitions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs the matrix of races on an ordinary JVM. */
+@Tag("ci")
+final class RaceStressTest {
+    @ParameterizedTest
+    @MethodSource("io.locker.testsupport.races.Scenario#all")
+    void theClientKeepsItsPromises(Scenario scenario) {
+        long first = Long.getLong("locker.sim.first", 0);
+        for (int round = 0; round < Repetitions.of(1, 5, 20); round++) {
+            long seed = first + round;
+            scenario.run(seed, new RandomPauses(seed));
+        }
+    }
+}
