@@ -1,11 +1,11 @@
 package io.locker.driver;
 
-import io.locker.internal.concurrent.DaemonThreads;
-import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.internal.concurrent.DaemonThreads;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -89,16 +89,21 @@ class CombiningMutexTest {
         }
     }
 
-@Test
-void anActionSeesTheDispatchedResultsOfPostedOnes() {
-List<String> events = new ArrayList<>();
-CombiningMutex driver = new CombiningMutex(() -> events.add("dispatch"));
+    @Test
+    void anActionSeesTheDispatchedResultsOfPostedOnes() {
+        List<String> events = new ArrayList<>();
+        CombiningMutex driver = new CombiningMutex(() -> events.add("dispatch"));
 
-driver.with(() -> {
-CompletableFuture.runAsync(() -> driver.post(() -> events.add("hand over")), task -> DaemonThreads.start("poster", task)).join();
-driver.with(() -> { events.add("withdraw unless granted"); });
-});
+        driver.with(() -> {
+            CompletableFuture.runAsync(
+                            () -> driver.post(() -> events.add("hand over")),
+                            task -> DaemonThreads.start("poster", task))
+                    .join();
+            driver.with(() -> {
+                events.add("withdraw unless granted");
+            });
+        });
 
-assertThat(events).startsWith("hand over", "dispatch", "withdraw unless granted");
-}
+        assertThat(events).startsWith("hand over", "dispatch", "withdraw unless granted");
+    }
 }

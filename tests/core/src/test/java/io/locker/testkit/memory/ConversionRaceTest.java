@@ -1,25 +1,25 @@
 package io.locker.testkit.memory;
 
-import io.locker.api.Release;
-import java.util.concurrent.Future;
-import org.jspecify.annotations.Nullable;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.locker.hold.LeakDetectingHold;
-import io.locker.hold.ClientHold;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import io.locker.api.Loss;
+import io.locker.api.Release;
+import io.locker.hold.ClientHold;
+import io.locker.hold.LeakDetectingHold;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,17 +32,21 @@ final class ConversionRaceTest {
     private final String address = "memory:" + UUID.randomUUID();
     private final AtomicReference<Runnable> betweenHolds = new AtomicReference<>(() -> {});
     private final AtomicReference<Runnable> duringCheck = new AtomicReference<>(() -> {});
-private volatile @Nullable Thread checking;
- private final LockerOptions options = LockerOptions.defaults().withTime(new HookedClock());
+    private volatile @Nullable Thread checking;
+    private final LockerOptions options = LockerOptions.defaults().withTime(new HookedClock());
     private final Locker client = Locker.open(address, options);
     private final Locker other = Locker.open(address, options);
 
-    /** Stands still, and runs the hooks when a hold checks its validity, or cancels the timer of its maximum hold time. */
+    /**
+     * Stands still, and runs the hooks when a hold checks its validity, or cancels the timer of its maximum hold time.
+     */
     private final class HookedClock implements TimeSource {
         @Override
         public long nanos() {
-            if (Thread.currentThread().equals(checking)) { duringCheck.getAndSet(() -> {}).run(); }
-return 0;
+            if (Thread.currentThread().equals(checking)) {
+                duringCheck.getAndSet(() -> {}).run();
+            }
+            return 0;
         }
 
         @Override
@@ -109,30 +113,33 @@ return 0;
     }
 
     private void assertRefusedAfter(Runnable release, Hold hold, LockMode mode) {
-duringCheck.set(release);
-Future<Hold> changed = InterceptedBackend.start(() -> { checking = Thread.currentThread(); return convert(hold, mode, () -> {}); });
+        duringCheck.set(release);
+        Future<Hold> changed = InterceptedBackend.start(() -> {
+            checking = Thread.currentThread();
+            return convert(hold, mode, () -> {});
+        });
 
-assertThatThrownBy(() -> Await.get(changed)).hasMessageContaining("The hold was released.");
-assertThat(hold.release()).isEqualTo(Release.RELEASED);
-}
+        assertThatThrownBy(() -> Await.get(changed)).hasMessageContaining("The hold was released.");
+        assertThat(hold.release()).isEqualTo(Release.RELEASED);
+    }
 
-@ParameterizedTest
-@EnumSource(names = {"EXCLUSIVE", "SHARED"})
-void aChangeThatAReleaseHasOvertakenEnds(LockMode mode) throws Exception {
-Hold hold = acquire(Duration.ZERO);
-assertRefusedAfter(hold::close, hold, mode);
-}
+    @ParameterizedTest
+    @EnumSource(names = {"EXCLUSIVE", "SHARED"})
+    void aChangeThatAReleaseHasOvertakenEnds(LockMode mode) throws Exception {
+        Hold hold = acquire(Duration.ZERO);
+        assertRefusedAfter(hold::close, hold, mode);
+    }
 
-@ParameterizedTest
-@EnumSource(names = {"EXCLUSIVE", "SHARED"})
-void aChangeDoesNotTurnAQueuedReleaseIntoALoss(LockMode mode) throws Exception {
-Hold hold = acquire(Duration.ZERO);
-ClientHold inner = (ClientHold) ((LeakDetectingHold) hold).delegate();
-assertRefusedAfter(() -> inner.endBy(unsent -> {}), hold, mode);
-}
+    @ParameterizedTest
+    @EnumSource(names = {"EXCLUSIVE", "SHARED"})
+    void aChangeDoesNotTurnAQueuedReleaseIntoALoss(LockMode mode) throws Exception {
+        Hold hold = acquire(Duration.ZERO);
+        ClientHold inner = (ClientHold) ((LeakDetectingHold) hold).delegate();
+        assertRefusedAfter(() -> inner.endBy(unsent -> {}), hold, mode);
+    }
 
-@Test
-void aCloseDuringAReleaseKeepsTheMinimumHoldTime() throws Exception {
+    @Test
+    void aCloseDuringAReleaseKeepsTheMinimumHoldTime() throws Exception {
         Hold hold = acquire(Duration.ofHours(1));
         betweenHolds.set(client::close);
         hold.close();
