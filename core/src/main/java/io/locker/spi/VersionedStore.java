@@ -50,6 +50,17 @@ public interface VersionedStore extends AutoCloseable {
     Optional<Item> get(String key, Duration timeout);
 
     /**
+     * Returns whether the server's protocol guarantees that {@link #get} is never stale, however replicas and proxies
+     * are configured. If it does not, Locker confirms with two writes that a session is absent. The result never
+     * changes. No I/O.
+     *
+     * @return false unless overridden
+     */
+    default boolean guaranteesFreshReads() {
+        return false;
+    }
+
+    /**
      * Reads several items in one request, for polls and for display. The result need not be an atomic snapshot, and
      * replicas need not have confirmed it. It may leave out any key, which Locker then reads with {@link #get}.
      *

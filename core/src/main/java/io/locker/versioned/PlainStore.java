@@ -85,6 +85,11 @@ final class PlainStore extends AbstractVersionedStore {
     }
 
     @Override
+    public boolean guaranteesFreshReads() {
+        return store.guaranteesFreshReads();
+    }
+
+    @Override
     public boolean isDurable() {
         return store.isDurable();
     }

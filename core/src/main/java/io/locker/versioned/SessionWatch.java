@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -17,10 +18,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether sessions have expired, and ends them. A session has expired if this client has seen the same version
  * of its key for a whole time to live, or if the server's clock has passed the time in its value. It is dead only once
- * its key is deleted, which fails if a heartbeat arrives first. This class is thread-safe.
+ * its key is deleted, which fails if a heartbeat arrives first, or once {@link SessionEnds} has proved its end. This
+ * class is thread-safe.
  */
 final class SessionWatch {
     private static final int MAX_WATCHED = 10_000;
+
+    /** A proof fails after a stale read, but also while the tombstone of another client exists. */
+    private static final int MAX_PROOFS = 4;
 
     /** A session with a lease this short asks for a quick takeover, and is read at every check. */
     private static final long SHORT_LEASE = 5_000_000_000L;
@@ -42,6 +47,7 @@ final class SessionWatch {
 
     private final StoreClient client;
     private final StoreTime time;
+    private final SessionEnds ends;
     private final ReentrantLock mutex = new ReentrantLock();
 
     @GuardedBy("mutex")
@@ -54,6 +60,7 @@ final class SessionWatch {
     SessionWatch(StoreClient client, StoreTime time) {
         this.client = client;
         this.time = time;
+        ends = new SessionEnds(client);
     }
 
     /**
@@ -65,26 +72,41 @@ final class SessionWatch {
         unknown.removeIf(key -> isDead(key) || wasAliveRecently(key));
         long batchSentAt = client.time().nanos();
         BatchReader.read(client, unknown).forEach((key, found) -> {
-            found.ifPresent(item -> {
+            Item item = found.orElse(null);
+            if (item != null && !SessionEnds.isTombstone(item)) {
                 unknown.remove(key);
                 bury(item, batchSentAt, deadline);
-            });
+            } else if (!client.store().guaranteesFreshReads() && ends.prove(key, item, deadline)) {
+                unknown.remove(key);
+                markDead(key, false);
+            }
         });
-        // Only a get proves that a session is absent.
+        // A guarantee of fresh reads covers only a get.
         for (String key : unknown) {
             long sentAt = client.time().nanos();
-            client.get(key, deadline).ifPresentOrElse(item -> bury(item, sentAt, deadline), () -> markDead(key, false));
+            readOrMarkDead(key, false, deadline).ifPresent(item -> bury(item, sentAt, deadline));
         }
         return keys.stream().filter(this::isDead).collect(Collectors.toSet());
     }
 
     private void bury(Item item, long sentAt, Deadline deadline) {
         // A refused delete means either a heartbeat, or that another client was faster.
-        if (hasExpired(item, sentAt, deadline)
-                && !delete(item, deadline)
-                && client.get(item.key(), deadline).isEmpty()) {
-            markDead(item.key(), true);
+        if (hasExpired(item, sentAt, deadline) && !delete(item, deadline)) {
+            Optional<Item> unused = readOrMarkDead(item.key(), true, deadline);
         }
+    }
+
+    /** Returns nothing if the session is dead, or if its key exists but the reads do not show it. */
+    private Optional<Item> readOrMarkDead(String key, boolean hasExpired, Deadline deadline) {
+        Item item = null;
+        for (int proofs = 0; item == null && proofs < MAX_PROOFS; proofs++) {
+            item = client.get(key, deadline).orElse(null);
+            if (ends.prove(key, item, deadline)) {
+                markDead(key, hasExpired);
+                return Optional.empty();
+            }
+        }
+        return Optional.ofNullable(item);
     }
 
     /**
@@ -111,7 +133,7 @@ final class SessionWatch {
     private boolean delete(Item item, Deadline deadline) {
         boolean deleted = client.delete(item.key(), item.version(), deadline);
         if (deleted) {
-            markDead(item.key(), true);
+            markDead(item.key(), !SessionEnds.isTombstone(item));
         }
         return deleted;
     }

@@ -26,6 +26,7 @@ final class VersionedSessions implements StoreSessions {
     private final StoreClient client;
     private final StoreTime time;
     private final SessionWatch watch;
+    private final SessionEnds ends;
     private final Sweeper sweeper;
     private final Map<String, Lease> own = new ConcurrentHashMap<>();
     private final Map<String, ChangeFeed.Subscription> subscriptions = new ConcurrentHashMap<>();
@@ -34,6 +35,7 @@ final class VersionedSessions implements StoreSessions {
         this.client = client;
         this.time = time;
         watch = new SessionWatch(client, time);
+        ends = new SessionEnds(client);
         sweeper = new Sweeper(client, time, watch, freeLocks, () -> !own.isEmpty());
     }
 
@@ -96,10 +98,13 @@ final class VersionedSessions implements StoreSessions {
             }
             // A refusal does not prove death: an earlier heartbeat may have arrived without a response.
             Item item = client.get(key, deadline).orElse(null);
-            if (item == null) {
+            if (ends.prove(key, item, deadline)) {
                 return null;
             }
-            lease = new Lease(ValueHeader.decode(item).first(), item.version());
+            if (item == null) {
+                deadline.backOff();
+            }
+            lease = item == null ? null : new Lease(ValueHeader.decode(item).first(), item.version());
         }
     }
 

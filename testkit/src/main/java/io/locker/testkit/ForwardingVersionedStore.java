@@ -71,6 +71,11 @@ public class ForwardingVersionedStore implements VersionedStore {
     }
 
     @Override
+    public boolean guaranteesFreshReads() {
+        return target.guaranteesFreshReads();
+    }
+
+    @Override
     public boolean isDurable() {
         return target.isDurable();
     }

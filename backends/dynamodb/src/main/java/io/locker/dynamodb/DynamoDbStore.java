@@ -182,6 +182,11 @@ final class DynamoDbStore extends AbstractVersionedStore {
     }
 
     @Override
+    public boolean guaranteesFreshReads() {
+        return true;
+    }
+
+    @Override
     public boolean isDurable() {
         return true;
     }

@@ -171,6 +171,11 @@ final class LeaseStore extends AbstractVersionedStore {
     }
 
     @Override
+    public boolean guaranteesFreshReads() {
+        return true;
+    }
+
+    @Override
     public boolean isDurable() {
         return true;
     }

@@ -403,6 +403,11 @@ final class MongoStore extends AbstractVersionedStore {
     }
 
     @Override
+    public boolean guaranteesFreshReads() {
+        return true;
+    }
+
+    @Override
     public boolean isDurable() {
         return true;
     }

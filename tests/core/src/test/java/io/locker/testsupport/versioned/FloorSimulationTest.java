@@ -33,6 +33,7 @@ final class FloorSimulationTest {
     @CsvSource({
         "FLOOR_READ_BEFORE_KEY_EXISTS, A revision did not rise.",
         "KEY_DELETED_BEFORE_FLOOR_RISES, A revision did not rise.",
+        "FLOOR_READ_FROM_REPLICA, A revision did not rise.",
         "DELETE_IGNORES_VERSION, A lock in use was deleted.",
         "WRITE_IS_RESENT, A request was posted twice."
     })

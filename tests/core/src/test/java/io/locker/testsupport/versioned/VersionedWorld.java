@@ -26,8 +26,8 @@ import java.util.function.Supplier;
 
 /**
  * Clients that create, change and delete locks through the real adapter, and are paused between any two requests.
- * Requests and responses are lost, writes arrive late, and clients crash. The server's clock stands still, so only the
- * floor keeps revisions rising.
+ * Requests and responses are lost, writes arrive late, reads of locks lag, and clients crash. The server's clock stands
+ * still, so only the floor keeps revisions rising.
  */
 final class VersionedWorld {
     /** A mistake of the adapter or of a store, planted between the two. */
@@ -35,6 +35,7 @@ final class VersionedWorld {
         NONE,
         FLOOR_READ_BEFORE_KEY_EXISTS,
         KEY_DELETED_BEFORE_FLOOR_RISES,
+        FLOOR_READ_FROM_REPLICA,
         DELETE_IGNORES_VERSION,
         WRITE_IS_RESENT
     }
@@ -50,6 +51,7 @@ final class VersionedWorld {
     private final List<String> trace = new ArrayList<>();
     private final SeededRandom random;
     private final TurnTaking turns;
+    private final LaggingReplica replica;
     private final Bug bug;
     private final int faultPermille;
     private int posts;
@@ -58,6 +60,7 @@ final class VersionedWorld {
         this.bug = bug;
         random = new SeededRandom(seed);
         turns = new TurnTaking(random);
+        replica = new LaggingReplica(server, seed);
         faultPermille = random.pick(List.of(0, 20, 80));
     }
 
@@ -126,7 +129,11 @@ final class VersionedWorld {
             Optional<Item> early = earlyFloor;
             earlyFloor = Optional.empty();
             beforeRequest("get", key);
-            return key.equals("f") && early.isPresent() ? early : super.get(key, timeout);
+            Optional<Item> current = super.get(key, timeout);
+            if (key.startsWith("l") || bug == Bug.FLOOR_READ_FROM_REPLICA) {
+                return replica.read(key, current);
+            }
+            return key.equals("f") && early.isPresent() ? early : current;
         }
 
         @Override
@@ -159,6 +166,7 @@ final class VersionedWorld {
 
         private void beforeRequest(String operation, String key) {
             turns.step();
+            replica.follow();
             trace.add(operation + " " + key);
             if (!delayed.isEmpty() && random.chance(100)) {
                 Object unused = delayed.remove(random.below(delayed.size())).get();
