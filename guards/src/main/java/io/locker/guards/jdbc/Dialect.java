@@ -59,6 +59,11 @@ record Dialect(SqlProduct product) {
         };
     }
 
+    /** The clause that keeps a standby from answering a query. On MySQL it would lock the gaps of missing rows. */
+    String onlyAtPrimary() {
+        return product == SqlProduct.POSTGRESQL ? " for update" : "";
+    }
+
     /** The statements that create the table and its floor. */
     List<String> schema(String table) {
         String create = createTable() + " (resource $n" + (product == SqlProduct.DB2 ? " not null" : "")

@@ -154,7 +154,9 @@ final class GuardTable {
             if (change(dialect.raise(table), token, offer.resource(), token)) {
                 return;
             }
-            OptionalLong seen = find(dialect.look(table), offer.resource());
+            // A standby may have answered the earlier looks, which take no lock.
+            String look = dialect.look(table) + (tries == TRIES - 1 ? dialect.onlyAtPrimary() : "");
+            OptionalLong seen = find(look, offer.resource());
             if (seen.isPresent() && seen.getAsLong() > token) {
                 throw new StaleTokenException(offer, new FencingToken(seen.getAsLong()));
             }

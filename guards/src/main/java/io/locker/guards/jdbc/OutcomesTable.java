@@ -42,7 +42,8 @@ final class OutcomesTable {
 
     private void read(String resource, List<String> clients, Map<String, AppliedOperations> found) throws SQLException {
         String marks = String.join(", ", Collections.nCopies(clients.size(), "?"));
-        String sql = "select client, answered, outcomes from $t where resource = ? and client in (" + marks + ")";
+        String sql = "select client, answered, outcomes from $t where resource = ? and client in (" + marks + ")"
+                + dialect.onlyAtPrimary();
         try (PreparedStatement query = connection.prepareStatement(dialect.fill(sql, table))) {
             dialect.bind(query, 1, resource);
             for (int i = 0; i < clients.size(); i++) {
