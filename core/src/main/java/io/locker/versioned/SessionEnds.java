@@ -26,7 +26,8 @@ final class SessionEnds {
     /**
      * Returns whether a session that was once open has certainly ended.
      *
-     * @param found what a read of its key has returned; null for nothing. On a store that guarantees fresh reads, it must come from a get
+     * @param found what a read of its key has returned; null for nothing. On a store that guarantees fresh reads, it
+     *     must come from a get
      */
     boolean prove(String key, @Nullable Item found, Deadline deadline) {
         if (found == null && client.store().guaranteesFreshReads()) {

@@ -45,6 +45,7 @@ public enum SqlFailure {
 
     public static final String UNUSABLE_STATE = "0A000";
     public static final String BROKEN_STATE = "08006";
+    public static final String READ_ONLY_STATE = "25006";
     public static final String ROLLED_BACK_STATE = "40001";
 
     private static final String SNAPSHOT_CONFLICTS = "HY000/1020|72000/8177|S.*/3960";

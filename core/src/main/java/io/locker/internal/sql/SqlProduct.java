@@ -28,7 +28,7 @@ public enum SqlProduct {
             "MySQL|MariaDB",
             "varbinary(#)",
             "mediumblob",
-            "select timestampdiff(microsecond, '1970-01-01', utc_timestamp(3)) div 1000"),
+            "select timestampdiff(microsecond, '1970-01-01', utc_timestamp(3)) div 1000 as millis"),
     SQLITE("SQLite", "blob", "blob", "select cast(unixepoch('subsec') * 1000 as integer)"),
     /** Firebird 3 has no {@code varbinary}, and reports only local time. */
     FIREBIRD("Firebird.*", "varchar(#) character set octets", "blob", ""),

@@ -9,10 +9,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * Creates the table that shows that a store exists, unless the other kind exists. Looking and creating happen under a
- * lock of the server, so that of two clients of different kinds, exactly one succeeds. The caller learns from a new
- * {@link StoreSurvey} whether it has. That survey alone keeps the stores apart on a server that has no such locks, but
- * there both clients can lose.
+ * Creates the table that shows that a store exists, unless a store of the other kind is in its way. Looking and
+ * creating happen under a lock of the server, so that of two clients of different kinds, exactly one succeeds. The
+ * caller learns from a new {@link StoreSurvey} whether it has. That survey alone keeps the stores apart on a server
+ * that has no such locks, but there both clients can lose.
  */
 public final class FirstTable {
     /** Runs the statement that creates the table. */
@@ -23,9 +23,14 @@ public final class FirstTable {
     private final StoreCatalog catalog;
     private final String otherStores;
 
-    public FirstTable(SqlProduct product, String prefix, StoreKind kind) {
-        catalog = StoreCatalog.of(product, prefix);
-        otherStores = catalog.query(kind == StoreKind.NATIVE ? StoreKind.PORTABLE : StoreKind.NATIVE);
+    private FirstTable(StoreCatalog catalog, StoreKind kind) {
+        this.catalog = catalog;
+        otherStores = catalog.obstacles(kind == StoreKind.NATIVE ? StoreKind.PORTABLE : StoreKind.NATIVE);
+    }
+
+    public static FirstTable of(Connection connection, SqlProduct product, StoreName store, StoreKind kind)
+            throws SQLException {
+        return new FirstTable(StoreCatalog.of(connection, product, store), kind);
     }
 
     /** Runs a definition on any product, and waits for another client for at most the given time. */
@@ -47,7 +52,7 @@ public final class FirstTable {
         try {
             execute(connection, "set transaction_isolation = 'read committed'; " + postgresStatement(definition + ";"));
         } catch (SQLException e) {
-            requireRejection(e);
+            StoreCatalog.requireRejection(e);
             execute(connection, definition);
         }
     }
@@ -59,7 +64,7 @@ public final class FirstTable {
                 ResultSet row = statement.executeQuery("select get_lock(" + lock + ", " + seconds + ")")) {
             locked = row.next() && row.getBoolean(1);
         } catch (SQLException e) {
-            requireRejection(e);
+            StoreCatalog.requireRejection(e);
             creation.run();
             return;
         }
@@ -75,13 +80,6 @@ public final class FirstTable {
             if (!connection.isClosed()) {
                 execute(connection, "select release_lock(" + lock + ")");
             }
-        }
-    }
-
-    /** Returns if the server, or an SQL firewall in the pool, has rejected a statement. */
-    private static void requireRejection(SQLException e) throws SQLException {
-        if (Connections.isBroken(e) || SqlFailure.isTimeout(e)) {
-            throw e;
         }
     }
 

@@ -1,6 +1,7 @@
 package io.locker.jdbc.mysql;
 
 import io.locker.internal.sql.SqlProduct;
+import io.locker.jdbc.choice.StoreName;
 import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
@@ -65,7 +66,7 @@ final class MysqlRequestSender {
     }
 
     StoreSurvey survey(String prefix) {
-        return ask((connection, millis) -> StoreSurvey.of(connection, SqlProduct.MYSQL, prefix));
+        return ask((connection, millis) -> StoreSurvey.of(connection, SqlProduct.MYSQL, new StoreName(prefix, true)));
     }
 
     /** Runs a statement that is safe to repeat, but gives up at the first lock timeout. */

@@ -10,10 +10,12 @@ import io.locker.internal.sql.SqlProduct;
 import io.locker.internal.text.ResourceText;
 import io.locker.jdbc.choice.FirstTable;
 import io.locker.jdbc.choice.StoreKind;
+import io.locker.jdbc.choice.StoreName;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.SchemaRepair;
 import io.locker.jdbc.connection.SchemaRepair.Catalog;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
+import io.locker.jdbc.product.MysqlSafeguards;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
@@ -52,7 +54,7 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
      */
     private static final String BEGIN = """
             declare v_timeout int default @@session.innodb_lock_wait_timeout;
-              if concat(@@global.read_only) not in ('0', 'OFF') or @@global.innodb_read_only then
+              if @readOnly@ then
                 signal sqlstate 'HY000' set mysql_errno = 1290, message_text = 'The server is read only.';
               end if;
               set transaction isolation level $1;
@@ -63,7 +65,7 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
                   resignal;
                 end;
                 set session innodb_lock_wait_timeout = p_timeout;
-                start transaction;""";
+                start transaction;""".replace("@readOnly@", MysqlSafeguards.READ_ONLY);
 
     private static final String COMMIT = """
               commit and no chain no release;
@@ -457,8 +459,9 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
     }
 
     private void createFirstTable(MysqlStatement statement) {
-        FirstTable first = new FirstTable(SqlProduct.MYSQL, prefix, StoreKind.NATIVE);
         boolean unused = sender.ask((connection, millis) -> {
+            FirstTable first =
+                    FirstTable.of(connection, SqlProduct.MYSQL, new StoreName(prefix, true), StoreKind.NATIVE);
             first.createOnMysql(
                     connection, (int) Math.max(1, millis / 1_000), () -> statement.run(connection, millis, row -> 0));
             return true;

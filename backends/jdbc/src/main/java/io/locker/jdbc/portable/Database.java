@@ -7,7 +7,6 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.sql.Types;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -21,7 +20,14 @@ import java.util.regex.Pattern;
  * @param embedded whether the database runs in this process
  * @param inMemory whether the database has no files
  */
-record Database(SqlProduct product, String name, String version, boolean embedded, boolean inMemory, Commits commits) {
+record Database(
+        SqlProduct product,
+        String name,
+        String version,
+        boolean embedded,
+        boolean inMemory,
+        Commits commits,
+        Safeguards safeguards) {
     private static final Pattern EMBEDDED =
             Pattern.compile("(?i)jdbc:(h2:(?!tcp:|ssl:)|hsqldb:(?!hsqls?:|https?:)|derby:(?!//)|sqlite:)");
     private static final Pattern IN_MEMORY =
@@ -51,7 +57,8 @@ record Database(SqlProduct product, String name, String version, boolean embedde
                 about.getDatabaseMajorVersion() + "." + about.getDatabaseMinorVersion(),
                 EMBEDDED.matcher(url).lookingAt(),
                 IN_MEMORY.matcher(url).lookingAt(),
-                commits(connection, product.delayedCommitsQuery()));
+                commits(connection, product.delayedCommitsQuery()),
+                Safeguards.of(connection, product));
     }
 
     private static Commits commits(Connection connection, String query) throws SQLException {
@@ -83,13 +90,15 @@ record Database(SqlProduct product, String name, String version, boolean embedde
         if (product.timeQuery().isEmpty()) {
             return Instant.now(); // The server is this process.
         }
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(product.timeQuery())) {
-            row.next();
-            return row.getMetaData().getColumnType(1) == Types.TIMESTAMP
-                    ? row.getTimestamp(1, new GregorianCalendar(TimeZone.getTimeZone(ZoneOffset.UTC)))
-                            .toInstant()
-                    : Instant.ofEpochMilli(row.getLong(1));
-        }
+        return safeguards
+                .select(connection, SqlStatement.of(product.timeQuery()), Database::instant)
+                .get(0);
+    }
+
+    private static Instant instant(ResultSet row) throws SQLException {
+        return row.getMetaData().getColumnType(1) == Types.TIMESTAMP
+                ? row.getTimestamp(1, new GregorianCalendar(TimeZone.getTimeZone(ZoneOffset.UTC)))
+                        .toInstant()
+                : Instant.ofEpochMilli(row.getLong(1));
     }
 }

@@ -1,5 +1,7 @@
 package io.locker.jdbc.portable;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
@@ -7,16 +9,21 @@ import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.choice.FirstTable;
 import io.locker.jdbc.choice.StoreKind;
+import io.locker.jdbc.choice.StoreName;
 import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.SchemaRepair;
 import io.locker.jdbc.connection.SchemaRepair.Catalog;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.jdbc.connection.SqlErrors;
+import io.locker.jdbc.product.PostgresSafeguards;
+import io.locker.jdbc.product.ServerQueries;
+import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.VersionedStore;
+import io.locker.spi.VersionedStore.Item;
+import java.lang.System.Logger.Level;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.sql.Types;
 import java.time.Duration;
 import java.util.Set;
@@ -27,20 +34,25 @@ import java.util.Set;
  *
  * @param inAttempt whether the caller is one of the runner's threads, which must not wait for another
  */
-record ItemTable(SqlRequests requests, SqlProduct product, String prefix, Duration timeout, boolean inAttempt)
+record ItemTable(SqlRequests requests, Database database, StoreName store, Duration timeout, boolean inAttempt)
         implements SchemaRepair.Schema {
     static final int MAX_VALUE_BYTES = 1_000_000;
 
+    private static final System.Logger LOG = System.getLogger(ItemTable.class.getName());
     private static final String SUFFIX = "_item";
     private static final int VERSION_BYTES = 36;
     private static final Set<Integer> BINARY = Set.of(Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB);
 
-    ItemTable(SqlRequests requests, SqlProduct product, String prefix, Duration timeout) {
-        this(requests, product, prefix, timeout, false);
+    /** Identifies the database. This is the first request. */
+    static ItemTable connect(SqlRequests requests, String prefix, OpenRequest request) {
+        Duration timeout = request.requestTimeout();
+        StoreName store =
+                new StoreName(prefix, StoreName.setsSchema(request.uri().rest()));
+        return new ItemTable(requests, requests.connect(timeout), store, timeout, false);
     }
 
     ItemTable withinAttempt() {
-        return new ItemTable(requests, product, prefix, timeout, true);
+        return new ItemTable(requests, database, store, timeout, true);
     }
 
     private <T> T ask(SqlRequests.Work<T> work) {
@@ -48,18 +60,47 @@ record ItemTable(SqlRequests requests, SqlProduct product, String prefix, Durati
     }
 
     String name() {
-        return prefix + SUFFIX;
+        return store.prefix() + SUFFIX;
     }
 
     StoreSurvey survey() {
-        return ask((connection, seconds) -> StoreSurvey.of(connection, product, prefix));
+        return ask((connection, seconds) -> StoreSurvey.of(connection, database.product(), store));
     }
 
-    /** Refuses a database that keeps the locks of this prefix in its native store. */
-    void requireOnlyStore() {
-        if (StoreSurvey.hasNativeStore(product)) {
-            survey().require(StoreKind.PORTABLE, Policy.INSTALL);
+    boolean mayHaveNativeStore() {
+        return StoreSurvey.hasNativeStore(database.product());
+    }
+
+    /** Refuses a native store that has appeared while this client opened, and warns about stores in other schemas. */
+    void checkOtherStores(Policy policy) {
+        if (mayHaveNativeStore() && policy.installs()) {
+            StoreSurvey survey = survey();
+            survey.require(StoreKind.PORTABLE, policy);
+            survey.warnOfOtherSchemas(StoreKind.PORTABLE);
+            return;
         }
+        try {
+            survey().warnOfOtherSchemas(StoreKind.PORTABLE);
+        } catch (LockException e) {
+            LOG.log(Level.DEBUG, "The catalog did not show whether other schemas have lock tables.", e);
+        }
+    }
+
+    ServerQueries queries() {
+        String route = database.product() == SqlProduct.POSTGRESQL ? PostgresSafeguards.AT_PRIMARY : "";
+        return query -> ask((connection, seconds) -> SqlStatement.of(route + query)
+                .run(connection, statement -> SqlStatement.rows(statement, ServerQueries::texts)));
+    }
+
+    void requireSupportedServer() {
+        database.safeguards().requireSupported(queries());
+    }
+
+    /** Reads a row that begins with the table's columns. */
+    static Item item(ResultSet row) throws SQLException {
+        String key = new String(row.getBytes(1), UTF_8);
+        String version = new String(row.getBytes(2), UTF_8);
+        return new Item(key, new String(row.getBytes(3), UTF_8), version);
     }
 
     static String definition(SqlProduct product, String prefix) {
@@ -71,17 +112,17 @@ record ItemTable(SqlRequests requests, SqlProduct product, String prefix, Durati
 
     /** Returns whether the table exists. Refuses one that was created with other types. */
     boolean exists() {
+        SqlStatement query =
+                SqlStatement.of("select item_key, item_version, item_value from " + name() + " where 1 = 0");
         try {
-            return ask((connection, seconds) -> {
-                try (Statement statement = connection.createStatement();
-                        ResultSet none = statement.executeQuery(
-                                "select item_key, item_version, item_value from " + name() + " where 1 = 0")) {
+            return ask((connection, seconds) -> database.safeguards().atPrimary(connection, query, statement -> {
+                try (ResultSet none = statement.executeQuery()) {
                     requireBinary(none.getMetaData(), 1, VersionedStore.MAX_KEY_LENGTH);
                     requireBinary(none.getMetaData(), 2, VERSION_BYTES);
                     requireBinary(none.getMetaData(), 3, MAX_VALUE_BYTES);
                     return true;
                 }
-            });
+            }));
         } catch (BackendUnavailableException e) {
             if (isMissing(e)) {
                 return false;
@@ -97,7 +138,7 @@ record ItemTable(SqlRequests requests, SqlProduct product, String prefix, Durati
         if (tooShort || !BINARY.contains(columns.getColumnType(column))) {
             throw new SQLException(
                     "A column of Locker's table is not binary or too short; create the table again. column="
-                            + columns.getColumnName(column) + " sql=" + definition(product, prefix),
+                            + columns.getColumnName(column) + " sql=" + definition(database.product(), store.prefix()),
                     SqlFailure.UNUSABLE_STATE);
         }
     }
@@ -129,15 +170,18 @@ record ItemTable(SqlRequests requests, SqlProduct product, String prefix, Durati
     @Override
     public void install() {
         create();
-        requireOnlyStore();
+        if (mayHaveNativeStore()) {
+            survey().require(StoreKind.PORTABLE, Policy.INSTALL);
+        }
     }
 
     /** Products report a lost race for the creation in many ways, so any failure is followed by another look. */
     private void create() {
-        String sql = definition(product, prefix);
+        String sql = definition(database.product(), store.prefix());
         try {
             boolean unused = ask((connection, seconds) -> {
-                new FirstTable(product, prefix, StoreKind.PORTABLE).create(connection, seconds, sql);
+                FirstTable.of(connection, database.product(), store, StoreKind.PORTABLE)
+                        .create(connection, seconds, sql);
                 return true;
             });
         } catch (LockException e) {

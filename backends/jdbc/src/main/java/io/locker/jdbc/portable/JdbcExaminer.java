@@ -8,6 +8,8 @@ import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.jdbc.connection.SqlErrors;
 import io.locker.jdbc.portable.Database.Commits;
+import io.locker.jdbc.product.MysqlServerChecks;
+import io.locker.jdbc.product.PostgresServerChecks;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
@@ -31,8 +33,7 @@ final class JdbcExaminer {
     static void examine(SqlRequests requests, String prefix, boolean selected, OpenRequest request, Checkup checkup) {
         Duration timeout = request.requestTimeout();
         try {
-            Database database = requests.connect(timeout);
-            ItemTable table = new ItemTable(requests, database.product(), prefix, timeout);
+            ItemTable table = ItemTable.connect(requests, prefix, request);
             StoreSurvey survey = table.survey();
             if (!selected) {
                 survey.yieldToNative();
@@ -41,10 +42,12 @@ final class JdbcExaminer {
                 return;
             }
             checkup.claim(Question.RESTART);
-            examineServer(database, checkup);
-            examineDurability(database, checkup);
+            table.requireSupportedServer();
+            if (!examineProduct(table, checkup)) {
+                return;
+            }
             if (table.exists()) {
-                SqlStore store = new SqlStore(table, database, Policy.NEVER_INSTALL, request.time());
+                SqlStore store = new SqlStore(table, Policy.NEVER_INSTALL, request.time());
                 VersionedBackend.examine(store, request, checkup);
                 examineCapacity(store, timeout, checkup.about(Question.LOCK_NOW));
             } else {
@@ -60,8 +63,36 @@ final class JdbcExaminer {
         }
     }
 
-    private static void examineServer(Database database, Checkup checkup) {
+    /** Returns false if the server is known to refuse the writes of the remaining checks. */
+    private static boolean examineProduct(ItemTable table, Checkup checkup) {
+        Database database = table.database();
         checkup.version(database.name(), database.version(), database.product() == SqlProduct.H2 ? "2.1" : "");
+        if (database.safeguards() instanceof PortablePostgres) {
+            return examinePostgres(
+                    new PostgresServerChecks(table.queries(), "oid = to_regclass('" + table.name() + "')", checkup));
+        }
+        if (database.safeguards() instanceof PortableMysql) {
+            checkup.sound(Check.CONNECTION, "The server accepts the login.");
+            new MysqlServerChecks(table.queries(), checkup)
+                    .examine(table.store().prefix(), false);
+        } else {
+            examineServer(database, checkup);
+            examineDurability(database, checkup);
+        }
+        return true;
+    }
+
+    private static boolean examinePostgres(PostgresServerChecks server) {
+        boolean isWritable = server.examineWritable();
+        server.examineDurability();
+        if (isWritable) {
+            server.examineReplication();
+            server.examineOldSnapshots();
+        }
+        return isWritable;
+    }
+
+    private static void examineServer(Database database, Checkup checkup) {
         if (!database.embedded()) {
             checkup.sound(Check.CONNECTION, "The server accepts the login.");
             checkup.notChecked(

@@ -26,8 +26,8 @@ import javax.sql.DataSource;
  * Locker locker = Locker.using(backend, LockerOptions.defaults());
  * }</pre>
  *
- * <p>PostgreSQL and MySQL have faster backends of their own. This one works there too, unless the database has their
- * tables under the same prefix.
+ * <p>PostgreSQL and MySQL have faster backends of their own. This one works there too, but creates its table beside
+ * theirs under the same prefix only if the prefix or the connection names another schema.
  */
 public final class JdbcOptions {
     private static final JdbcOptions DEFAULTS = new JdbcOptions("locker", ConnectionSource.DEFAULT_CONNECTIONS);

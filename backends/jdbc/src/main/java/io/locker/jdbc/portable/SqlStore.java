@@ -1,7 +1,5 @@
 package io.locker.jdbc.portable;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.choice.StoreKind;
@@ -16,11 +14,9 @@ import io.locker.versioned.AbstractVersionedStore;
 import io.locker.versioned.Attempt;
 import io.locker.versioned.VersionedBackend;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,15 +31,17 @@ final class SqlStore extends AbstractVersionedStore {
 
     private final SqlRequests requests;
     private final Database database;
+    private final Safeguards safeguards;
     private final ItemTable items;
     private final String table;
     private final SchemaRepair repair;
     private final ServerClock clock;
 
-    SqlStore(ItemTable table, Database database, Policy policy, TimeSource time) {
+    SqlStore(ItemTable table, Policy policy, TimeSource time) {
         super(table.requests().runner());
         requests = table.requests();
-        this.database = database;
+        database = table.database();
+        safeguards = database.safeguards();
         items = table;
         this.table = table.name();
         repair = new SchemaRepair(table.withinAttempt(), policy, Duration.ZERO);
@@ -56,23 +54,24 @@ final class SqlStore extends AbstractVersionedStore {
      * @param selected false if the user has left the kind of store to Locker
      */
     static SqlStore open(SqlRequests requests, String prefix, boolean selected, Policy policy, OpenRequest request) {
-        Duration timeout = request.requestTimeout();
         SqlStore store = null;
         try {
-            Database database = requests.connect(timeout);
-            ItemTable table = new ItemTable(requests, database.product(), prefix, timeout);
-            StoreSurvey survey = table.survey();
-            if (!selected) {
-                survey.yieldToNative();
+            ItemTable table = ItemTable.connect(requests, prefix, request);
+            if (table.mayHaveNativeStore()) {
+                StoreSurvey survey = table.survey();
+                if (!selected) {
+                    survey.yieldToNative();
+                }
+                survey.require(StoreKind.PORTABLE, policy);
             }
-            survey.require(StoreKind.PORTABLE, policy);
+            table.requireSupportedServer();
             if (!table.exists()) {
                 if (!policy.installs()) {
                     throw VersionedBackend.notSetUp(requests.errors().server() + " table=" + table.name());
                 }
                 table.install();
             }
-            store = new SqlStore(table, database, policy, request.time());
+            store = new SqlStore(table, policy, request.time());
             return store;
         } finally {
             if (store == null) {
@@ -85,12 +84,10 @@ final class SqlStore extends AbstractVersionedStore {
      * Returns the backend, which owns this store. Native clients ignore the table until the backend has written to it.
      */
     StoreBackend openBackend(Policy policy, OpenRequest request) {
-        if (!policy.installs()) {
-            return VersionedBackend.openExisting(this, request);
-        }
-        StoreBackend backend = VersionedBackend.open(this, request);
+        StoreBackend backend =
+                policy.installs() ? VersionedBackend.open(this, request) : VersionedBackend.openExisting(this, request);
         try {
-            items.requireOnlyStore();
+            items.checkOtherStores(policy);
             return backend;
         } catch (RuntimeException e) {
             backend.close();
@@ -100,7 +97,10 @@ final class SqlStore extends AbstractVersionedStore {
 
     @Override
     protected Optional<Item> get(String key, Attempt attempt) {
-        return select("item_key = ?", 0, attempt, key).stream().findFirst();
+        String sql = query("item_key = ?");
+        List<Item> found = send(
+                attempt, (connection, seconds) -> safeguards.get(connection, statement(sql, seconds, 0, key), key));
+        return found.stream().findFirst();
     }
 
     @Override
@@ -127,26 +127,20 @@ final class SqlStore extends AbstractVersionedStore {
     }
 
     private List<Item> select(String condition, int limit, Attempt attempt, String... parameters) {
-        String sql = "select item_key, item_version, item_value from " + table + " where " + condition;
-        return repair.run(() -> requests.send(attempt, (connection, seconds) -> {
-            try (PreparedStatement query = connection.prepareStatement(sql)) {
-                bind(query, seconds, parameters);
-                query.setMaxRows(limit);
-                List<Item> items = new ArrayList<>();
-                try (ResultSet rows = query.executeQuery()) {
-                    while (rows.next()) {
-                        String key = text(rows, 1);
-                        String version = text(rows, 2);
-                        items.add(new Item(key, text(rows, 3), version));
-                    }
-                }
-                return items;
-            }
-        }));
+        String sql = query(condition);
+        List<Item> found = send(
+                attempt,
+                (connection, seconds) ->
+                        safeguards.select(connection, statement(sql, seconds, limit, parameters), ItemTable::item));
+        return found.stream().sorted(Comparator.comparing(Item::key)).toList();
     }
 
-    private static String text(ResultSet row, int column) throws SQLException {
-        return new String(row.getBytes(column), UTF_8);
+    private String query(String condition) {
+        return "select item_key, item_version, item_value from " + table + " where " + condition;
+    }
+
+    private <T> T send(Attempt attempt, SqlRequests.Work<T> work) {
+        return repair.run(() -> requests.send(attempt, work));
     }
 
     @Override
@@ -159,7 +153,11 @@ final class SqlStore extends AbstractVersionedStore {
         boolean written = expected == null
                 ? change(insert, attempt, put.key(), version, put.value())
                 : change(update, attempt, version, put.value(), put.key(), expected);
-        return written ? Optional.of(version) : Optional.empty();
+        if (!written) {
+            return Optional.empty();
+        }
+        safeguards.confirmed(put.key(), version);
+        return Optional.of(version);
     }
 
     @Override
@@ -169,14 +167,12 @@ final class SqlStore extends AbstractVersionedStore {
     }
 
     private boolean change(String sql, Attempt attempt, String... parameters) {
-        return repair.run(
-                () -> requests.send(attempt, (connection, seconds) -> change(connection, seconds, sql, parameters)));
+        return send(attempt, (connection, seconds) -> change(connection, statement(sql, seconds, 0, parameters)));
     }
 
-    private boolean change(Connection connection, int seconds, String sql, String... parameters) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            bind(statement, seconds, parameters);
-            int rows = statement.executeUpdate();
+    private boolean change(Connection connection, SqlStatement write) throws SQLException {
+        try {
+            int rows = safeguards.change(connection, write);
             if (rows < 0 || rows > 1) {
                 throw new SQLException("The database reports a wrong number of changed rows; turn NOCOUNT off, and"
                         + " remove triggers from Locker's table. rows=" + rows);
@@ -191,13 +187,8 @@ final class SqlStore extends AbstractVersionedStore {
     }
 
     /** H2 would apply a statement's timeout to the whole connection, which may be borrowed. It limits waits itself. */
-    private void bind(PreparedStatement statement, int seconds, String... parameters) throws SQLException {
-        if (database.product() != SqlProduct.H2) {
-            statement.setQueryTimeout(seconds);
-        }
-        for (int i = 0; i < parameters.length; i++) {
-            statement.setBytes(i + 1, parameters[i].getBytes(UTF_8));
-        }
+    private SqlStatement statement(String sql, int seconds, int maxRows, String... parameters) {
+        return new SqlStatement(sql, List.of(parameters), database.product() == SqlProduct.H2 ? 0 : seconds, maxRows);
     }
 
     @Override

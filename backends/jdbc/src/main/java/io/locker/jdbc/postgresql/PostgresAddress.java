@@ -41,7 +41,7 @@ record PostgresAddress(
     static final String PRIMARY = "primary";
 
     private static final int DEFAULT_PORT = 5432;
-    private static final String SCHEMA = "schema";
+    static final String SCHEMA = "schema";
     private static final String LOOK_AGAIN = "lookAgain";
     private static final String LISTEN = "listen";
     private static final String CONNECTIONS = "connections";

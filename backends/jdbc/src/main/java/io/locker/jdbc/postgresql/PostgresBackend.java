@@ -3,6 +3,8 @@ package io.locker.jdbc.postgresql;
 import io.locker.api.LockName;
 import io.locker.internal.setup.UpgradableSchema;
 import io.locker.jdbc.choice.StoreKind;
+import io.locker.jdbc.choice.StoreName;
+import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.spi.Capabilities;
@@ -46,7 +48,11 @@ final class PostgresBackend implements StoreBackend, UpgradableSchema {
     private final Capabilities capabilities;
 
     private PostgresBackend(
-            PostgresRequestSender calls, PostgresOptions options, boolean optionalFunctions, Policy policy) {
+            PostgresRequestSender calls,
+            PostgresOptions options,
+            PostgresSchema tables,
+            boolean optionalFunctions,
+            Policy policy) {
         String schema = PostgresSchema.quoted(options.schema());
         this.calls = calls;
         PostgresWakeKey key = new PostgresWakeKey();
@@ -54,7 +60,7 @@ final class PostgresBackend implements StoreBackend, UpgradableSchema {
         store = new PostgresRecordStore(calls, schema, optionalFunctions, key);
         watch = new PostgresWakeUps(calls, key, epoch);
         boolean woken = options.listening() && watch.start();
-        tables = new PostgresSchema(options.schema(), calls);
+        this.tables = tables;
         recovery = new PostgresRecovery(tables, epoch, policy);
         sessions = new PostgresSessionStore(calls, schema, watch, recovery, key);
         Set<Capability> can = EnumSet.complementOf(EnumSet.copyOf(UNSUPPORTED));
@@ -82,19 +88,29 @@ final class PostgresBackend implements StoreBackend, UpgradableSchema {
             Duration requestTimeout,
             Policy policy) {
         PostgresRequestSender calls = new PostgresRequestSender(connections, new PostgresErrors(shown), requestTimeout);
+        // Options do not show whether the default was set.
+        boolean namesSchema =
+                !options.schema().equals(PostgresOptions.defaults().schema());
+        return open(calls, options, new StoreName(options.schema(), namesSchema), policy);
+    }
+
+    /** Opens a backend, which owns the sender. After a failure, the sender is closed. */
+    static PostgresBackend open(PostgresRequestSender calls, PostgresOptions options, StoreName store, Policy policy) {
         boolean opened = false;
         try {
             calls.findOutWhetherDirect();
-            PostgresSchema schema = new PostgresSchema(options.schema(), calls);
-            schema.survey().require(StoreKind.NATIVE, policy);
+            PostgresSchema schema = new PostgresSchema(store, calls);
+            StoreSurvey survey = schema.survey();
+            survey.require(StoreKind.NATIVE, policy);
+            survey.warnOfOtherSchemas(StoreKind.NATIVE);
             PostgresBackend backend;
             if (!policy.installs()) {
                 schema.requireExisting();
-                backend = new PostgresBackend(calls, options, schema.hasOptionalFunctions(), policy);
+                backend = new PostgresBackend(calls, options, schema, schema.hasOptionalFunctions(), policy);
             } else if (schema.prepareUnlessRestoring()) {
-                backend = new PostgresBackend(calls, options, schema.prepareOptionalFunctions(), policy);
+                backend = new PostgresBackend(calls, options, schema, schema.prepareOptionalFunctions(), policy);
             } else {
-                backend = new PostgresBackend(calls, options, false, policy);
+                backend = new PostgresBackend(calls, options, schema, false, policy);
                 backend.recovery.awaitRestore();
             }
             opened = true;

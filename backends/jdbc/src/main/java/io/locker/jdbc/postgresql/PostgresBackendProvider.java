@@ -53,14 +53,10 @@ public final class PostgresBackendProvider implements SqlStoreProvider {
     private static Backend open(OpenRequest request, Policy policy) {
         try {
             PostgresAddress address = PostgresAddress.of(request.uri(), PasswordSource.of(request));
+            SqlTarget target = PostgresConnector.target(address, request);
             Backend backend = StoreKind.selectsPortable(request.uri())
-                    ? SqlStoreProvider.of("jdbc").openStore(PostgresConnector.target(address, request), policy)
-                    : PostgresBackend.open(
-                            PostgresConnector.pool(address),
-                            address.options(),
-                            address.shown(),
-                            request.requestTimeout(),
-                            policy);
+                    ? SqlStoreProvider.of("jdbc").openStore(target, policy)
+                    : PostgresStores.open(target, address.options(), policy);
             PostgresConnector.servers(address, request.requestTimeout()).warnInBackground();
             return backend;
         } catch (NoClassDefFoundError e) {

@@ -6,6 +6,7 @@ import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.jdbc.connection.RequestRunner;
 import io.locker.jdbc.connection.RequestRunner.Fault;
+import io.locker.jdbc.product.PostgresSafeguards;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
@@ -30,7 +31,7 @@ final class PostgresErrors implements RequestRunner.Errors {
     static final String STANDBY = "25006";
 
     /** Locker's own SQLSTATE for a commit whose wait for the synchronous standbys was cut short. */
-    static final String UNCONFIRMED = "LK003";
+    static final String UNCONFIRMED = PostgresSafeguards.UNCONFIRMED;
 
     private static final String OTHER_ISOLATION = "LK001";
     private static final String NO_RIGHT = "42501";

@@ -1,7 +1,5 @@
 package io.locker.jdbc.postgresql;
 
-import io.locker.api.BackendUnavailableException;
-import io.locker.api.NotPermittedException;
 import io.locker.internal.credentials.PasswordSource;
 import io.locker.internal.hosts.SilentHosts;
 import io.locker.internal.tls.CertificateExaminer;
@@ -10,6 +8,8 @@ import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.ConnectionSource.BorrowedConnection;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
+import io.locker.jdbc.product.PostgresServerChecks;
+import io.locker.jdbc.product.ServerQueries;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
@@ -25,8 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Examines the server for {@code locker doctor}. It leaves no schema, and changes no row. */
 final class PostgresExaminer {
@@ -35,18 +33,6 @@ final class PostgresExaminer {
 
     /** The oldest version with {@code hashtextextended}, which the functions call. */
     private static final String OLDEST = "11";
-
-    /**
-     * The state of each standby, which is null for a user outside {@code pg_read_all_stats}. Logical replication has a
-     * database; neither it nor a backup can be promoted.
-     */
-    private static final String STANDBYS = """
-            select r.sync_state from pg_stat_replication r join pg_stat_activity a using (pid)
-            where a.datid is null and r.application_name not in ('pg_basebackup', 'pg_receivewal')""";
-
-    /** The number in {@code synchronous_standby_names}. A list without a number asks for one standby. */
-    private static final Pattern REQUIRED_STANDBYS =
-            Pattern.compile("(?i)\\s*(?:(?:any|first)\\s+)?([0-9]{1,9})\\s*\\(");
 
     private static final String MISSING_RIGHTS = """
             select needed || ' on ' || relname
@@ -65,45 +51,20 @@ final class PostgresExaminer {
             select coalesce(has_schema_privilege(to_regnamespace(?)::oid, 'create'),
                             has_database_privilege(current_database(), 'create'))""";
 
-    private static final String UNLOGGED = """
-            select relname from pg_class
-            where relnamespace = to_regnamespace(?) and relname like 'locker%' and relpersistence = 'u'
-              and relkind in ('r', 'S')
-            order by 1""";
-
     /** Has a row only if 90 % are used. The last value is null for a user without a privilege on the sequence. */
     private static final String LAST_REVISIONS = """
             select max_value - last_value from pg_sequences
             where schemaname = ? and sequencename = 'locker_revision' and last_value >= max_value * 0.9""";
 
-    /**
-     * Describes what has kept dead rows through 1,000 transactions and five seconds, once Locker's tables have 1,000 of
-     * them. Where the start is unknown, as for the sessions of other users, 4,000 transactions count as old.
-     */
-    private static final String OLD_SNAPSHOTS = """
-            select who || coalesce(' openFor=' || extract(epoch from now() - since)::bigint || 's', '')
-                || ' transactionsBehind=' || behind
-            from (select format('pid=%s user=%s application="%s"', pid, usename, application_name) who,
-                      xact_start since, greatest(age(backend_xmin), age(backend_xid)) behind
-                  from pg_stat_activity
-                  where (datname = current_database() or datid is null) and pid <> pg_backend_pid()
-                      and pid not in (select pid from pg_stat_progress_vacuum)
-                  union all
-                  select format('preparedTransaction="%s"', gid), prepared, age(transaction)
-                  from pg_prepared_xacts where database = current_database()
-                  union all
-                  select 'replicationSlot=' || slot_name, null, age(xmin) from pg_replication_slots) holders
-            where behind >= 1000 and coalesce(since < now() - interval '5 s', behind >= 4000)
-                and (select sum(n_dead_tup) from pg_stat_user_tables
-                     where schemaname = ? and relname like 'locker%') >= 1000
-            order by behind desc limit 3""";
-
     private final PostgresRequestSender calls;
     private final PostgresOptions options;
+    private final PostgresSchema tables;
     private final String schema;
     private final Checkup checkup;
 
-    private PostgresExaminer(PostgresRequestSender calls, PostgresOptions options, Checkup checkup) {
+    private PostgresExaminer(
+            PostgresRequestSender calls, PostgresOptions options, PostgresSchema tables, Checkup checkup) {
+        this.tables = tables;
         this.calls = calls;
         this.options = options;
         schema = PostgresSchema.quoted(options.schema());
@@ -130,14 +91,12 @@ final class PostgresExaminer {
     }
 
     static void examine(SqlTarget target, PostgresOptions options, Checkup checkup) {
-        PostgresRequestSender calls = new PostgresRequestSender(
-                PostgresStores.pool(target),
-                new PostgresErrors(target.shown()),
-                target.request().requestTimeout());
+        PostgresRequestSender calls = PostgresStores.sender(target);
+        PostgresSchema tables = new PostgresSchema(PostgresStores.storeName(target), calls);
         try {
             calls.findOutWhetherDirect();
-            if (new PostgresSchema(options.schema(), calls).survey().examine(StoreKind.NATIVE, checkup)) {
-                new PostgresExaminer(calls, options, checkup).examineServer();
+            if (tables.survey().examine(StoreKind.NATIVE, checkup)) {
+                new PostgresExaminer(calls, options, tables, checkup).examineServer();
             }
         } finally {
             calls.close();
@@ -159,25 +118,20 @@ final class PostgresExaminer {
     }
 
     private void examineServer() {
+        PostgresServerChecks server = new PostgresServerChecks(
+                query -> calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.all(ServerQueries::texts, query)),
+                "relnamespace = to_regnamespace('" + schema + "') and relname like 'locker%'",
+                checkup);
         checkup.claim(Question.RESTART);
-        boolean isReadOnly = setting("transaction_read_only").equals("on");
-        if (isReadOnly) {
-            checkup.finding(
-                    Check.CONNECTION,
-                    "The server is a standby, or this user's transactions are read-only.",
-                    Guarantee.PROGRESS,
-                    "Name the primary in the address, and turn default_transaction_read_only off.");
-        } else {
-            checkup.sound(Check.CONNECTION, "The primary accepts the login.");
-        }
-        checkup.version("PostgreSQL", setting("server_version"), OLDEST);
+        boolean isReadOnly = !server.examineWritable();
+        checkup.version("PostgreSQL", server.setting("server_version"), OLDEST);
         examineRights(isReadOnly);
-        examineDurability();
+        server.examineDurability();
         checkup.clock(this::serverTime, Guarantee.LINEARIZABLE);
         if (!isReadOnly) {
-            examineReplication();
+            server.examineReplication();
             examineSequence();
-            examineOldSnapshots();
+            server.examineOldSnapshots();
             examineWakeUps();
         }
     }
@@ -191,7 +145,7 @@ final class PostgresExaminer {
             checkup.reportNotSetUp();
             if (texts(MAY_CREATE, schema).equals(List.of("t"))) {
                 if (!isReadOnly) {
-                    new PostgresSchema(options.schema(), calls).rehearse();
+                    tables.rehearse();
                 }
                 checkup.sound(Check.RIGHTS, "Locker's tables do not exist, and this user may create them." + field);
             } else {
@@ -205,85 +159,13 @@ final class PostgresExaminer {
         }
         List<String> missing = texts(MISSING_RIGHTS, schema, schema, schema);
         if (missing.isEmpty()) {
-            new PostgresSchema(options.schema(), calls)
-                    .advice()
-                    .ifPresent(advice -> checkup.notChecked(Check.VERSION, advice));
+            tables.advice().ifPresent(advice -> checkup.notChecked(Check.VERSION, advice));
         } else {
             checkup.finding(
                     Check.RIGHTS,
                     "This user lacks privileges that a client needs." + field + " missing=" + missing,
                     Guarantee.PROGRESS,
                     "Run the grants at the end of the script that locker schema prints.");
-        }
-    }
-
-    /** Locker overrides {@code synchronous_commit=off}, so that setting does not count. */
-    private void examineDurability() {
-        boolean flushes = setting("fsync").equals("on");
-        if (!flushes) {
-            checkup.finding(
-                    Check.DURABILITY,
-                    "The server does not sync commits to disk, so a power failure can undo grants and repeat tokens."
-                            + " fsync=off",
-                    Guarantee.DURABLE,
-                    "Set fsync = on in the server's configuration.");
-        }
-        List<String> unlogged = texts(UNLOGGED, schema);
-        if (!unlogged.isEmpty()) {
-            checkup.finding(
-                    Check.DURABILITY,
-                    "A crash or a failover empties unlogged tables. unlogged=" + unlogged,
-                    Guarantee.DURABLE,
-                    "Run ALTER TABLE ... SET LOGGED for each table.");
-        } else if (flushes) {
-            checkup.sound(Check.DURABILITY, "The server writes each grant to disk before it responds. fsync=on");
-        }
-    }
-
-    private void examineReplication() {
-        List<String> standbys;
-        try {
-            standbys = texts(STANDBYS);
-        } catch (NotPermittedException | BackendUnavailableException e) {
-            checkup.notChecked(Check.REPLICATION, "The server did not report its standbys. detail=" + e.getMessage());
-            return;
-        }
-        String names = setting("synchronous_standby_names");
-        String commit = setting("synchronous_commit");
-        String fields = " standbys=" + standbys.size() + " synchronous_standby_names='" + names
-                + "' synchronous_commit=" + commit;
-        if (!names.isEmpty() && !commit.equals("local")) {
-            Matcher number = REQUIRED_STANDBYS.matcher(names);
-            examineSynchronousStandbys(standbys, number.lookingAt() ? Integer.parseInt(number.group(1)) : 1, fields);
-        } else if (standbys.isEmpty()) {
-            checkup.sound(Check.REPLICATION, "No standby is connected.");
-        } else {
-            checkup.finding(
-                    Check.REPLICATION,
-                    "A grant does not wait for a standby, so a failover can give a lock two holders." + fields,
-                    Guarantee.LINEARIZABLE,
-                    "Set synchronous_standby_names and synchronous_commit = on, or protect the resource with a guard.");
-        }
-    }
-
-    private void examineSynchronousStandbys(List<String> states, int required, String fields) {
-        long candidates =
-                states.stream().filter(List.of("sync", "quorum", "")::contains).count();
-        if (candidates < required) {
-            checkup.finding(
-                    Check.REPLICATION,
-                    "A grant waits for more synchronous standbys than are connected." + fields,
-                    Guarantee.PROGRESS,
-                    "Start the missing standbys, or correct synchronous_standby_names.");
-        } else if (states.contains("")) {
-            checkup.notChecked(
-                    Check.REPLICATION,
-                    "Only a member of pg_read_all_stats can see which standbys are synchronous." + fields);
-        } else {
-            checkup.sound(
-                    Check.REPLICATION,
-                    "A grant waits for a synchronous standby; do not promote any other standby." + fields + " states="
-                            + states);
         }
     }
 
@@ -295,22 +177,6 @@ final class PostgresExaminer {
                             + remaining,
                     Guarantee.PROGRESS,
                     "Raise base in locker_epoch by one, and then run ALTER SEQUENCE locker_revision RESTART.");
-        }
-    }
-
-    private void examineOldSnapshots() {
-        try {
-            for (String holder : texts(OLD_SNAPSHOTS, options.schema())) {
-                checkup.finding(
-                        Check.CAPACITY,
-                        "An old transaction keeps dead rows in Locker's tables, so a lock gets slower with each use. "
-                                + holder,
-                        Guarantee.PROGRESS,
-                        "Let the transaction finish, or end it, for example with pg_terminate_backend(pid). If"
-                                + " dumps or reports run often, give Locker a database of its own.");
-            }
-        } catch (NotPermittedException | BackendUnavailableException e) {
-            checkup.notChecked(Check.CAPACITY, "The server did not list its transactions. detail=" + e.getMessage());
         }
     }
 
@@ -345,10 +211,6 @@ final class PostgresExaminer {
         return Instant.ofEpochMilli(
                 Long.parseLong(texts("select (extract(epoch from clock_timestamp()) * 1000)::bigint")
                         .get(0)));
-    }
-
-    private String setting(String name) {
-        return texts("select current_setting(?)", name).get(0);
     }
 
     /** Returns the first column of each row, with an empty text for null. */

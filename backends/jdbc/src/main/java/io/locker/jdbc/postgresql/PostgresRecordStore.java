@@ -5,6 +5,7 @@ import io.locker.internal.store.GroupCommit;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.SwapRequest;
 import io.locker.jdbc.postgresql.PostgresRequestSender.Request;
+import io.locker.jdbc.product.PostgresSafeguards;
 import io.locker.spi.DocumentCache;
 import io.locker.spi.KnownDocument;
 import io.locker.spi.LockRecord;
@@ -83,12 +84,12 @@ final class PostgresRecordStore implements GroupCommit.Sender<SwapRequest, SwapR
                 new GroupCommit.Limits(calls.parallelism(), LARGEST_BATCH, Integer.MAX_VALUE, longestWait),
                 TimeSource.system());
         String columns = "select revision, written_at, document, inbox_ids, inbox_requests, at, "
-                + PostgresStandbyAck.WARNED + ", " + PostgresStandbyAck.column(schema);
+                + PostgresSafeguards.WARNED + ", " + PostgresStandbyAck.column(schema);
         read = columns + " from " + schema + ".locker_read(?)";
         readAll = "select r.* from unnest(?::text[]) with ordinality u (name, place), " + schema
                 + ".locker_read(u.name) r order by u.place";
         post = columns + " from " + schema + ".locker_post(?, ?, ?, ?)";
-        String swapColumns = columns + ", applied, " + PostgresStandbyAck.READ_ONLY;
+        String swapColumns = columns + ", applied, " + PostgresSafeguards.READ_ONLY;
         String fromSwap = " from " + schema + ".locker_swap(?, ?, ?, ?, ?, ?, ?)";
         swap = swapColumns + fromSwap;
         swapWithoutFlush =

@@ -4,10 +4,10 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.setup.NotSetUp;
 import io.locker.internal.setup.UpgradableSchema;
-import io.locker.internal.sql.SqlProduct;
 import io.locker.internal.text.ResourceText;
 import io.locker.jdbc.choice.FirstTable;
 import io.locker.jdbc.choice.StoreKind;
+import io.locker.jdbc.choice.StoreName;
 import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.SchemaRepair;
@@ -118,11 +118,13 @@ final class PostgresSchema implements UpgradableSchema {
                 where pronamespace = to_regnamespace('@schema@') and proname = 'locker_beat')
               end""".replace("@keys@", HAS_KEYS).replace("@dump@", RUNS_DUMP);
 
+    private final StoreName store;
     private final String schema;
     private final PostgresRequestSender calls;
 
-    PostgresSchema(String schema, PostgresRequestSender calls) {
-        this.schema = schema;
+    PostgresSchema(StoreName store, PostgresRequestSender calls) {
+        this.store = store;
+        schema = store.prefix();
         this.calls = calls;
     }
 
@@ -139,10 +141,8 @@ final class PostgresSchema implements UpgradableSchema {
     }
 
     /** Returns the same script as one statement, which does nothing if another client has created either store. */
-    private static String once(String schema) {
-        return in(
-                schema,
-                new FirstTable(SqlProduct.POSTGRESQL, schema, StoreKind.NATIVE).postgresStatement(installation()));
+    private String once(FirstTable first) {
+        return in(schema, first.postgresStatement(installation()));
     }
 
     private static String installation() {
@@ -217,7 +217,7 @@ final class PostgresSchema implements UpgradableSchema {
     }
 
     StoreSurvey survey() {
-        return calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.survey(schema));
+        return calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.survey(store));
     }
 
     /** Refuses a schema without tables, and changes nothing. */
@@ -345,7 +345,7 @@ final class PostgresSchema implements UpgradableSchema {
         try {
             calls.ask(
                     Purpose.REQUEST,
-                    (sql, lockTimeoutMillis) -> sql.readCommitted().all(row -> true, once(schema)));
+                    (sql, lockTimeoutMillis) -> sql.readCommitted().all(row -> true, once(sql.firstTable(store))));
         } catch (NotPermittedException e) {
             throw new NotPermittedException(
                     "Locker's tables are missing, and this user may not create them; have an administrator run the"

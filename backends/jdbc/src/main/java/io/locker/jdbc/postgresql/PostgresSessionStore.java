@@ -4,6 +4,7 @@ import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
+import io.locker.jdbc.product.PostgresSafeguards;
 import io.locker.spi.StoreSessions;
 import io.locker.spi.UncontendedRelease;
 import io.locker.spi.UnflushedReleases;
@@ -59,19 +60,19 @@ final class PostgresSessionStore implements StoreSessions {
         this.calls = calls;
         this.watch = watch;
         open = "select " + schema + ".locker_open(?, ?, ?, ?, ?), " + PostgresWakeKey.column(schema) + ", "
-                + PostgresStandbyAck.WARNED;
+                + PostgresSafeguards.WARNED;
         String renew = "select " + schema + ".locker_beat(?, ?, ?)";
-        beat = renew + ", " + PostgresStandbyAck.WARNED;
+        beat = renew + ", " + PostgresSafeguards.WARNED;
         beatAndCheck = renew + ", case when set_config('lock_timeout', '50ms', true) is not null then"
                 + " array(select u.name from unnest(?::text[], ?::text[]) u (name, marker), " + schema
                 + ".locker_read(u.name) r"
-                + " where strpos(r.document, u.marker) > 0) end, " + PostgresStandbyAck.WARNED;
+                + " where strpos(r.document, u.marker) > 0) end, " + PostgresSafeguards.WARNED;
         // One scan is far cheaper than a call for each name. But it waits for a locked table before any timeout is set,
         // which a regular heartbeat must not do.
         earlyBeat = renew + ", array(select l.name from (select ?::text[], ?::text[]) u (names, markers), " + schema
                 + ".locker_lock l where l.name = any (u.names)"
                 + " and strpos(l.document, u.markers[array_position(u.names, l.name)]) > 0), "
-                + PostgresStandbyAck.WARNED;
+                + PostgresSafeguards.WARNED;
         end = "select " + schema + ".locker_end(?, ?)";
         bury = "select " + schema + ".locker_bury(?, ?)";
         findExpired = "select u.id from unnest(?::text[]) u (id) where not exists (select from " + schema

@@ -1,6 +1,7 @@
 package io.locker.jdbc.postgresql;
 
 import io.locker.api.LockName;
+import io.locker.jdbc.product.PostgresSafeguards;
 import io.locker.spi.LockRecord;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,15 +14,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * therefore also writes something itself, so that its commit waits until the standbys have all earlier writes.
  */
 final class PostgresStandbyAck {
-    /** A column expression that makes sure that the server sends its warning about a cancelled wait. */
-    static final String WARNED = "case when current_setting('client_min_messages') = 'error'"
-            + " then set_config('client_min_messages', 'warning', true) end";
-
-    /**
-     * A column expression for whether the transaction is read-only, as on a standby, even if it had nothing to write.
-     */
-    static final String READ_ONLY = "current_setting('transaction_read_only') = 'on'";
-
     private static final int MOST_KNOWN = 10_000;
 
     private final Map<LockName, Long> known = new ConcurrentHashMap<>();
@@ -31,9 +23,8 @@ final class PostgresStandbyAck {
      * parameters are the known revision and the lock timeout in milliseconds.
      */
     static String column(String schema) {
-        return "case when revision <> ? and current_setting('synchronous_standby_names') <> '' and not " + READ_ONLY
-                + " then " + schema + ".locker_begin(?)::text"
-                + " || pg_logical_emit_message(true, 'locker', ''::text)::text end";
+        return "case when revision <> ? and " + PostgresSafeguards.WAITS_FOR_STANDBYS + " then " + schema
+                + ".locker_begin(?)::text || " + PostgresSafeguards.EMPTY_WRITE + " end";
     }
 
     /** The revision of a lock that the standbys are known to have; 0 if none is. */

@@ -1,13 +1,16 @@
 package io.locker.jdbc.postgresql;
 
 import io.locker.internal.sql.SqlProduct;
+import io.locker.jdbc.choice.FirstTable;
+import io.locker.jdbc.choice.StoreKind;
+import io.locker.jdbc.choice.StoreName;
 import io.locker.jdbc.choice.StoreSurvey;
+import io.locker.jdbc.product.PostgresSafeguards;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
@@ -17,14 +20,10 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGStatement;
-import org.postgresql.util.PSQLWarning;
 
 /** Statements on one borrowed connection: each is one round trip, and a transaction of its own. */
 final class PostgresStatementRunner {
     private static final String BEGIN = "begin isolation level read committed; ";
-
-    /** The source file of PostgreSQL in which a commit waits for standbys. */
-    private static final String SYNCHRONOUS_REPLICATION = "syncrep.c";
 
     /** Reads the current row of a result. */
     interface Row<T> {
@@ -57,14 +56,20 @@ final class PostgresStatementRunner {
         return new PostgresStatementRunner(connection, new ConnectionTraits(waitMode.pooled, true));
     }
 
-    StoreSurvey survey(String schema) throws SQLException {
-        return StoreSurvey.of(connection, SqlProduct.POSTGRESQL, schema);
+    StoreSurvey survey(StoreName store) throws SQLException {
+        return StoreSurvey.of(connection, SqlProduct.POSTGRESQL, store);
+    }
+
+    FirstTable firstTable(StoreName store) throws SQLException {
+        return FirstTable.of(connection, SqlProduct.POSTGRESQL, store, StoreKind.NATIVE);
     }
 
     /** Returns all rows. */
     <T> List<T> all(Row<T> row, String sql, @Nullable Object... values) throws SQLException {
         String marker = PostgresDialect.comment(connection);
-        String whole = waitMode.otherIsolation ? BEGIN + marker + sql + "; " + marker + "commit" : marker + sql;
+        String whole = waitMode.otherIsolation
+                ? BEGIN + marker + sql + "; " + marker + "commit"
+                : PostgresSafeguards.AT_PRIMARY + marker + sql;
         try (PreparedStatement statement = connection.prepareStatement(whole)) {
             if (waitMode.pooled && statement.isWrapperFor(PGStatement.class)) {
                 statement.unwrap(PGStatement.class).setPrepareThreshold(0);
@@ -73,28 +78,13 @@ final class PostgresStatementRunner {
                 set(statement, i + 1, values[i]);
             }
             List<T> rows = rows(statement, row);
-            refuseUnconfirmed(statement);
+            PostgresSafeguards.refuseUnconfirmed(statement);
             return rows;
         } catch (SQLException e) {
             if (waitMode.otherIsolation) {
                 rollBack(e);
             }
             throw e;
-        }
-    }
-
-    /**
-     * Detects a cancelled wait for a synchronous standby, which leaves a commit on this server only, and a warning. The
-     * warning's text is localized, so it is recognized by the source file that raised it.
-     */
-    private static void refuseUnconfirmed(Statement statement) throws SQLException {
-        for (SQLWarning warning = statement.getWarnings(); warning != null; warning = warning.getNextWarning()) {
-            if (warning instanceof PSQLWarning said
-                    && said.getServerErrorMessage() != null
-                    && SYNCHRONOUS_REPLICATION.equals(
-                            said.getServerErrorMessage().getFile())) {
-                throw new SQLException(said.getMessage(), PostgresErrors.UNCONFIRMED);
-            }
         }
     }
 

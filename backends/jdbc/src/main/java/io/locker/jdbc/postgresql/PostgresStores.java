@@ -1,12 +1,13 @@
 package io.locker.jdbc.postgresql;
 
 import io.locker.jdbc.choice.SqlTarget;
+import io.locker.jdbc.choice.StoreName;
 import io.locker.jdbc.connection.ConnectionPool;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.spi.Checkup;
 import io.locker.spi.StoreBackend;
 
-/** Opens the native store for an address of another scheme. Not public API. */
+/** Opens the native store for an address of any scheme. Not public API. */
 final class PostgresStores {
     private PostgresStores() {}
 
@@ -18,8 +19,11 @@ final class PostgresStores {
      * @return a backend, to be closed by the caller
      */
     static StoreBackend open(SqlTarget target, Policy policy) {
-        return PostgresBackend.open(
-                pool(target), options(target), target.shown(), target.request().requestTimeout(), policy);
+        return open(target, options(target), policy);
+    }
+
+    static StoreBackend open(SqlTarget target, PostgresOptions options, Policy policy) {
+        return PostgresBackend.open(sender(target), options, storeName(target), policy);
     }
 
     /**
@@ -32,8 +36,16 @@ final class PostgresStores {
         PostgresExaminer.examine(target, options(target), checkup);
     }
 
-    static ConnectionPool pool(SqlTarget target) {
-        return new ConnectionPool(target.opener(), new PostgresDialect(target.prefix()), target.connections());
+    static PostgresRequestSender sender(SqlTarget target) {
+        return new PostgresRequestSender(
+                new ConnectionPool(target.opener(), new PostgresDialect(target.prefix()), target.connections()),
+                new PostgresErrors(target.shown()),
+                target.request().requestTimeout());
+    }
+
+    static StoreName storeName(SqlTarget target) {
+        return new StoreName(
+                target.prefix(), target.request().uri().parameters().containsKey(PostgresAddress.SCHEMA));
     }
 
     private static PostgresOptions options(SqlTarget target) {

@@ -42,6 +42,11 @@ final class MariaDbChoiceTest extends OneSetOfLocks {
         return MysqlOptions.defaults().withPrefix(prefix).open(TestDataSources.of(jdbcUrl), Await.SOON);
     }
 
+    @Override
+    String moveBesideNativeStore() {
+        return "";
+    }
+
     @Test
     void aUserWithoutCreateRoutineCanSelectThePortableStore() throws SQLException {
         run("create user PREFIX", "grant create, select, insert, update, delete on db_PREFIX.* to PREFIX");

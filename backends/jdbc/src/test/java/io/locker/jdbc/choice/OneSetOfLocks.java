@@ -57,6 +57,9 @@ abstract class OneSetOfLocks {
 
     abstract StoreBackend openNative(String jdbcUrl);
 
+    /** Moves the portable table into the native store's schema, and returns the parameter that leads a client there. */
+    abstract String moveBesideNativeStore() throws SQLException;
+
     /** Returns a JDBC URL without its scheme. */
     final String url() {
         URI uri = URI.create(address());
@@ -104,7 +107,7 @@ abstract class OneSetOfLocks {
                         && result.detail().contains(reason));
     }
 
-    private static List<Checkup.Result> examine(String address) {
+    static List<Checkup.Result> examine(String address) {
         Checkup checkup = new Checkup(Clock.systemUTC());
         BackendProviderLookup.forScheme(BackendUri.parse(address)).examine(request(address), checkup);
         return checkup.results();
@@ -146,15 +149,17 @@ abstract class OneSetOfLocks {
         Locker.open(address(), PATIENT).close();
         run("alter table PREFIX_hidden rename to PREFIX_item");
 
-        for (String address : List.of(address(), portable(), through("other"))) {
+        String there = moveBesideNativeStore();
+
+        for (String address : List.of(address(), portable() + there, through("other"))) {
             assertRefused(address, "a native and a portable store");
             BackendProviderLookup.forScheme(BackendUri.parse(address))
                     .openExisting(request(address))
                     .close();
         }
 
-        run("delete from PREFIX_item");
-        assertRefused(portable(), "in the native store");
+        run("delete from " + (there.isEmpty() ? "" : "PREFIX.") + "PREFIX_item");
+        assertRefused(portable() + there, "in the native store");
         assertShareLocks(address(), through("other"));
     }
 

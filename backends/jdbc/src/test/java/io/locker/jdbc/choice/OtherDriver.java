@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  * Another vendor's driver for PostgreSQL and MariaDB, whose connections cannot be unwrapped. With
  * {@code jdbc:lookalike:} instead of {@code jdbc:other:}, the server reports the version of CockroachDB or TiDB.
  */
-final class OtherDriver implements Driver {
+public final class OtherDriver implements Driver {
     static final Filter LOOKALIKE = sql -> sql.replace("select version()", "select 'CockroachDB CCL v24.1.0'");
 
     /** Sees each statement before it is sent, and may replace it. */
-    interface Filter {
+    public interface Filter {
         String apply(String sql) throws Exception;
     }
 
@@ -37,7 +37,7 @@ final class OtherDriver implements Driver {
         return filtered(real, url.startsWith("jdbc:lookalike:") ? LOOKALIKE : sql -> sql);
     }
 
-    static Connection filtered(Connection real, Filter filter) {
+    public static Connection filtered(Connection real, Filter filter) {
         return (Connection) disguise(Connection.class, real, filter);
     }
 

@@ -1,0 +1,128 @@
+package io.locker.jdbc.product;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.NotPermittedException;
+import io.locker.spi.Check;
+import io.locker.spi.Checkup;
+import io.locker.spi.Guarantee;
+import io.locker.spi.Question;
+import java.util.List;
+import java.util.Map;
+
+/** The checks of {@code locker doctor} that concern a MySQL or MariaDB server, whichever kind of store it has. */
+public final class MysqlServerChecks {
+    private static final String VARIABLES = """
+            show global variables where variable_name in ('version', 'innodb_flush_log_at_trx_commit', 'log_bin',
+              'sync_binlog', 'binlog_format', 'group_replication_group_name', 'group_replication_consistency')""";
+
+    private final ServerQueries queries;
+    private final Checkup checkup;
+    private final Map<String, String> variables;
+
+    /** Reads the server's variables. */
+    public MysqlServerChecks(ServerQueries queries, Checkup checkup) {
+        this.queries = queries;
+        this.checkup = checkup;
+        variables = queries.variables(VARIABLES);
+    }
+
+    public boolean isMariaDb() {
+        return variable("version").contains("MariaDB");
+    }
+
+    /**
+     * Runs the checks.
+     *
+     * @param prefix the prefix of the store's tables, optionally after a database and a dot
+     * @param needsRowFormat whether the store sets READ COMMITTED, whose writes cannot be logged as statements
+     */
+    public void examine(String prefix, boolean needsRowFormat) {
+        checkup.leaveOpen(Question.SPACE, "The server does not report its free disk space.");
+        examineDurability();
+        examineReplication(needsRowFormat);
+        examineNeighbours(prefix);
+    }
+
+    /** The server does not know how it is backed up, so a shared database is not a finding. */
+    private void examineNeighbours(String prefix) {
+        int dot = prefix.indexOf('.');
+        String others = "select 1 from information_schema.tables where table_schema = "
+                + (dot < 0 ? "database()" : "'" + prefix.substring(0, dot) + "'") + " and table_name not like '"
+                + prefix.substring(dot + 1) + "_%' limit 1";
+        if (!queries.rows(others).isEmpty()) {
+            checkup.notChecked(
+                    Check.CAPACITY,
+                    "Locker shares this database with other tables, and a dump that locks them for longer than a lease"
+                            + " ends every hold; run mysqldump with --single-transaction, or give Locker a database of"
+                            + " its own.");
+        }
+    }
+
+    private void examineDurability() {
+        String flush = variable("innodb_flush_log_at_trx_commit");
+        String sync = hasBinaryLog() ? variable("sync_binlog") : "1";
+        String fields = " innodb_flush_log_at_trx_commit=" + flush + (hasBinaryLog() ? " sync_binlog=" + sync : "");
+        if (flush.isEmpty() || sync.isEmpty()) {
+            checkup.notChecked(Check.DURABILITY, "The server does not report whether it syncs commits to disk.");
+        } else if (List.of("1", "3").contains(flush) && sync.equals("1")) {
+            checkup.sound(Check.DURABILITY, "The server writes each commit to disk before it responds." + fields);
+        } else {
+            checkup.finding(
+                    Check.DURABILITY,
+                    "The server responds before a grant is on disk, so a power failure can undo the grant." + fields,
+                    Guarantee.DURABLE,
+                    "Set innodb_flush_log_at_trx_commit=1, and sync_binlog=1 if there is a binary log.");
+        }
+    }
+
+    private void examineReplication(boolean needsRowFormat) {
+        if (variable("log_bin").equals("OFF")) {
+            checkup.sound(Check.REPLICATION, "The server has no binary log and therefore no replicas.");
+        } else if (needsRowFormat && variable("binlog_format").equals("STATEMENT")) {
+            checkup.finding(
+                    Check.REPLICATION,
+                    "The server cannot log Locker's writes as statements. binlog_format=STATEMENT",
+                    Guarantee.PROGRESS,
+                    "Set binlog_format=ROW.");
+        } else if (!variable("group_replication_group_name").isEmpty()
+                && variable("group_replication_consistency").equals("EVENTUAL")) {
+            checkup.finding(
+                    Check.REPLICATION,
+                    "A new primary serves requests before it has applied all grants."
+                            + " group_replication_consistency=EVENTUAL",
+                    Guarantee.LINEARIZABLE,
+                    "Set group_replication_consistency=BEFORE_ON_PRIMARY_FAILOVER.");
+        } else {
+            examineReplicas(isMariaDb() ? "show slave hosts" : "show replicas");
+        }
+    }
+
+    private void examineReplicas(String listReplicas) {
+        int replicas;
+        try {
+            replicas = queries.rows(listReplicas).size();
+        } catch (NotPermittedException | BackendUnavailableException e) {
+            checkup.notChecked(
+                    Check.REPLICATION, "The server does not list its replicas for this user. query=" + listReplicas);
+            return;
+        }
+        if (replicas == 0) {
+            checkup.sound(Check.REPLICATION, "No replica reads the binary log.");
+        } else {
+            checkup.finding(
+                    Check.REPLICATION,
+                    "A replica can miss the latest grants, so a failover can give a lock two holders. replicas="
+                            + replicas,
+                    Guarantee.LINEARIZABLE,
+                    "Protect the resource with a guard. Semi-synchronous replication helps only until it times out.");
+        }
+    }
+
+    private boolean hasBinaryLog() {
+        return variable("log_bin").equals("ON");
+    }
+
+    public String variable(String name) {
+        return variables.getOrDefault(name, "");
+    }
+}
