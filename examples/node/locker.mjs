@@ -51,6 +51,11 @@ export class LockerClient {
   #nodes;
   #options;
   #Locks;
+  #Cluster;
+  #listed; // the nodes that the program named, which alone say which cluster is the right one
+  #cluster = "";
+  #misled = new Set(); // names from redirects that have led to another cluster
+  #reports = new Map(); // listed node → what it has said about its cluster since the last good line
   #session = randomUUID();
   #deadline = Infinity;
   #opening = withResolvers();
@@ -73,9 +78,12 @@ export class LockerClient {
     const { leaseMillis = 15_000, holder = `${hostname()} ${process.pid}`, token } = options;
     const credentials = options.credentials ?? grpc.credentials.createInsecure();
     this.#nodes = [...nodes];
+    this.#listed = [...nodes];
     this.#options = { lease: leaseMillis, holder, token, credentials };
     this.#opening.promise.catch(() => {}); // told to whoever opens
-    this.#Locks = grpc.loadPackageDefinition(loader.loadSync(proto, SHAPE)).locker.v1.Locks;
+    const services = grpc.loadPackageDefinition(loader.loadSync(proto, SHAPE)).locker.v1;
+    this.#Locks = services.Locks;
+    this.#Cluster = services.Cluster;
   }
 
   /** Opens the session; ends when a node has taken it. */
@@ -197,13 +205,13 @@ export class LockerClient {
       metadata.set("authorization", `Bearer ${this.#options.token}`);
     }
     const stream = client.Session(metadata);
-    const line = { client, stream, ready: false, heard: performance.now(), waiting: [] };
+    const line = { node: this.#nodes[0], client, stream, ready: false, heard: performance.now(), waiting: [] };
     const hurry = setTimeout(() => stream.cancel(), Math.max(1_000, this.#options.lease / 4));
     this.#line = line;
     stream.on("data", (words) => {
       clearTimeout(hurry);
       line.heard = performance.now();
-      words.words.forEach((word) => this.#hear(word));
+      words.words.forEach((word) => line === this.#line && this.#hear(word));
     });
     stream.on("error", (error) => {
       clearTimeout(hurry);
@@ -222,20 +230,89 @@ export class LockerClient {
     if (this.#over) {
       return;
     }
-    if (REFUSED.includes(error.code)) {
+    const id = error.metadata?.get("locker-cluster-id")[0];
+    if (id) {
+      this.#report(line.node, id, error.metadata.get("locker-leader-has-id").length > 0);
+    }
+    const foreign = line.foreign || (id && this.#isForeign(id));
+    if (foreign && !this.#opened && !this.#mayGoOn(line.node)) {
+      return;
+    }
+    if (!foreign && REFUSED.includes(error.code)) {
       return this.#finish(error.message);
     }
     const leader = error.metadata?.get("locker-leader")[0];
     this.#nodes.push(this.#nodes.shift());
-    if (leader) {
+    if (foreign) {
+      this.#misled.add(line.node);
+    } else if (leader && !this.#misled.has(leader)) {
       this.#nodes = [leader, ...this.#nodes.filter((node) => node !== leader)];
     }
     setTimeout(() => this.#over || this.#connect(), 100);
   }
 
+  // Cluster ids: a name may lead to another cluster, so the listed nodes must vouch for a leader with a new id.
+  async #welcomed(line, id) {
+    this.#report(line.node, id, false);
+    if (id !== this.#cluster) {
+      await Promise.all(this.#listed.filter((node) => node !== line.node).map((node) => this.#identify(node)));
+    }
+    if (line !== this.#line || this.#over) {
+      return;
+    }
+    // A session lives on only in its own cluster, or in one that was restored from it.
+    const follows = this.#reports.size > 0 && (!id || id.startsWith("restored-"));
+    line.foreign = this.#isForeign(id) || (this.#opened && this.#cluster && id !== this.#cluster && !follows);
+    if (line.foreign) {
+      return line.stream.cancel();
+    }
+    this.#cluster = id || this.#cluster;
+    this.#reports.clear();
+    this.#misled.clear();
+    this.#begin();
+  }
+
+  #identify(node) {
+    const client = new this.#Cluster(node, this.#options.credentials);
+    const deadline = Date.now() + Math.min(1_000, this.#options.lease / 8);
+    return new Promise((resolve) => {
+      client.Identify({}, { deadline }, (error, said) => {
+        if (!error || error.code === grpc.status.UNIMPLEMENTED) {
+          this.#report(node, said?.cluster_id, said?.leader_has_id);
+        } else if (this.#opened) {
+          this.#reports.delete(node); // the node may be gone for good, as after a restore
+        }
+        client.close();
+        resolve();
+      });
+    });
+  }
+
+  #report(node, id, leaderHasId) {
+    if (this.#listed.includes(node)) {
+      this.#reports.set(node, { id, leaderHasId });
+    }
+  }
+
+  #isForeign(id) {
+    const contradicts = (report) => (id ? report.id && report.id !== id : report.leaderHasId);
+    return !(id && id === this.#cluster) && [...this.#reports.values()].some(contradicts);
+  }
+
+  /** Fails the opening if the listed nodes disagree, or if all were tried and the other cluster comes up again. */
+  #mayGoOn(node) {
+    const ids = [...new Set([...this.#reports.values()].map((report) => report.id).filter(Boolean))];
+    if (ids.length > 1) {
+      this.#finish(`The nodes belong to different clusters; list the nodes of only one. clusterIds=${ids}`);
+    } else if (this.#misled.has(node)) {
+      this.#finish(`The name of a node leads to another cluster; list all nodes. node=${node} clusterId=${ids}`);
+    }
+    return !this.#over;
+  }
+
   #hear(word) {
     if (word.kind === "welcome") {
-      this.#begin();
+      this.#welcomed(this.#line, word.welcome.cluster_id);
     } else if (word.kind === "happened") {
       this.#happened(word.happened.event);
     } else if (word.kind) {

@@ -14,6 +14,7 @@ import ssl
 import threading
 import time
 from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from typing import Any
 from urllib.parse import quote, urlsplit
@@ -24,6 +25,8 @@ Json = dict[str, Any]
 CLOCK_MARGIN = 0.99
 REQUEST_TIMEOUT = 5.0
 PAUSE = 0.1
+SURVEY_TIMEOUT = 1.0
+CLUSTER_ID = "Locker-Cluster-Id"
 
 
 class LockerError(Exception):
@@ -39,7 +42,7 @@ class LostError(LockerError):
 
 
 class Client:
-    """The nodes of one cluster. Threads may share a client."""
+    """The nodes of one cluster. Threads may share a client. It follows no redirect, and uses no other cluster."""
 
     def __init__(self, urls: Sequence[str], bearer: str | None = None, tls: ssl.SSLContext | None = None) -> None:
         self._nodes = [urlsplit(url) for url in urls]
@@ -47,6 +50,8 @@ class Client:
             raise ValueError("The client needs a list of URLs, such as ['http://127.0.0.1:7421'].")
         self._tls = tls
         self._current = 0
+        self._cluster = ""
+        self._members: set[int] = set()
         self._headers = {"Content-Type": "application/json"}
         if bearer is not None:
             self._headers["Authorization"] = f"Bearer {bearer}"
@@ -92,22 +97,50 @@ class Client:
         while (sent := time.monotonic()) < deadline:
             node = self._current
             try:
-                status, reply = self._send(node, method, path, body, min(timeout, deadline - sent))
+                status, cluster, content = self._send(node, method, path, body, min(timeout, deadline - sent))
+                reply = json.loads(content)
             except ssl.SSLCertVerificationError as error:
                 raise LockerError(f"The server's certificate is not trusted. detail={error}") from error
             except (OSError, http.client.HTTPException, ValueError) as error:
                 failure = repr(error)
             else:
-                if status < 300:
+                if cluster and cluster != self._cluster:
+                    self._identify(timeout, {node: cluster})
+                if status < 300 and cluster in ("", self._cluster):
                     return sent, reply
                 failure = reply.get("detail", f"status={status}")
-                if 400 <= status < 500 and status != 408 and not reply.get("type", "").endswith(":repeated"):
+                if 400 <= status < 500 and status not in (408, 421) and not reply.get("type", "").endswith(":repeated"):
                     raise LockerError(failure)
             self._current = (node + 1) % len(self._nodes)
             time.sleep(PAUSE)
         raise LockerError(f"No node has served the request in time. last={failure}")
 
-    def _send(self, node: int, method: str, path: str, body: Json | None, timeout: float) -> tuple[int, Json]:
+    def _identify(self, timeout: float, known: dict[int, str]) -> None:
+        """Asks all nodes for their cluster, and uses it if they agree.
+
+        The client leaves its cluster only for a restored one, or for one that has replaced most of its nodes.
+        """
+
+        def ask(node: int) -> str:
+            if node in known:
+                return known[node]
+            try:
+                return self._send(node, "GET", "/livez", None, min(timeout, SURVEY_TIMEOUT))[1]
+            except (OSError, http.client.HTTPException):
+                return ""
+
+        with ThreadPoolExecutor(len(self._nodes)) as pool:
+            reports = {node: found for node, found in enumerate(pool.map(ask, range(len(self._nodes)))) if found}
+        ids = sorted(set(reports.values()))
+        if len(ids) > 1 and not self._cluster:
+            raise LockerError(f"The URLs belong to different clusters; list the nodes of only one. clusterIds={ids}")
+        replaced = 2 * len(self._members & reports.keys()) > len(self._members)
+        if len(ids) == 1 and (not self._cluster or replaced or ids[0].startswith("restored-")):
+            self._cluster, self._members = ids[0], set(reports)
+
+    def _send(self, node: int, method: str, path: str, body: Json | None, timeout: float) -> tuple[int, str, bytes]:
+        """Returns the status, the node's cluster id and the body. A node of another cluster refuses with 421."""
+        headers = {**self._headers, CLUSTER_ID: self._cluster} if self._cluster else self._headers
         url = self._nodes[node]
         connection = (
             http.client.HTTPSConnection(url.netloc, timeout=timeout, context=self._tls)
@@ -115,9 +148,9 @@ class Client:
             else http.client.HTTPConnection(url.netloc, timeout=timeout)
         )
         try:
-            connection.request(method, path, None if body is None else json.dumps(body), self._headers)
+            connection.request(method, path, None if body is None else json.dumps(body), headers)
             response = connection.getresponse()
-            return response.status, json.load(response)
+            return response.status, response.getheader(CLUSTER_ID, ""), response.read()
         finally:
             connection.close()
 

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterAdminClient implements AutoCloseable {
     private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    private static final long SURVEY_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int CATCH_UP_POLLS = 5;
     private static final int TRANSFER_POLLS = 100;
@@ -124,8 +125,22 @@ public final class ClusterAdminClient implements AutoCloseable {
      * @param leader the leader; empty if unknown
      * @param members all nodes
      * @param addresses the client address of each member, by name; empty if the node runs an older version
+     * @param clusterId the id of the cluster; empty if the node has not learned it, or runs an older version
      */
-    public record Leadership(long term, String leader, List<String> members, Map<String, String> addresses) {
+    public record Leadership(
+            long term, String leader, List<String> members, Map<String, String> addresses, String clusterId) {
+        /**
+         * Creates an instance for a cluster without an id.
+         *
+         * @param term the number of the term
+         * @param leader the leader
+         * @param members all nodes
+         * @param addresses the client address of each member
+         */
+        public Leadership(long term, String leader, List<String> members, Map<String, String> addresses) {
+            this(term, leader, members, addresses, "");
+        }
+
         /**
          * Creates an instance with copies of the given collections.
          *
@@ -133,6 +148,7 @@ public final class ClusterAdminClient implements AutoCloseable {
          * @param leader the leader
          * @param members all nodes
          * @param addresses the client address of each member
+         * @param clusterId the id of the cluster
          */
         public Leadership {
             members = List.copyOf(members);
@@ -165,7 +181,9 @@ public final class ClusterAdminClient implements AutoCloseable {
         /** A failure has stopped the node. */
         STOPPED,
         /** The node did not respond to this client. */
-        UNREACHABLE;
+        UNREACHABLE,
+        /** The node belongs to another cluster than the first node that reported an id. */
+        OTHER_CLUSTER;
 
         /**
          * Returns the role as one word.
@@ -243,7 +261,19 @@ public final class ClusterAdminClient implements AutoCloseable {
          * @return whether the cluster tolerates as many failures as its size allows
          */
         public boolean isHealthy() {
-            return serves() && unhealthy().isEmpty();
+            return serves() && unhealthy().isEmpty() && foreign().isEmpty();
+        }
+
+        /**
+         * Returns the nodes that belong to another cluster.
+         *
+         * @return their addresses
+         */
+        public List<String> foreign() {
+            return nodes.stream()
+                    .filter(node -> node.role() == Role.OTHER_CLUSTER)
+                    .map(node -> node.status().address())
+                    .toList();
         }
     }
 
@@ -304,7 +334,11 @@ public final class ClusterAdminClient implements AutoCloseable {
                     said.getNode(),
                     said.getServes(),
                     new Leadership(
-                            said.getTerm(), said.getLeader(), said.getMembersList(), said.getMemberAddressesMap()),
+                            said.getTerm(),
+                            said.getLeader(),
+                            said.getMembersList(),
+                            said.getMemberAddressesMap(),
+                            said.getClusterId()),
                     new TableStatus(said.getApplied(), said.getLines(), said.getSessions(), said.getLocks()),
                     said.getWaitsFor());
             Space space = new Space(
@@ -395,8 +429,16 @@ public final class ClusterAdminClient implements AutoCloseable {
         }
     }
 
+    /** Asks the nodes of the address for their clusters, which needs no permission. */
+    ClusterIdSurvey clusterIds() {
+        ClusterIdSurvey survey = new ClusterIdSurvey(location);
+        survey.complete(network, Duration.ofNanos(Math.min(SURVEY_NANOS, timeout.toNanos())));
+        return survey;
+    }
+
     /** Asks the nodes in turn until one leads. The leader's refusal is final. */
     private void change(Consumer<ClusterBlockingStub> change) {
+        clusterIds().requireOneCluster();
         BackendUnavailableException worst = new BackendUnavailableException("The cluster has no leader.", null);
         boolean answered = false;
         for (HostPort node : location.nodes()) {
@@ -423,26 +465,37 @@ public final class ClusterAdminClient implements AutoCloseable {
 
     private void changeAt(HostPort node, Consumer<ClusterBlockingStub> change) {
         try {
-            Object unused = ask(node, stub -> done(change, stub));
+            Object unused = ask(node, stub -> done(change, stub, node, NodeCluster.UNKNOWN));
         } catch (StatusRuntimeException e) {
             HostPort leader = RemoteErrors.leader(e);
             if (leader == null || leader.equals(node)) {
                 throw e;
             }
-            Object unused = ask(leader, stub -> done(change, stub));
+            Object unused = ask(leader, stub -> done(change, stub, leader, NodeCluster.of(e)));
         }
     }
 
-    /** A change may take many minutes, so a quick status request first checks whether the node is frozen. */
-    private Object done(Consumer<ClusterBlockingStub> change, ClusterBlockingStub stub) {
+    /**
+     * A change may take many minutes, so a quick status request first checks whether the node is frozen. The node must
+     * belong to the cluster that has redirected the client to it.
+     */
+    private Object done(
+            Consumer<ClusterBlockingStub> change, ClusterBlockingStub stub, HostPort node, NodeCluster expected) {
+        String id = expected.id();
         try {
-            Proto.StatusResponse unused = probe(stub);
+            id = probe(stub).getClusterId();
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
                 throw e;
             }
         }
-        change.accept(stub);
+        if (expected.excludes(id)) {
+            throw RemoteErrors.notServing(
+                    String.valueOf(expected.ledElsewhere(node, id).getMessage()));
+        }
+        Metadata headers = new Metadata();
+        headers.put(GrpcMetadataKeys.CLUSTER_ID, expected.id());
+        change.accept(stub.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers)));
         return stub;
     }
 

@@ -21,12 +21,13 @@ final class ClusterRoles {
      * respond.
      */
     static Health judge(List<NodeStatus> answers, Map<String, String> names) {
-        Optional<View> leader = leader(answers);
+        List<NodeStatus> own = ofOwnCluster(answers);
+        Optional<View> leader = leader(own);
         List<String> members = leader.map(view -> view.lead().members()).orElse(List.of());
         List<Node> nodes = new ArrayList<>();
         for (NodeStatus answer : answers) {
             String name = answer.view().map(View::node).orElse(names.getOrDefault(answer.address(), ""));
-            Role role = role(answer, answers);
+            Role role = own.contains(answer) ? role(answer, own) : Role.OTHER_CLUSTER;
             boolean replicates = role == Role.FOLLOWS || answer.view().equals(leader);
             OptionalLong lag = replicates && leader.isPresent()
                     ? OptionalLong.of(lag(answer.view().orElseThrow(), leader.get()))
@@ -41,6 +42,23 @@ final class ClusterRoles {
             }
         }
         return new Health(nodes);
+    }
+
+    /** Leaves out the nodes whose cluster id differs from the first one that was reported. */
+    static List<NodeStatus> ofOwnCluster(List<NodeStatus> answers) {
+        String own = answers.stream()
+                .map(ClusterRoles::clusterId)
+                .filter(id -> !id.isEmpty())
+                .findFirst()
+                .orElse("");
+        return answers.stream()
+                .filter(answer ->
+                        clusterId(answer).isEmpty() || clusterId(answer).equals(own))
+                .toList();
+    }
+
+    private static String clusterId(NodeStatus answer) {
+        return answer.view().map(view -> view.lead().clusterId()).orElse("");
     }
 
     /** A deposed leader may serve for a moment longer, so the latest term counts. */

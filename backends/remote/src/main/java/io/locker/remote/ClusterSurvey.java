@@ -23,7 +23,9 @@ final class ClusterSurvey {
         this.ask = ask;
         nodes.forEach(this::add);
         for (int i = 0; i < answers.size(); i++) {
-            answers.get(i).view().ifPresent(this::addMembers);
+            if (ClusterRoles.ofOwnCluster(answers).contains(answers.get(i))) {
+                answers.get(i).view().ifPresent(this::addMembers);
+            }
         }
     }
 
@@ -47,7 +49,7 @@ final class ClusterSurvey {
     }
 
     private boolean hasAnswered(String member) {
-        return answers.stream()
+        return ClusterRoles.ofOwnCluster(answers).stream()
                 .flatMap(answer -> answer.view().stream())
                 .anyMatch(view -> view.node().equals(member));
     }

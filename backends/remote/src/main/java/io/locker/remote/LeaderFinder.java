@@ -14,6 +14,7 @@ final class LeaderFinder {
     private final RemoteAddress location;
     private final ConnectionContext context;
     private final LoginBackoff logins;
+    private final ExpectedCluster cluster = new ExpectedCluster();
     private volatile @Nullable HostPort last;
     private volatile boolean closed;
 
@@ -36,7 +37,7 @@ final class LeaderFinder {
         String token = context.token().text();
         logins.check(token);
         long deadline = context.time().nanos() + within.toNanos();
-        try (LeaderSearch search = new LeaderSearch(location, context, deadline, () -> closed)) {
+        try (LeaderSearch search = new LeaderSearch(location, context, cluster, deadline, () -> closed)) {
             RemoteConnection connection = search.run(order, served != null);
             last = connection.node();
             logins.succeeded();

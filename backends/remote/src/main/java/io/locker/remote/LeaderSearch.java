@@ -7,6 +7,7 @@ import io.locker.internal.hosts.HostAddress;
 import io.locker.remote.RemoteConnection.ConnectionContext;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
+import io.locker.wire.proto.Proto;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -14,10 +15,12 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -29,8 +32,9 @@ import org.jspecify.annotations.Nullable;
  * One search for the node that serves, on the caller's thread. It asks the nodes in rounds. A node that refuses may
  * name the leader, which is asked next, even if the address does not list it.
  *
- * <p>A slow node or name server is not abandoned: the search continues in parallel, and the first welcome wins. So a
- * silent node costs only {@link #HEAD_START}, and a slow one still has the whole time.
+ * <p>A slow node or name server is not abandoned: the search continues in parallel, and the first welcome from the
+ * {@link ExpectedCluster} wins. So a silent node costs only {@link #HEAD_START}, and a slow one still has the whole
+ * time.
  */
 final class LeaderSearch implements AutoCloseable {
     private static final long HEAD_START = TimeUnit.MILLISECONDS.toNanos(400);
@@ -40,12 +44,21 @@ final class LeaderSearch implements AutoCloseable {
     private final RemoteAddress location;
     private final ConnectionContext context;
     private final TimeSource time;
+    private final ExpectedCluster cluster;
+    private final ClusterIdSurvey survey;
     private final long deadline;
     private final BooleanSupplier closed;
     private final Deque<Target> next = new ArrayDeque<>();
     private final Map<Target, Attempt> pending = new LinkedHashMap<>();
     private @Nullable RemoteConnection leader;
     private @Nullable BackendUnavailableException failure;
+    private boolean surveyed;
+
+    /** Why a node of another cluster was not used, which explains more than any other failure. */
+    private @Nullable BackendUnavailableException objection;
+
+    /** The HTTP ports of the address, by the gRPC ports that they have named. */
+    private final Map<HostPort, HostPort> listedAs = new HashMap<>();
 
     /** The nodes that have refused this user, which are not asked again. */
     private final Set<Target> refusing = new HashSet<>();
@@ -67,7 +80,14 @@ final class LeaderSearch implements AutoCloseable {
     private record Attempt(
             CompletableFuture<?> result, @Nullable RemoteConnection connection, long startedAt) {}
 
-    LeaderSearch(RemoteAddress location, ConnectionContext context, long deadline, BooleanSupplier closed) {
+    LeaderSearch(
+            RemoteAddress location,
+            ConnectionContext context,
+            ExpectedCluster cluster,
+            long deadline,
+            BooleanSupplier closed) {
+        this.cluster = cluster;
+        survey = new ClusterIdSurvey(location);
         this.location = location;
         this.context = context;
         this.deadline = deadline;
@@ -191,9 +211,46 @@ final class LeaderSearch implements AutoCloseable {
             for (int at = numbers.length - 1; at >= 0; at--) {
                 next.addFirst(new Target(target.node(), numbers[at]));
             }
-        } else {
-            leader = attempt.connection();
+        } else if (attempt.result().join() instanceof Proto.Welcome welcome) {
+            try {
+                leader = accepts(target, welcome.getClusterId()) ? attempt.connection() : null;
+            } finally {
+                if (leader == null) {
+                    close(attempt);
+                }
+            }
         }
+    }
+
+    private boolean accepts(Target target, String id) {
+        report(target, new NodeCluster(id, false));
+        if (!cluster.is(id) && !surveyed) {
+            surveyed = true;
+            // A silent node must not cost a running client its leases.
+            long wait = Math.min(
+                    ClusterIdSurvey.MAX_WAIT.toNanos(), context.keepAlive().askAfter());
+            survey.complete(context.network(), Duration.ofNanos(Math.min(wait, timeLeft())));
+        }
+        objection = cluster.objection(target.node(), id, survey).orElse(null);
+        if (objection == null) {
+            cluster.accept(id, survey);
+        }
+        return objection == null;
+    }
+
+    private void report(Target target, NodeCluster report) {
+        survey.add(new HostAddress(listedAs.getOrDefault(target.node(), target.node()), target.number()), report);
+    }
+
+    /** Returns whether a refusal comes from another cluster, whose leader and logins do not concern this client. */
+    private boolean isForeign(Target target, NodeCluster report) {
+        report(target, report);
+        if (report.id().isEmpty()) {
+            return false;
+        }
+        Optional<BackendUnavailableException> found = cluster.objection(target.node(), report.id(), survey);
+        objection = found.orElse(objection);
+        return found.isPresent();
     }
 
     /**
@@ -203,6 +260,9 @@ final class LeaderSearch implements AutoCloseable {
     private void failed(Target target, Throwable why) {
         HostPort node = target.node();
         if (RemoteErrors.isRefusal(why)) {
+            if (isForeign(target, NodeCluster.of(why))) {
+                return;
+            }
             failure = refusing.isEmpty() ? RemoteErrors.refused(node, why) : failure;
             if (RemoteErrors.isFinal(why)) {
                 refusing.add(target);
@@ -217,6 +277,9 @@ final class LeaderSearch implements AutoCloseable {
                 ? GrpcPortDiscovery.grpc(new HostAddress(node, target.number()), location.security())
                 : RemoteErrors.leader(why);
         if (instead != null) {
+            if (GrpcPortDiscovery.isLikely(why)) {
+                listedAs.put(instead, node);
+            }
             next.addFirst(new Target(instead, null));
         }
     }
@@ -224,6 +287,9 @@ final class LeaderSearch implements AutoCloseable {
     private BackendUnavailableException failure() {
         if (closed.getAsBoolean()) {
             return new BackendUnavailableException("The backend is closed.", null);
+        }
+        if (objection != null) {
+            return objection;
         }
         HostPort silent = pending.keySet().stream()
                 .map(Target::node)

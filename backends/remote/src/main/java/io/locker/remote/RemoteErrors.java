@@ -37,6 +37,13 @@ final class RemoteErrors {
         return isFinal(why) || (trailers != null && trailers.containsKey(GrpcMetadataKeys.LEADER));
     }
 
+    /** Returns a refusal like that of a node that knows no leader, after which the next node may be tried. */
+    static StatusRuntimeException notServing(String why) {
+        Metadata trailers = new Metadata();
+        trailers.put(GrpcMetadataKeys.LEADER, "");
+        return Status.UNAVAILABLE.withDescription(why).asRuntimeException(trailers);
+    }
+
     /** Returns the exception for an established stream that has ended. */
     static BackendUnavailableException ended(HostPort node, @Nullable Throwable why) {
         if (why == null) {

@@ -15,6 +15,7 @@ import io.locker.spi.HostPort;
 import io.locker.spi.Question;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -26,8 +27,10 @@ final class RemoteExaminer {
         checkup.claim(Question.RESTART, Question.MEMBER_LOSS, Question.SPACE);
         RemoteAddress address = RemoteAddress.of(request.uri());
         List<HostPort> members = List.of();
+        List<String> foreign = List.of();
         try (ClusterAdminClient cluster = new ClusterAdminClient(address, request.requestTimeout())) {
             Health health = cluster.health();
+            foreign = health.foreign();
             members = responding(health.nodes().stream());
             // If no node responds, opening a client will give the reason.
             if (!members.isEmpty()) {
@@ -42,7 +45,7 @@ final class RemoteExaminer {
             List.of(Check.VERSION, Check.DURABILITY, Check.REPLICATION, Check.CAPACITY)
                     .forEach(check -> checkup.notChecked(check, "Only an administrator may see the nodes' status."));
         }
-        clusters(address, request.requestTimeout()).examine(checkup);
+        examineClusterId(address, request.requestTimeout(), foreign, checkup);
         checkup.notChecked(Check.CLOCK, "A lock server does not reveal its wall clock; leases do not depend on it.");
         if (address.security() != null) {
             List<HostPort> nodes = Stream.concat(address.nodes().stream(), members.stream())
@@ -50,6 +53,31 @@ final class RemoteExaminer {
                     .toList();
             new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
                     .examine(nodes, CertificateExaminer.Preamble.NONE);
+        }
+    }
+
+    private static void examineClusterId(
+            RemoteAddress address, Duration timeout, List<String> foreign, Checkup checkup) {
+        ClusterIdSurvey survey;
+        try (ClusterAdminClient cluster = new ClusterAdminClient(address, timeout)) {
+            survey = cluster.clusterIds();
+        }
+        Optional<String> conflict = survey.conflict();
+        String field = "clusterId=" + String.join(",", survey.ids());
+        if (conflict.isPresent()) {
+            checkup.finding(Check.EXCLUSION, conflict.get(), Guarantee.LINEARIZABLE, SeparateServers.FIX);
+        } else if (!foreign.isEmpty()) {
+            checkup.finding(
+                    Check.EXCLUSION,
+                    "On this machine, the names of some members lead to another cluster. " + field + " nodes="
+                            + foreign,
+                    Guarantee.LINEARIZABLE,
+                    "List all nodes in the address, by names that are unambiguous here, and upgrade older clients.");
+        } else {
+            if (!survey.ids().isEmpty()) {
+                checkup.sound(Check.EXCLUSION, "The nodes that report a cluster id agree on it. " + field);
+            }
+            clusters(address, timeout).examine(checkup);
         }
     }
 
@@ -130,7 +158,7 @@ final class RemoteExaminer {
         }
     }
 
-    /** Identifies each node that has a leader by the members of its cluster. */
+    /** Identifies each node that has a leader by the members of its cluster, which older nodes report too. */
     static SeparateServers<HostPort> clusters(RemoteAddress address, Duration timeout) {
         return new SeparateServers<>(address.nodes(), node -> {
             try (ClusterAdminClient cluster = new ClusterAdminClient(address, timeout)) {

@@ -19,5 +19,13 @@ public final class GrpcMetadataKeys {
     public static final Metadata.Key<String> PATIENCE =
             Metadata.Key.of("locker-patience-millis", Metadata.ASCII_STRING_MARSHALLER);
 
+    /** A trailer with the id of the node's cluster, and a request header with the id that the client expects. */
+    public static final Metadata.Key<String> CLUSTER_ID =
+            Metadata.Key.of("locker-cluster-id", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** A trailer that is present if the node follows a leader that presents the cluster's id. */
+    public static final Metadata.Key<String> LEADER_HAS_ID =
+            Metadata.Key.of("locker-leader-has-id", Metadata.ASCII_STRING_MARSHALLER);
+
     private GrpcMetadataKeys() {}
 }

@@ -51,6 +51,12 @@ final class ClusterStatusCommand implements Callable<Integer> {
         }
         PrintStream out = Terminal.out();
         health.nodes().forEach(node -> out.println(json ? json(node) : text(node)));
+        if (!health.foreign().isEmpty()) {
+            out.flush();
+            Terminal.say("Some nodes belong to another cluster; check the address, and where the names of the members"
+                    + " lead. nodes=" + String.join(",", health.foreign()));
+            return ExitCode.UNAVAILABLE;
+        }
         if (check) {
             out.flush();
             Terminal.say(verdict(health));
@@ -81,6 +87,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
         return node.status().address() + "  " + (node.name().isEmpty() ? "" : "node=" + node.name() + " ")
                 + node.role().word() + of(node, ClusterStatusCommand::fields, "")
                 + (node.lag().isPresent() ? " lag=" + node.lag().getAsLong() : "")
+                + (clusterId(node).isEmpty() ? "" : " clusterId=" + clusterId(node))
                 + Stream.of(
                                 why,
                                 node.status().dataFault(),
@@ -119,7 +126,12 @@ final class ClusterStatusCommand implements Callable<Integer> {
                 .put("healthy", node.isHealthy())
                 .put("waitsFor", of(node, View::waitsFor, ""))
                 .put("dataFault", node.status().dataFault())
-                .put("diskFault", node.status().space().diskFault());
+                .put("diskFault", node.status().space().diskFault())
+                .put("clusterId", clusterId(node));
+    }
+
+    private static String clusterId(Node node) {
+        return of(node, view -> view.lead().clusterId(), "");
     }
 
     private static <T> T of(Node node, Function<View, T> part, T none) {

@@ -1,5 +1,6 @@
 package io.locker.server.engine;
 
+import io.locker.server.log.ClusterIdStatus;
 import io.locker.server.log.ReplicatedLog;
 import java.util.concurrent.CompletableFuture;
 
@@ -19,6 +20,15 @@ public interface NodeAdministration {
      * @return the log
      */
     ReplicatedLog log();
+
+    /**
+     * Returns what this node knows about the id of its cluster. Never blocks.
+     *
+     * @return the current status
+     */
+    default ClusterIdStatus clusterId() {
+        return ClusterIdStatus.UNKNOWN;
+    }
 
     /**
      * Prepares for a leadership transfer by appending any deferred release to the log. No further release is deferred

@@ -2,6 +2,7 @@ package io.locker.server.engine;
 
 import io.locker.api.LockName;
 import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.server.log.ClusterIdStatus;
 import io.locker.server.log.LogException;
 import io.locker.server.log.LogStateMachine;
 import io.locker.server.log.LogStatus;
@@ -66,6 +67,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     private volatile CountDownLatch leading = new CountDownLatch(0);
     private volatile @Nullable ReplicatedLog log;
     private volatile @Nullable String signature;
+    private volatile boolean follows;
 
     /**
      * Starts a node.
@@ -201,6 +203,12 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
             throw new IllegalStateException("The log is not open yet.");
         }
         return present;
+    }
+
+    @Override
+    public ClusterIdStatus clusterId() {
+        ClusterIdStatus known = log().clusterId();
+        return follows ? known : new ClusterIdStatus(known.id(), false);
     }
 
     @Override
@@ -402,6 +410,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
 
         @Override
         public void leaderChanged(Optional<String> leader) {
+            follows = leader.isPresent();
             locked(() -> core.follows(leader));
             if (leader.isPresent()) {
                 leaderFound.complete(null);

@@ -114,6 +114,7 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
         Proto.Word welcome = Proto.Word.newBuilder()
                 .setWelcome(Proto.Welcome.newBuilder()
                         .setServer(endpoint.server())
+                        .setClusterId(endpoint.clusterId())
                         .setMaxFrameBytes(limits.frameBytes())
                         .setMaxCalls(limits.calls()))
                 .build();

@@ -12,6 +12,7 @@ import io.locker.server.access.NotAuthenticatedException;
 import io.locker.server.engine.NodeAdministration;
 import io.locker.server.engine.NotServingException;
 import io.locker.server.engine.ServerStatus;
+import io.locker.server.log.ClusterIdStatus;
 import io.locker.server.log.LogException;
 import io.locker.server.log.LogStatus;
 import io.locker.spi.TimeSource;
@@ -50,6 +51,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         GrpcEndpoint.Space space = latestSpace.get();
         client.onNext(Proto.StatusResponse.newBuilder()
                 .setNode(log.address())
+                .setClusterId(endpoint.clusterId())
                 .setServes(status.serves())
                 .setTerm(log.term())
                 .setLeader(log.leader().orElse(""))
@@ -69,6 +71,16 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
                 .putAllMemberAddresses(endpoint.addresses(log.members()))
                 .setVersion(
                         Objects.requireNonNullElse(getClass().getPackage().getImplementationVersion(), "development"))
+                .build());
+        client.onCompleted();
+    }
+
+    @Override
+    public void identify(Proto.IdentifyRequest request, StreamObserver<Proto.IdentifyResponse> client) {
+        ClusterIdStatus cluster = node.clusterId();
+        client.onNext(Proto.IdentifyResponse.newBuilder()
+                .setClusterId(cluster.id())
+                .setLeaderHasId(cluster.leaderHasId())
                 .build());
         client.onCompleted();
     }

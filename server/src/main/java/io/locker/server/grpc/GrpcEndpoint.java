@@ -140,6 +140,7 @@ public final class GrpcEndpoint implements AutoCloseable {
         ConnectionAcceptor entrance = sink ->
                 behind.admission().admit(CredentialsInterceptor.credentials()).connect(sink);
         return builder.intercept(new CredentialsInterceptor())
+                .intercept(new ClusterIdInterceptor(node))
                 .addService(new SessionService(entrance))
                 .addService(new AdministrationService(entrance, this))
                 .addService(new ClusterService(behind, this))
@@ -199,6 +200,10 @@ public final class GrpcEndpoint implements AutoCloseable {
 
     EndpointLimits limits() {
         return settings.limits();
+    }
+
+    String clusterId() {
+        return node.clusterId().id();
     }
 
     String server() {

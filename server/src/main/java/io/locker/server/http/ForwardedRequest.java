@@ -3,6 +3,7 @@ package io.locker.server.http;
 import io.locker.server.http.request.ApiRequestParser.Arrived;
 import io.locker.server.http.request.Problem;
 import io.locker.server.http.request.Response;
+import io.locker.server.log.ClusterIdStatus;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -48,6 +49,7 @@ final class ForwardedRequest implements LeaderLink.Listener {
     private final Client client;
     private final Original original;
     private final Response redirect;
+    private final ClusterIdStatus cluster;
     private final String origin;
     private final String uri;
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
@@ -80,7 +82,8 @@ final class ForwardedRequest implements LeaderLink.Listener {
     }
 
     /** Creates the request; {@code redirect} is the response that names the leader. */
-    ForwardedRequest(Client client, Original original, Response redirect) {
+    ForwardedRequest(Client client, Original original, Response redirect, ClusterIdStatus cluster) {
+        this.cluster = cluster;
         this.client = client;
         this.original = original;
         this.redirect = redirect;
@@ -134,6 +137,7 @@ final class ForwardedRequest implements LeaderLink.Listener {
                     .set(HttpHeaderNames.CONTENT_TYPE, arrived.contentType())
                     .setInt(HttpHeaderNames.CONTENT_LENGTH, arrived.body().length);
             original.caller().addTo(request.headers());
+            ClusterIdHeader.set(request.headers(), cluster);
         } catch (CertificateException | IllegalArgumentException e) {
             abandon();
             client.answer(Problem.malformed("The request cannot be forwarded to the leader.")
@@ -156,11 +160,19 @@ final class ForwardedRequest implements LeaderLink.Listener {
 
     @Override
     public void received(HttpObject part) {
+        if (over) {
+            return;
+        }
         silentMillis = 0;
         if (part instanceof HttpResponse response) {
             head = response;
             if (response.headers().get(HttpHeaderNames.CONTENT_TYPE, "").startsWith("text/event-stream")) {
                 beginStream();
+            } else if (isFromOtherCluster(response)) {
+                // A node with another id has refused the request; one without an id has executed it.
+                sent = !response.headers().contains(ClusterIdHeader.NAME);
+                giveUp("The leader's name leads to a node of another cluster.");
+                return;
             }
         }
         if (part instanceof HttpContent content) {
@@ -171,6 +183,11 @@ final class ForwardedRequest implements LeaderLink.Listener {
                 relay(head);
             }
         }
+    }
+
+    private boolean isFromOtherCluster(HttpResponse response) {
+        String id = response.headers().get(ClusterIdHeader.NAME, "");
+        return id.isEmpty() ? cluster.leaderHasId() : cluster.isForeign(id);
     }
 
     private void beginStream() {

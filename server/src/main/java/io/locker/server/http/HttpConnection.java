@@ -118,6 +118,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         RequestTarget target;
         try {
             target = target(request, endpoint.settings().limits().sizes());
+            endpoint.leader().clusterId().check(request.headers(), here.channel());
         } catch (Problem.Refused e) {
             write(here, e.problem().response(), "none", false);
             return;
@@ -273,6 +274,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         response.headers().forEach((name, value) -> out.headers().set(name, value));
         HttpLimits limits = endpoint.settings().limits();
         out.headers().set("Locker-Max-Wait", limits.serving().longestWait().toSeconds());
+        ClusterIdHeader.set(out.headers(), endpoint.leader().clusterId().status());
         ends = ends || !keep;
         if (ends) {
             out.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);

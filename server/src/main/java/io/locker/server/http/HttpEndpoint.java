@@ -71,7 +71,11 @@ public final class HttpEndpoint implements AutoCloseable {
                 views,
                 page);
         shared = new SharedConnectionContext(
-                front, new ApiRequestParser(randomIds()), settings, metrics, new LeaderConnector(settings, views));
+                front,
+                new ApiRequestParser(randomIds()),
+                settings,
+                metrics,
+                new LeaderConnector(settings, views, new ClusterIdHeader(node.engine(), node.time())));
         ChannelFuture bound = new ServerBootstrap()
                 .group(network)
                 .channel(NioServerSocketChannel.class)

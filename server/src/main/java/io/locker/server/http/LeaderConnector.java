@@ -29,6 +29,7 @@ final class LeaderConnector implements AutoCloseable {
 
     private final HttpSettings settings;
     private final NodeController node;
+    private final ClusterIdHeader clusterId;
 
     /** Resolves host names, which blocks. */
     private final ExecutorService resolver =
@@ -51,9 +52,15 @@ final class LeaderConnector implements AutoCloseable {
         }
     }
 
-    LeaderConnector(HttpSettings settings, NodeController node) {
+    LeaderConnector(HttpSettings settings, NodeController node, ClusterIdHeader clusterId) {
         this.settings = settings;
         this.node = node;
+        this.clusterId = clusterId;
+    }
+
+    /** Returns the header that identifies the cluster of this node and its leader. */
+    ClusterIdHeader clusterId() {
+        return clusterId;
     }
 
     /** Returns whether requests can be forwarded. Those received over TLS go only to an authenticated node. */

@@ -116,6 +116,7 @@ final class NodeController {
                 .put("grants", ProblemMapper.text(status.table().grants()));
         return new Json.Fields()
                 .put("node", log.address())
+                .put("clusterId", node.engine().clusterId().id())
                 .put("serves", status.serves())
                 .put("leader", log.leader().orElse(null))
                 .put("leaderUrl", status.leader().map(urls).orElse(null))

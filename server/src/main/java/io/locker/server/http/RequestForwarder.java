@@ -61,7 +61,8 @@ final class RequestForwarder {
         }
 
         void start() {
-            ForwardedRequest forwarded = new ForwardedRequest(this, request, redirect);
+            ForwardedRequest forwarded = new ForwardedRequest(
+                    this, request, redirect, connector.clusterId().status());
             current = forwarded;
             forwarded.start(loop, connector, silenceLimit);
         }

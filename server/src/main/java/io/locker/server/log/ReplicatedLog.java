@@ -105,6 +105,15 @@ public interface ReplicatedLog extends AutoCloseable {
     CompletableFuture<Void> handOver();
 
     /**
+     * Returns what this node knows about the id of its cluster. Never blocks.
+     *
+     * @return the current status
+     */
+    default ClusterIdStatus clusterId() {
+        return ClusterIdStatus.UNKNOWN;
+    }
+
+    /**
      * Returns what has happened to this node's data while the node was running. The node keeps working, but a restart
      * would not find its data.
      *

@@ -29,7 +29,7 @@ final class DataDirectory implements AutoCloseable {
     /** The format version in which a directory records the name of its group. */
     private static final String NAMED = "2";
 
-    private static final String USUAL_GROUP = "locker";
+    static final String USUAL_GROUP = "locker";
     private static final String FORMAT = "format";
     private static final String LOCK = "lock";
     private static final String UNFINISHED = "restoring";
@@ -177,6 +177,7 @@ final class DataDirectory implements AutoCloseable {
         if (promises.isPresent()) {
             String group = checkFormat(settings);
             checkWhole(root, promises, known);
+            String unused = ClusterIdFile.read(root);
             return group;
         }
         ForeignFilesCheck.requireNoClash(root);
@@ -285,6 +286,7 @@ final class DataDirectory implements AutoCloseable {
     /** Assigns the directory to a node with the given identity. The node must not vote or store entries before this. */
     void assignTo(NodeIdentity as, String name) {
         try {
+            Files.deleteIfExists(root.resolve(ClusterIdFile.NAME));
             identity = as;
             keep(as);
             writeFormat(as.node(), name);

@@ -22,6 +22,8 @@ final class ForeignFilesCheck {
             "format.new",
             "restoring",
             RaftFilesCheck.NO_LOG,
+            ClusterIdFile.NAME,
+            ClusterIdFile.DRAFT,
             SecondClusterGuard.ALONE);
 
     private ForeignFilesCheck() {}

@@ -11,8 +11,11 @@ import java.util.Optional;
  * @param group the name of its Raft group; empty if it has none
  * @param members for an empty node, the nodes with which it would found a log; otherwise SOFAJRaft's ids of the voting
  *     members
+ * @param clusterId the id of its cluster, which is an empty text until the node has learned it; absent if the node runs
+ *     an earlier version. It is not part of {@link #text}
  */
-record PeerDiscoveryResponse(NodeIdentity identity, Activity part, String group, List<String> members) {
+record PeerDiscoveryResponse(
+        NodeIdentity identity, Activity part, String group, List<String> members, Optional<String> clusterId) {
     private static final String MAGIC = "locker-standing 1 ";
     private static final String NONE = "-";
     private static final int IDENTITY_FIELD_COUNT = 4;
@@ -30,6 +33,19 @@ record PeerDiscoveryResponse(NodeIdentity identity, Activity part, String group,
 
     PeerDiscoveryResponse {
         members = List.copyOf(members);
+    }
+
+    PeerDiscoveryResponse(NodeIdentity identity, Activity part, String group, List<String> members) {
+        this(identity, part, group, members, Optional.empty());
+    }
+
+    PeerDiscoveryResponse withClusterId(String id) {
+        return new PeerDiscoveryResponse(identity, part, group, members, Optional.of(id));
+    }
+
+    /** Returns this node as an empty one, because a leader would try to add a node that claims to have joined. */
+    PeerDiscoveryResponse asOutsider() {
+        return new PeerDiscoveryResponse(identity, Activity.EMPTY, "", List.of());
     }
 
     /** Returns whether a member has the name of this node, with this or an earlier data directory. */

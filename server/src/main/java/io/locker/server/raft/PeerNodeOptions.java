@@ -6,6 +6,7 @@ import io.locker.server.tls.ReloadingTls;
 import io.locker.spi.TimeSource;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 
 /**
  * SOFAJRaft's options for one node, extended with the TLS settings for its peer connections and with an
@@ -24,8 +25,19 @@ final class PeerNodeOptions extends NodeOptions {
             new AdaptiveElectionTimeout(super::getElectionTimeoutMs, TimeSource.system());
     private volatile LongPredicate snapshotCheck = index -> true;
 
+    private volatile Supplier<String> clusterId = () -> "";
+
     PeerNodeOptions(Optional<ReloadingTls> tls) {
         this.tls = tls;
+    }
+
+    /** Sets the source of the cluster id that each request carries. */
+    void setClusterId(Supplier<String> source) {
+        clusterId = source;
+    }
+
+    String clusterId() {
+        return clusterId.get();
     }
 
     Optional<ReloadingTls> tls() {

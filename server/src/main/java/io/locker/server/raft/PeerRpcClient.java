@@ -25,6 +25,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerRpcClient extends BoltRpcClient {
     private final long maxWait;
+    private final Supplier<String> clusterId;
     private final AdaptiveElectionTimeout electionTimeout;
     private final LongPredicate maySendSnapshot;
     private final PeerAddressCheck addressCheck = new PeerAddressCheck(getRpcClient());
@@ -52,6 +54,7 @@ final class PeerRpcClient extends BoltRpcClient {
         this.maxWait = maxWait.toNanos();
         electionTimeout = options.electionTimeout();
         maySendSnapshot = options::maySendSnapshot;
+        clusterId = options::clusterId;
     }
 
     @Override
@@ -121,7 +124,8 @@ final class PeerRpcClient extends BoltRpcClient {
                 responded = electionTimeout.startRoundTrip();
                 limit = electionTimeout.maxMillis();
             }
-            super.invokeAsync(node, request, context, observed(node, responded, callback), limit);
+            Object identified = PeerCall.withClusterId(request, clusterId.get());
+            super.invokeAsync(node, identified, context, observed(node, responded, callback), limit);
         } catch (RemotingException e) {
             discardDeadPools();
             throw e;

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * SOFAJRaft's server for other nodes, with different handling of closed connections. SOFAJRaft would discard its state
@@ -29,13 +28,13 @@ final class PeerServer extends BoltRpcServer {
 
     private final List<AppendEntriesRequestProcessor> takers = new ArrayList<>();
     private final PeerId self;
-    private final Predicate<String> admits;
+    private final PeerCallFilter.Checks checks;
     private volatile Consumer<AppendEntriesRequest> appendListener = request -> {};
 
-    PeerServer(com.alipay.remoting.rpc.RpcServer server, PeerId self, Predicate<String> admits) {
+    PeerServer(com.alipay.remoting.rpc.RpcServer server, PeerId self, PeerCallFilter.Checks checks) {
         super(server);
         this.self = self;
-        this.admits = admits;
+        this.checks = checks;
     }
 
     /**
@@ -43,7 +42,7 @@ final class PeerServer extends BoltRpcServer {
      *
      * @param at the host name or IP address to listen on
      * @param responder answers the status queries of other nodes
-     * @param admits decides from the name of a node that calls this one as a member whether to accept the call
+     * @param checks decide which calls to accept
      * @throws LogException if the port cannot be opened
      */
     static PeerServer open(
@@ -51,12 +50,12 @@ final class PeerServer extends BoltRpcServer {
             String at,
             PeerNodeOptions options,
             PeerStatusClient.PeerStatusResponder responder,
-            Predicate<String> admits) {
+            PeerCallFilter.Checks checks) {
         RuntimeException last = null;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             // A server from SOFAJRaft's factory would listen on all addresses of the machine.
             PeerServer server =
-                    new PeerServer(new com.alipay.remoting.rpc.RpcServer(at, self.getPort(), true), self, admits);
+                    new PeerServer(new com.alipay.remoting.rpc.RpcServer(at, self.getPort(), true), self, checks);
             options.tls().ifPresent(tls -> {
                 var unused =
                         server.getServer().option(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, PeerTls.in(tls));
@@ -82,7 +81,7 @@ final class PeerServer extends BoltRpcServer {
     public void registerProcessor(RpcProcessor processor) {
         if (!(processor instanceof GetPeersRequestProcessor)) {
             RpcProcessor<?> engine = processor;
-            super.registerProcessor(new PeerCallFilter<>(engine, self, admits, this::accepted));
+            super.registerProcessor(new PeerCallFilter<>(engine, self, checks, this::accepted));
         }
     }
 

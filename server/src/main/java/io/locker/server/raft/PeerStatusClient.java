@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -27,19 +28,23 @@ import java.util.function.UnaryOperator;
  * commands, which are disabled. A node of an earlier version responds with a refusal or an unknown group.
  */
 final class PeerStatusClient implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(PeerStatusClient.class.getName());
     private static final int THREADS = 3;
     private static final int CONNECT_MILLIS = 1_000;
     private static final int MILLIS = 3_000;
     private static final String REPORT = "locker-report 1";
 
     private final PeerNodeOptions options;
+    private final AtomicBoolean warned = new AtomicBoolean();
     private final AbstractClientService client = new AbstractClientService() {};
 
     @GuardedBy("this")
     private boolean closed;
 
-    PeerStatusClient(Optional<ReloadingTls> tls) {
+    /** Creates a client whose queries carry the given cluster id. The nodes of any cluster answer one without an id. */
+    PeerStatusClient(Optional<ReloadingTls> tls, Supplier<String> clusterId) {
         options = new PeerNodeOptions(tls);
+        options.setClusterId(clusterId);
         options.setRpcProcessorThreadPoolSize(THREADS);
         options.setRpcConnectTimeoutMs(CONNECT_MILLIS);
     }
@@ -51,16 +56,20 @@ final class PeerStatusClient implements AutoCloseable {
      *     did not respond
      */
     CompletableFuture<Optional<PeerDiscoveryResponse>> ask(String node, PeerDiscoveryResponse own) {
-        return ask(node, own.text()).thenApply(text -> text.flatMap(PeerDiscoveryResponse::parse));
+        return ask(node, own.text())
+                .thenApply(lines -> lines.stream()
+                        .findFirst()
+                        .flatMap(PeerDiscoveryResponse::parse)
+                        .map(status -> lines.size() > 1 ? status.withClusterId(lines.get(1)) : status));
     }
 
     /** Does the same for the node's report. */
     CompletableFuture<Optional<String>> askForReport(String node) {
-        return ask(node, REPORT).thenApply(text -> text.filter(report -> !report.isEmpty()));
+        return ask(node, REPORT).thenApply(lines -> lines.stream().findFirst().filter(report -> !report.isEmpty()));
     }
 
-    private CompletableFuture<Optional<String>> ask(String node, String question) {
-        CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
+    private CompletableFuture<List<String>> ask(String node, String question) {
+        CompletableFuture<List<String>> answer = new CompletableFuture<>();
         if (!open()) {
             answer.completeExceptionally(new LogException("This node was closed.", null));
             return answer;
@@ -71,9 +80,9 @@ final class PeerStatusClient implements AutoCloseable {
             @Override
             public void run(Status status) {
                 if (status.isOk()) {
-                    answer.complete(getResponse().getPeersList().stream().findFirst());
+                    answer.complete(getResponse().getPeersList());
                 } else if (status.getRaftError() == RaftError.ENOENT || status.getRaftError() == RaftError.EACCES) {
-                    answer.complete(Optional.empty());
+                    answer.complete(List.of());
                 } else {
                     answer.completeExceptionally(
                             new LogException("The node did not respond. node=" + node + " why=" + status, null));
@@ -89,7 +98,10 @@ final class PeerStatusClient implements AutoCloseable {
         return !closed && client.init(options);
     }
 
-    /** Queries nodes concurrently, and waits for all. A node that did not respond is absent from the result. */
+    /**
+     * Queries nodes concurrently, and waits for all. A node that did not respond is absent from the result. So are all
+     * nodes if they belong to different clusters, because a node without data cannot tell which is its own.
+     */
     Map<String, Optional<PeerDiscoveryResponse>> askAll(List<String> nodes, PeerDiscoveryResponse own) {
         Map<String, CompletableFuture<Optional<PeerDiscoveryResponse>>> asked = new HashMap<>();
         nodes.forEach(node -> asked.put(node, ask(node, own)));
@@ -101,6 +113,18 @@ final class PeerStatusClient implements AutoCloseable {
                     }
                 })
                 .join());
+        List<String> ids = ClusterIdDecision.idsOf(
+                answers.values().stream().flatMap(Optional::stream).toList());
+        if (ids.size() > 1) {
+            if (warned.compareAndSet(false, true)) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "One of the other nodes belongs to another cluster, so this node "
+                                + "ignores them; check where their names lead. nodes=" + nodes + " clusterIds=" + ids);
+            }
+            disconnect(); // the next query looks the names up again
+            return Map.of();
+        }
         return answers;
     }
 
@@ -135,8 +159,10 @@ final class PeerStatusClient implements AutoCloseable {
                 return GetPeersResponse.newBuilder().addPeers(report.get()).build();
             }
             return PeerDiscoveryResponse.parse(request.getGroupId())
-                    .<Message>map(asks -> GetPeersResponse.newBuilder()
-                            .addPeers(answer.apply(asks).text())
+                    .map(answer)
+                    .<Message>map(own -> GetPeersResponse.newBuilder()
+                            .addPeers(own.text())
+                            .addPeers(own.clusterId().orElse(""))
                             .build())
                     .orElseGet(() -> RpcFactoryHelper.responseFactory()
                             .newResponse(defaultResp(), RaftError.EACCES, "This node does not support the request."));

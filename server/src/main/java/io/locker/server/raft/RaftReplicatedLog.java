@@ -11,6 +11,7 @@ import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
+import io.locker.server.log.ClusterIdStatus;
 import io.locker.server.log.LogException;
 import io.locker.server.log.LogStateMachine;
 import io.locker.server.log.LogStatus;
@@ -52,6 +53,11 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     private final SecondClusterGuard guard;
     private final CatchUpTracker catchUp = new CatchUpTracker();
     private final SnapshotVerifier snapshots;
+    private final ClusterIdGuard idGuard;
+
+    /** Sends the queries of both guards, which the nodes of other clusters must answer too. */
+    private final PeerStatusClient anonymousClient;
+
     private final AtomicBoolean closed = new AtomicBoolean();
     private final ReentrantLock changing = new ReentrantLock();
     private volatile @Nullable RaftGroupService service;
@@ -70,11 +76,18 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         guard = new SecondClusterGuard(settings.directory(), new JoiningRaftLog());
         snapshots = new SnapshotVerifier(Path.of(directory.part("snapshot")), machine, this::node);
         adapter = new RaftStateMachine(machine, guard::membersCommitted, snapshots);
-        statusClient = new PeerStatusClient(tls);
+        anonymousClient = new PeerStatusClient(tls, () -> "");
+        idGuard = new ClusterIdGuard(
+                settings.directory(), new JoiningRaftLog(), anonymousClient::disconnect, TimeSource.system());
+        statusClient = new PeerStatusClient(tls, idGuard::id);
         members = new MembershipChanges(this::node, this::standing, statusClient);
         clusterJoin = new ClusterJoin(new JoiningRaftLog(), statusClient, settings);
         port = PeerServer.open(
-                peer(settings.address()), settings.listen(), new PeerNodeOptions(tls), responder, this::admits);
+                peer(settings.address()),
+                settings.listen(),
+                new PeerNodeOptions(tls),
+                responder,
+                new PeerCallFilter.Checks(this::admits, idGuard::check));
         port.onAppend(this::heardFromLeader);
     }
 
@@ -104,7 +117,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     private final class JoiningRaftLog implements ClusterJoin.JoiningNode, SecondClusterGuard.GuardedNode {
         @Override
         public CompletableFuture<Optional<PeerDiscoveryResponse>> ask(String other, PeerDiscoveryResponse own) {
-            return statusClient.ask(other, own);
+            return anonymousClient.ask(other, own);
         }
 
         @Override
@@ -142,7 +155,9 @@ public final class RaftReplicatedLog implements ReplicatedLog {
                 String wanted = settings.group().name();
                 role.ifPresent(as -> guard.beginsAs(as.identity()));
                 role.ifPresent(as -> directory.assignTo(as.identity(), wanted.isEmpty() ? as.group() : wanted));
+                idGuard.load(directory.identity());
                 service = started();
+                idGuard.start();
                 var unused = ThreadPoolsFactory.runInThread(directory.group(), this::connectToPeers);
             }
         } finally {
@@ -153,6 +168,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     private RaftGroupService started() {
         PeerNodeOptions options = RaftNodeOptions.of(settings, tls, directory, adapter, fsyncs);
         options.verifySnapshotsWith(snapshots::maySend);
+        options.setClusterId(idGuard::id);
         RaftGroupService fresh =
                 new RaftGroupService(directory.group(), directory.identity().peer(), options, port);
         try {
@@ -202,7 +218,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
 
     private PeerDiscoveryResponse answer(PeerDiscoveryResponse asks) {
         members.heard(asks);
-        return standing();
+        return standing().withClusterId(idGuard.id());
     }
 
     private boolean admits(String caller) {
@@ -399,6 +415,11 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     }
 
     @Override
+    public ClusterIdStatus clusterId() {
+        return idGuard.status();
+    }
+
+    @Override
     public List<String> respondingMembers() {
         try {
             return node().listAlivePeers().stream()
@@ -499,6 +520,8 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         }
         adapter.close();
         clusterJoin.close();
+        idGuard.close();
+        anonymousClient.close();
         statusClient.close();
         changing.lock(); // waits until SOFAJRaft has finished starting
         try {

@@ -107,11 +107,8 @@ final class SecondClusterGuard {
     }
 
     private void check(String caller, PeerDiscoveryResponse own) {
-        // Report this node as empty, because a leader would try to add a node that claims to have joined.
-        PeerDiscoveryResponse outsider =
-                new PeerDiscoveryResponse(own.identity(), PeerDiscoveryResponse.Activity.EMPTY, "", List.of());
         var unused = CompletableFuture.completedFuture(caller)
-                .thenCompose(other -> node.ask(other, outsider))
+                .thenCompose(other -> node.ask(other, own.asOutsider()))
                 .thenAccept(said ->
                         said.filter(other -> leadsEarlierCluster(other, own)).ifPresent(leader -> stop(caller)))
                 .whenComplete((nothing, failure) -> asking.set(false));

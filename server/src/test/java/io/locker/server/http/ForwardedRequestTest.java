@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.server.http.request.ApiRequestParser.Arrived;
 import io.locker.server.http.request.Response;
+import io.locker.server.log.ClusterIdStatus;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
 import java.net.ConnectException;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,10 +59,28 @@ final class ForwardedRequestTest implements ForwardedRequest.Client {
         assertOneProblem("outcome-unknown");
     }
 
+    @ParameterizedTest
+    @CsvSource({"theirs, 421, unavailable", "'', 200, outcome-unknown"})
+    void aResponseFromAnotherClusterIsNotRelayed(String id, int status, String problem) {
+        ForwardedRequest request = request("POST");
+        request.connected(leader);
+        FullHttpResponse response =
+                new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status));
+        ClusterIdHeader.set(response.headers(), new ClusterIdStatus(id, false));
+
+        request.received(response);
+
+        assertOneProblem(problem);
+    }
+
     private ForwardedRequest request(String method) {
         Arrived arrived = new Arrived(method, "/v1/locks/a", Response.JSON, new byte[0], "127.0.0.1");
         Caller caller = new Caller(leader, new DefaultHttpHeaders(), Optional.empty());
-        return new ForwardedRequest(this, new ForwardedRequest.Original(arrived, caller, false), REDIRECT);
+        return new ForwardedRequest(
+                this,
+                new ForwardedRequest.Original(arrived, caller, false),
+                REDIRECT,
+                new ClusterIdStatus("ours", true));
     }
 
     private void assertOneProblem(String type) {

@@ -6,6 +6,7 @@ import io.locker.server.http.HttpClients.Answer;
 import io.locker.server.http.HttpClients.Client;
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
+import io.locker.testsupport.server.FaultProxy;
 import io.locker.testsupport.server.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,6 +89,48 @@ final class PythonClientTest {
                 holder.awaitOut("ended").type("\n");
                 holder.awaitOut("LostError").awaitOut("it hangs");
             }
+        }
+    }
+
+    @Test
+    void urlsOfTwoClustersAreAnError() {
+        try (HttpCluster own = HttpCluster.alone(root.resolve("own"));
+                HttpCluster other = HttpCluster.alone(root.resolve("other"));
+                TestProcess holder = python("-c", HOLDER, "1", "60", own.url(0), other.url(0))) {
+            Await.until("a whole line", () -> holder.out().contains("\n"));
+            assertThat(holder.out()).contains("different clusters");
+        }
+    }
+
+    @Test
+    void aClientChangesItsClusterOnlyTogetherWithItsNodes() {
+        String tries = """
+                import locker, sys
+                client = locker.Client(sys.argv[1:])
+                for line in sys.stdin:
+                    try:
+                        with client.lock("a/b c", 0):
+                            print(line.strip(), "held")
+                    except locker.BusyError:
+                        print(line.strip(), "busy")
+                """;
+        try (HttpCluster own = HttpCluster.alone(root.resolve("own"));
+                HttpCluster other = HttpCluster.alone(root.resolve("other"));
+                FaultProxy first = new FaultProxy(own.port(0));
+                FaultProxy second = new FaultProxy(own.port(0));
+                TestProcess client =
+                        python("-c", tries, "http://127.0.0.1:" + first.port(), "http://127.0.0.1:" + second.port())) {
+            own.client().post(LOCK + "/acquire", "{\"ttl\":\"1h\"}").with(200);
+            client.type("none\n");
+            client.awaitOut("none busy");
+
+            first.leadTo(other.port(0));
+            client.type("one\n");
+            client.awaitOut("one busy");
+
+            second.leadTo(other.port(0));
+            client.type("both\n");
+            client.awaitOut("both held");
         }
     }
 

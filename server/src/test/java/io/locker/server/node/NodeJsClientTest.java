@@ -8,8 +8,14 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockInfo;
+import io.locker.remote.ClusterAdminClient;
+import io.locker.server.LockerServer;
+import io.locker.server.NodeAddress;
+import io.locker.server.ServerConfig;
+import io.locker.server.engine.ServerLimits;
 import io.locker.server.process.FencedRegisterServer;
 import io.locker.server.process.ScriptProcess;
+import io.locker.server.remote.MisroutedCluster;
 import io.locker.server.remote.TestCluster;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
@@ -22,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,12 +91,16 @@ class NodeJsClientTest {
     }
 
     private ScriptProcess keeper(int port, String lock, Duration lease, Duration wait) {
+        return keeper("127.0.0.1:" + port, lock, lease, wait);
+    }
+
+    private ScriptProcess keeper(String nodes, String lock, Duration lease, Duration wait) {
         return new ScriptProcess(
                 scripts,
                 node,
                 NodeJsClientTest.class,
                 "keeper.mjs",
-                List.of("127.0.0.1:" + port, lock, Long.toString(lease.toMillis()), Long.toString(wait.toMillis())));
+                List.of(nodes, lock, Long.toString(lease.toMillis()), Long.toString(wait.toMillis())));
     }
 
     private ScriptProcess keeper(int port, String lock) {
@@ -119,6 +130,52 @@ class NodeJsClientTest {
         keeper.say("give it back");
         keeper.awaitSuccess(Duration.ofSeconds(20));
         assertThat(keeper.output()).contains("valid true\n").endsWith("became released\n");
+    }
+
+    @Test
+    void theClientIsNotLedToAnotherCluster() {
+        try (MisroutedCluster own = new MisroutedCluster(root.resolve("own"), cluster.address(0))) {
+            long grants = cluster.table().grants();
+            String follower = own.follower().grpc();
+            Map.of(
+                            follower,
+                            "Error: The name of a node leads to another cluster",
+                            cluster.address(0).grpc() + "," + follower,
+                            "Error: The nodes belong to different clusters",
+                            follower + "," + own.leader().grpc(),
+                            "held ")
+                    .forEach((nodes, outcome) -> {
+                        try (ScriptProcess keeper = keeper(nodes, "a", LEASE, Duration.ZERO)) {
+                            keeper.awaitText(outcome);
+                        }
+                    });
+            assertThat(cluster.table().grants()).isEqualTo(grants);
+        }
+    }
+
+    @Test
+    void aHoldFollowsARestore() throws IOException {
+        try (ScriptProcess keeper = keeper(proxy.port(), "a");
+                ClusterAdminClient admin = ClusterAdminClient.open(cluster.uri(), Await.SOON)) {
+            keeper.awaitText("held ");
+            admin.backup(root.resolve("backup"));
+            NodeAddress self = TestCluster.freeAddress();
+            ServerConfig config = new ServerConfig(
+                    root.resolve("restored"),
+                    self,
+                    self.host(),
+                    new ServerConfig.Cluster(List.of(self), true, Duration.ofSeconds(1), "second"),
+                    ServerLimits.defaults());
+            LockerServer.restore(root.resolve("backup"), config);
+            try (LockerServer restored = LockerServer.start(config)) {
+                proxy.leadTo(self.grpcPort());
+                proxy.cut();
+
+                keeper.say("");
+                keeper.awaitText("became released");
+                assertThat(restored.status().table().locks()).isZero();
+            }
+        }
     }
 
     @Test

@@ -16,14 +16,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A node of the lock server in a Java process of its own, from the class path of the tests.
+ * A node of the lock server in a Java process of its own, by default from the class path of the tests.
  *
  * @param self its address
  * @param nodes all nodes of the cluster
  * @param options additional settings
  * @param before a command prefix that runs the node elsewhere, such as in its own network; may be empty
+ * @param classPath the class path of the node
  */
-record NodeLaunchConfig(NodeAddress self, List<NodeAddress> nodes, List<String> options, List<String> before)
+record NodeLaunchConfig(
+        NodeAddress self, List<NodeAddress> nodes, List<String> options, List<String> before, String classPath)
         implements ServerLaunchConfig {
     private static final int REACH_MILLIS = 1_000;
 
@@ -31,10 +33,14 @@ record NodeLaunchConfig(NodeAddress self, List<NodeAddress> nodes, List<String> 
         this(self, nodes, List.of(), List.of());
     }
 
+    NodeLaunchConfig(NodeAddress self, List<NodeAddress> nodes, List<String> options, List<String> before) {
+        this(self, nodes, options, before, testClassPath());
+    }
+
     /** Returns a copy with additional settings. */
     NodeLaunchConfig with(String... more) {
         return new NodeLaunchConfig(
-                self, nodes, Stream.concat(options.stream(), Stream.of(more)).toList(), before);
+                self, nodes, Stream.concat(options.stream(), Stream.of(more)).toList(), before, classPath);
     }
 
     @Override
@@ -72,7 +78,7 @@ record NodeLaunchConfig(NodeAddress self, List<NodeAddress> nodes, List<String> 
     }
 
     /** Returns an absolute class path, because the server runs in another working directory. */
-    private static String classPath() {
+    private static String testClassPath() {
         return Stream.of(System.getProperty("java.class.path").split(":", -1))
                 .map(entry -> Path.of(entry).toAbsolutePath().toString())
                 .collect(Collectors.joining(":"));

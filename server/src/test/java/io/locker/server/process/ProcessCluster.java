@@ -92,6 +92,13 @@ final class ProcessCluster implements AutoCloseable {
         addresses.add(kind.self());
     }
 
+    /** Stops a node gracefully, and starts it with other settings. */
+    void replace(int number, NodeLaunchConfig kind) {
+        servers.get(number).terminate();
+        servers.get(number).close();
+        servers.set(number, TestServers.own(kind));
+    }
+
     TestServer node(int number) {
         return servers.get(number);
     }

@@ -52,7 +52,10 @@ final class PeerServerTest {
 
     @Test
     void thePeerStateIsKeptUntilShutdown() throws IOException {
-        PeerServer server = new PeerServer(bolt, RaftReplicatedLog.peer("127.0.0.1:" + port), caller -> true);
+        PeerServer server = new PeerServer(
+                bolt,
+                RaftReplicatedLog.peer("127.0.0.1:" + port),
+                new PeerCallFilter.Checks(caller -> true, (call, address) -> ClusterIdGuard.Verdict.ADMITTED));
         connectAndLeave(server);
 
         assertThat(told).containsExactly("seen");

@@ -44,7 +44,8 @@ public final class ClusterMonitor {
 
     /** The result of a read: the nodes, or the reason why there are none. */
     public record Nodes(List<Node> items, @Nullable String error, long readAt) {
-        private static final Set<String> ABSENT = Set.of("unreachable", "stopped", "waits-to-join", "not-a-member");
+        private static final Set<String> ABSENT =
+                Set.of("unreachable", "stopped", "waits-to-join", "not-a-member", "other-cluster");
 
         /**
          * Returns why no node serves clients. Empty if one does, or if no node has responded, which says nothing about
