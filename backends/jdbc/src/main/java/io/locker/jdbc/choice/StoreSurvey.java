@@ -59,7 +59,7 @@ public final class StoreSurvey {
         NATIVE_EXISTS(
                 "The database keeps the locks of this prefix in the native store, which the portable store would not"
                         + " exclude.",
-                "Do not select the portable store. For separate locks, give it another prefix, or name another schema."),
+                "Do not select the portable store. For separate locks, name another schema or prefix."),
         PORTABLE_EXISTS(
                 "The database keeps the locks of this prefix in the portable store, which the native store would not"
                         + " exclude.",
