@@ -22,10 +22,14 @@ import javassist.bytecode.ClassFile;
  * classes, and the parts of the release's test kit that wait for conditions and start servers.
  */
 final class TestSelection {
-    private static final String TEST_KIT_HELPER = "io\\.locker\\.(testkit|testkit\\.server|testsupport\\.server)\\.\\w+";
+    private static final String TEST_KIT_HELPER =
+            "io\\.locker\\.(testkit|testkit\\.server|testsupport\\.server)\\.\\w+";
 
     /** Tests only start their own threads with this internal class, which today's core supplies. */
     private static final String THREAD_STARTER = "io.locker.internal.concurrent.DaemonThreads";
+
+    /** Waits for hundreds of ticks in real time. The full tier runs today's version of it. */
+    private static final String TOO_SLOW = "io.locker.spring.LockedJobProcessesTest";
 
     private final Release release;
     private final Map<String, Path> sources;
@@ -40,7 +44,7 @@ final class TestSelection {
         this.release = release;
         sources = Release.typesIn(suite.roots("java"));
         for (String type : sources.keySet()) {
-            if (!type.endsWith("Test")) {
+            if (!type.endsWith("Test") || type.equals(TOO_SLOW)) {
                 continue;
             }
             List<String> used = closure(Set.of(type), "").stream()
