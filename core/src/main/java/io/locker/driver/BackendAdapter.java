@@ -71,6 +71,11 @@ public interface BackendAdapter {
         return Optional.empty();
     }
 
+    /** Returns whether a new client knows that a session is alive only when it has seen its next heartbeat. */
+    default boolean watchesHeartbeats() {
+        return false;
+    }
+
     /** Passes the locks with a prefix to an action in order, or returns false if the backend lists only names. */
     default boolean listWithStatus(String prefix, Consumer<LockStatus> action) {
         return false;

@@ -12,6 +12,7 @@ import io.locker.protocol.BackendResponse;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
 import io.locker.replica.ParticipantSettings;
+import io.locker.spi.Capability;
 import io.locker.spi.LogBackend;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.LockState;
@@ -304,6 +305,11 @@ final class LogAdapter extends LockTableAdapter implements SessionObserver {
     public LockInfo inspect(LockName name) {
         catchUp();
         return with(one -> info(one, name));
+    }
+
+    @Override
+    public boolean watchesHeartbeats() {
+        return !log.capabilities().has(Capability.STORE_TIME);
     }
 
     @Override

@@ -97,6 +97,7 @@ public final class SessionDriver {
             if (phase == Phase.NEW) {
                 adapter.join();
                 drive();
+                startExtraHeartbeats();
             }
         } catch (LockException e) {
             lastFailure = e;
@@ -113,6 +114,20 @@ public final class SessionDriver {
                             + (why == null ? "none" : why.getMessage()),
                     why);
         }
+    }
+
+    private void startExtraHeartbeats() {
+        if (phase == Phase.ALIVE && lifecycle.interval() > ExtraHeartbeats.INTERVAL && adapter.watchesHeartbeats()) {
+            ExtraHeartbeats extra = new ExtraHeartbeats(client, this);
+            extra.schedule();
+            CompletableFuture<?> unused = ended.thenRun(extra::cancel);
+        }
+    }
+
+    /** Sends a heartbeat before it is due, on the caller's thread, unless one is in flight. */
+    void sendExtraHeartbeat() {
+        locked(lifecycle::requestExtraHeartbeat);
+        drive();
     }
 
     /** Ends a session that failed to open, so that a waiting thread cannot open it after the client has dropped it. */

@@ -414,6 +414,11 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
     }
 
     @Override
+    public boolean watchesHeartbeats() {
+        return !store.sessions().detectsExpiryOnFirstCheck();
+    }
+
+    @Override
     public Optional<SessionObserver> sessionObserver() {
         return Optional.of(this);
     }

@@ -60,6 +60,7 @@ public final class SessionLifecycle {
     private long deadline;
     private long lastActiveAt;
     private int failures;
+    private boolean extraHeartbeat;
     private boolean closing;
     private boolean ended;
     private Loss.Reason lostBy = Loss.Reason.EXPIRED;
@@ -91,6 +92,15 @@ public final class SessionLifecycle {
      */
     public static long marginOf(Duration lease) {
         return Math.max(LEAST_MARGIN, lease.toNanos() / DRIFT);
+    }
+
+    /**
+     * Returns the time between the heartbeats that keep the session alive.
+     *
+     * @return the time in nanoseconds
+     */
+    public long interval() {
+        return interval;
     }
 
     /**
@@ -138,7 +148,9 @@ public final class SessionLifecycle {
     public @Nullable BackendRequest next(long now) {
         checkDeadline(now);
         lastActiveAt = now;
-        if (inFlight != null || ended || now - nextAt < 0) {
+        boolean isDue = now - nextAt >= 0 || (extraHeartbeat && phase == Phase.ALIVE);
+        extraHeartbeat = false;
+        if (inFlight != null || ended || !isDue) {
             return null;
         }
         if (closing || phase == Phase.LOST) {
@@ -150,6 +162,14 @@ public final class SessionLifecycle {
         }
         sentAt = now;
         return inFlight;
+    }
+
+    /**
+     * Makes the following call of {@link #next} return a heartbeat, if the session is alive and no response is pending.
+     * The lease does not depend on that heartbeat, so it is not repeated if it fails.
+     */
+    public void requestExtraHeartbeat() {
+        extraHeartbeat = true;
     }
 
     /**
@@ -211,7 +231,8 @@ public final class SessionLifecycle {
             if (asked instanceof BackendRequest.OpenSession && failed.why() instanceof OutcomeUnknownException) {
                 lose(Loss.Reason.BACKEND_DOWN, now);
             }
-            nextAt = sentAt + backoff.delay(failures);
+            boolean wasExtra = phase == Phase.ALIVE && sentAt - nextAt < 0;
+            nextAt = wasExtra ? nextAt : sentAt + backoff.delay(failures);
             ended = (ended && closing) || (asked instanceof BackendRequest.CloseSession && failures >= 3);
             return;
         }

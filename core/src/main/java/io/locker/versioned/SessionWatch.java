@@ -2,6 +2,7 @@ package io.locker.versioned;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.Liveness;
+import io.locker.internal.store.StalledHeartbeatDetector;
 import io.locker.spi.VersionedStore.Item;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -29,6 +30,9 @@ final class SessionWatch {
 
     /** A session with a lease this short asks for a quick takeover, and is read at every check. */
     private static final long SHORT_LEASE = 5_000_000_000L;
+
+    /** The time after which a live session with claims has been renewed, with some allowance for the request. */
+    private static final long FIRST_HEARTBEAT = StalledHeartbeatDetector.MAX_HEARTBEAT_INTERVAL + 400_000_000L;
 
     /**
      * What this client knows about a session. Times are on the client's clock, in nanoseconds.
@@ -120,6 +124,10 @@ final class SessionWatch {
         }
         long pause = Math.min(known.checkedAt - known.knownSince, known.timeToLive() / 2);
         pause = Math.min(pause, known.timeToLive() - SHORT_LEASE);
+        long untilFirstHeartbeat = known.knownSince + FIRST_HEARTBEAT - known.checkedAt;
+        if (untilFirstHeartbeat > 0 && liveness(key) == Liveness.UNKNOWN) {
+            pause = Math.min(pause, untilFirstHeartbeat);
+        }
         return client.time().nanos() - known.checkedAt < pause;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.api.BackendUnavailableException;
 import io.locker.spi.StoreSessions.NewSession;
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,6 +31,21 @@ class HeartbeatScheduleTest {
     @CsvSource({"PT0.3S", "PT1S", "PT4S", "PT30S"})
     void aHeartbeatOnADeadConnectionLeavesTimeForAnother(Duration lease) {
         assertThat(survives(lease, 0, lease.toNanos() / 3, true)).isTrue();
+    }
+
+    @Test
+    void aFailedExtraHeartbeatLeavesTheScheduleAsItWas() {
+        SessionLifecycle session =
+                new SessionLifecycle(new NewSession("s", Duration.ofMinutes(10), "test"), Duration.ofSeconds(5), 0);
+        assertThat(session.next(0)).isInstanceOf(BackendRequest.OpenSession.class);
+        session.answer(ALIVE, 1);
+
+        session.requestExtraHeartbeat();
+        assertThat(session.next(2)).isInstanceOf(BackendRequest.Heartbeat.class);
+        session.answer(FAILED, 3);
+
+        assertThat(session.next(4)).isNull();
+        assertThat(session.due(4)).isEqualTo(Duration.ofSeconds(50).toNanos());
     }
 
     /** A heartbeat that is sent during the outage fails: after its timeout if the outage is silent, else at once. */

@@ -90,7 +90,8 @@ class NisLockTest {
         SkippingTime time = new SkippingTime();
         DistributedLock watched = domain.client(PATIENT.withTime(time).withLease(Duration.ofHours(1)))
                 .lock("silent");
-        Hold old = domain.client(PATIENT.withLease(Duration.ofMinutes(5)))
+        SkippingTime silent = new SkippingTime().withoutTimersBeyond(Duration.ofSeconds(3));
+        Hold old = domain.client(PATIENT.withTime(silent).withLease(Duration.ofMinutes(5)))
                 .lock("silent")
                 .tryAcquire()
                 .orElseThrow();

@@ -14,6 +14,9 @@ import java.util.Map;
  * least recently used observation is dropped, which can only delay a detection. Thread-safe.
  */
 public final class StalledHeartbeatDetector {
+    /** The longest time between the heartbeats of a session with claims that others must watch, in nanoseconds. */
+    public static final long MAX_HEARTBEAT_INTERVAL = 4_000_000_000L;
+
     private static final int REMEMBERED = 10_000;
 
     private final TimeSource time;

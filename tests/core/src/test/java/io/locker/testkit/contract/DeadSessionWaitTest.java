@@ -37,7 +37,7 @@ final class DeadSessionWaitTest {
     private static final TimeSource TIME = PauseFreeTime.INSTANCE;
     private static final Duration SHORT_LEASE = Duration.ofSeconds(2);
 
-    /** No heartbeat is due during a test. */
+    /** The lease needs no heartbeat during a test. */
     private static final Duration LONG_LEASE = Duration.ofHours(10);
 
     private static final List<LockName> JOB = List.of(new LockName("job"));
@@ -120,6 +120,19 @@ final class DeadSessionWaitTest {
         Ticket unused = client(backend, LONG_LEASE).lock("job").takeTicket();
 
         assertThat(client(backend, LONG_LEASE).locker().expireDeadSessions(JOB)).isFalse();
+
+        assertThat(live.release()).isEqualTo(Release.RELEASED);
+    }
+
+    @ParameterizedTest
+    @MethodSource("withoutClock")
+    void aHolderWithALongLeaseSoonShowsThatItIsAlive(LockSubject backend) throws Exception {
+        Hold live = client(backend, LONG_LEASE).lock("job").acquire();
+        Locker next = client(backend, LONG_LEASE).locker();
+        FutureTask<Boolean> foundDead = new FutureTask<>(() -> next.expireDeadSessions(JOB));
+        new Thread(foundDead).start();
+
+        assertThat(Await.get(foundDead)).isFalse();
 
         assertThat(live.release()).isEqualTo(Release.RELEASED);
     }
