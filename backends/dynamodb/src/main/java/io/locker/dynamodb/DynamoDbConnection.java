@@ -1,6 +1,9 @@
 package io.locker.dynamodb;
 
+import io.locker.spi.BackendProvider.OpenRequest;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
@@ -13,17 +16,19 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClientBuilder;
  * @param forgetSecret makes the next request read the credentials again
  * @param suspend closes the client's connections
  * @param close closes the client
+ * @param proxyField names the proxies in a message, after a space; empty if there is none
  */
-record DynamoDbConnection(DynamoDbClient client, Runnable forgetSecret, Runnable suspend, Runnable close) {
+record DynamoDbConnection(
+        DynamoDbClient client, Runnable forgetSecret, Runnable suspend, Runnable close, Supplier<String> proxyField) {
 
     /** Uses the application's client, and leaves it as it is. */
     static DynamoDbConnection borrow(DynamoDbClient client) {
-        return new DynamoDbConnection(Objects.requireNonNull(client, "client"), () -> {}, () -> {}, () -> {});
+        return new DynamoDbConnection(Objects.requireNonNull(client, "client"), () -> {}, () -> {}, () -> {}, () -> "");
     }
 
     /** Builds a client for an address, without using the network. */
-    static DynamoDbConnection create(DynamoDbAddress address) {
-        SuspendableHttpClient http = new SuspendableHttpClient(address.tls()::context);
+    static DynamoDbConnection create(DynamoDbAddress address, OpenRequest request, Map<String, String> environment) {
+        RoutingHttpClient http = new RoutingHttpClient(request, address.tls()::context, environment);
         DynamoDbIdentity identity = address.login()
                 .password()
                 .map(secret -> DynamoDbIdentity.ofKey(address.login().user(), secret::read))
@@ -38,9 +43,10 @@ record DynamoDbConnection(DynamoDbClient client, Runnable forgetSecret, Runnable
             builder.endpointOverride(address.endpoint());
         }
         DynamoDbClient client = builder.build();
-        return new DynamoDbConnection(client, identity::close, http::suspend, () -> {
+        Runnable close = () -> {
             http.close();
             client.close();
-        });
+        };
+        return new DynamoDbConnection(client, identity::close, http::suspend, close, http::proxyField);
     }
 }

@@ -42,7 +42,11 @@ final class DynamoDbStore extends AbstractVersionedStore {
 
     /** Checks the table, and writes nothing. The store owns the connection, and closes it if the check fails. */
     DynamoDbStore(DynamoDbConnection connection, DynamoDbOptions options, OpenRequest request) {
-        this(connection, options, request, new DynamoDbRequests(request, connection.forgetSecret()));
+        this(
+                connection,
+                options,
+                request,
+                new DynamoDbRequests(request, connection.forgetSecret(), connection.proxyField()));
     }
 
     private DynamoDbStore(
@@ -64,7 +68,8 @@ final class DynamoDbStore extends AbstractVersionedStore {
     /** Opens the store at an address. */
     static DynamoDbStore open(OpenRequest request) {
         DynamoDbAddress address = DynamoDbAddress.of(request);
-        return new DynamoDbStore(DynamoDbConnection.create(address), address.options(), request);
+        return new DynamoDbStore(
+                DynamoDbConnection.create(address, request, System.getenv()), address.options(), request);
     }
 
     /** Returns the table as it was when the store was opened. */

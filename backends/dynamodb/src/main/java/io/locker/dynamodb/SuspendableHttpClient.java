@@ -1,69 +1,65 @@
 package io.locker.dynamodb;
 
 import io.locker.internal.hosts.RotatingResolver;
+import io.locker.internal.proxy.Route;
+import io.locker.spi.HostPort;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ConnectException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.apache.http.HttpHost;
+import org.apache.http.client.protocol.HttpClientContext;
 import org.apache.http.conn.ssl.SSLConnectionSocketFactory;
 import org.apache.http.protocol.HttpContext;
-import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.HttpExecuteResponse;
 import software.amazon.awssdk.http.SdkHttpClient;
-import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.apache.ApacheHttpClient;
 import software.amazon.awssdk.http.apache.ProxyConfiguration;
-import software.amazon.awssdk.utils.ProxyConfigProvider;
 
 /**
- * The SDK's Apache client, which never repeats a request, with idle connections that can be closed. The SDK closes
- * connections only with their client, so each connection has a client of its own.
- *
- * <p>A failure before the request's body was sent is a {@link ConnectException}. This class is thread-safe.
+ * The SDK's Apache client for one route, with idle connections that can be closed. The SDK closes connections only with
+ * their client, so each connection has a client of its own. This class is thread-safe.
  */
 @SuppressWarnings("deprecation") // an application's version of the SDK may lack the successor, apache5-client
 final class SuspendableHttpClient implements SdkHttpClient {
     /** Less than the usual idle timeouts of servers, whose close could otherwise cross a write. */
     private static final Duration MAX_IDLE = Duration.ofSeconds(4);
 
+    private final Route route;
     private final Supplier<SSLContext> tls;
     private final Deque<SdkHttpClient> idle = new ConcurrentLinkedDeque<>();
     private final AtomicInteger generation = new AtomicInteger();
     private final RotatingResolver resolver = new RotatingResolver();
     private volatile boolean closed;
 
-    SuspendableHttpClient(Supplier<SSLContext> tls) {
+    SuspendableHttpClient(Route route, Supplier<SSLContext> tls) {
+        this.route = route;
         this.tls = tls;
     }
 
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
         int born = generation.get();
-        byte[] content = SdkBytes.fromInputStream(
-                        request.contentStreamProvider().orElseThrow().newStream())
-                .asByteArrayUnsafe();
-        ByteArrayInputStream unsent = new ByteArrayInputStream(content);
-        SdkHttpClient client = Objects.requireNonNullElseGet(idle.poll(), () -> newClient(request.httpRequest()));
-        ExecutableHttpRequest exchange = client.prepareRequest(HttpExecuteRequest.builder()
-                .request(request.httpRequest())
-                .contentStreamProvider(() -> unsent)
-                .build());
+        SdkHttpClient client = Objects.requireNonNullElseGet(idle.poll(), this::newClient);
+        ExecutableHttpRequest exchange = client.prepareRequest(request);
         return new ExecutableHttpRequest() {
             @Override
             public HttpExecuteResponse call() throws IOException {
@@ -71,13 +67,11 @@ final class SuspendableHttpClient implements SdkHttpClient {
                     return buffered(exchange.call());
                 } catch (IOException e) {
                     if (generation.get() == born) { // an older request went to an address that is no longer in front
-                        resolver.reportFailure(request.httpRequest().host());
+                        resolver.reportFailure(firstHop(request.httpRequest().host()));
                     }
                     // The fault has probably hit the idle connections too, and each would cost another timeout.
                     suspend();
-                    throw unsent.available() < content.length
-                            ? e
-                            : (IOException) new ConnectException("The connection failed. cause=" + e).initCause(e);
+                    throw e;
                 } finally {
                     release(client, born);
                 }
@@ -107,22 +101,58 @@ final class SuspendableHttpClient implements SdkHttpClient {
         }
     }
 
-    private SdkHttpClient newClient(SdkHttpRequest target) {
+    private SdkHttpClient newClient() {
         return ApacheHttpClient.builder()
                 .maxConnections(1)
-                .dnsResolver(name -> resolver.resolve(name).toArray(InetAddress[]::new))
+                .dnsResolver(this::resolve)
                 .connectionMaxIdleTime(MAX_IDLE)
                 .useIdleConnectionReaper(false)
                 .socketTimeout(Duration.ofDays(1)) // the SDK aborts each request at its own timeout
-                .proxyConfiguration(proxy(target))
-                .socketFactory(new SSLConnectionSocketFactory(tls.get()) {
-                    @Override
-                    public Socket createLayeredSocket(Socket plain, String host, int port, HttpContext context)
-                            throws IOException {
-                        return handshake(plain, host, port);
-                    }
-                })
+                .proxyConfiguration(httpProxy())
+                .socketFactory(new TlsSockets())
                 .build();
+    }
+
+    private InetAddress[] resolve(String name) throws UnknownHostException {
+        return resolver.resolve(firstHop(name)).toArray(InetAddress[]::new);
+    }
+
+    /** A proxy resolves the server's name itself. */
+    private String firstHop(String server) {
+        HostPort proxy = route.proxy();
+        return proxy == null ? server : proxy.host();
+    }
+
+    /** Opens TLS connections, also through a SOCKS proxy, which the SDK does not support. */
+    private final class TlsSockets extends SSLConnectionSocketFactory {
+        TlsSockets() {
+            super(tls.get());
+        }
+
+        @Override
+        public Socket createSocket(HttpContext context) {
+            HostPort proxy = route.proxy();
+            Proxy socks = proxy != null && route.isSocks()
+                    ? new Proxy(Proxy.Type.SOCKS, InetSocketAddress.createUnresolved(proxy.host(), proxy.port()))
+                    : Proxy.NO_PROXY;
+            return new Socket(socks) {
+                @Override
+                public void connect(SocketAddress firstHop, int timeout) throws IOException {
+                    HttpHost server =
+                            HttpClientContext.adapt(context).getHttpRoute().getTargetHost();
+                    super.connect(
+                            route.isSocks()
+                                    ? InetSocketAddress.createUnresolved(server.getHostName(), server.getPort())
+                                    : firstHop,
+                            timeout);
+                }
+            };
+        }
+
+        @Override
+        public Socket createLayeredSocket(Socket plain, String host, int port, HttpContext context) throws IOException {
+            return handshake(plain, host, port);
+        }
     }
 
     /** Trusts the certificates that are current when the connection opens. */
@@ -135,21 +165,18 @@ final class SuspendableHttpClient implements SdkHttpClient {
         return socket;
     }
 
-    /** By itself, the SDK's client ignores {@code HTTPS_PROXY}, and domains in {@code NO_PROXY}. */
-    static ProxyConfiguration proxy(SdkHttpRequest target) {
-        ProxyConfiguration.Builder proxy =
+    private ProxyConfiguration httpProxy() {
+        ProxyConfiguration.Builder settings =
                 ProxyConfiguration.builder().useSystemPropertyValues(false).useEnvironmentVariableValues(false);
-        ProxyConfigProvider given = ProxyConfigProvider.fromSystemEnvironmentSettings(true, true, target.protocol());
-        if (given != null
-                && given.host() != null
-                && Stream.concat(Stream.of("localhost|127\\.[0-9.]+|\\[::1]"), given.nonProxyHosts().stream())
-                        .map(hosts -> "(?i)(.*\\.)?(" + hosts.strip().replaceFirst("^\\.(?!\\*)", "") + ")")
-                        .noneMatch(target.host()::matches)) {
-            proxy.endpoint(URI.create("http://" + given.host() + ":" + (given.port() > 0 ? given.port() : 80)));
-            given.userName().ifPresent(proxy::username);
-            given.password().ifPresent(proxy::password);
+        HostPort proxy = route.proxy();
+        if (proxy != null && !route.isSocks()) {
+            // A URI cannot hold every host name, such as one with an underscore, so the resolver supplies the host.
+            settings.endpoint(URI.create("http://proxy:" + proxy.port()));
+            if (!route.user().isEmpty()) {
+                settings.username(route.user()).password(route.password());
+            }
         }
-        return proxy.build();
+        return settings.build();
     }
 
     /** Closes the idle connections now, and the others when their requests end. */

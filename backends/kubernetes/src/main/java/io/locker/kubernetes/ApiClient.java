@@ -1,6 +1,9 @@
 package io.locker.kubernetes;
 
 import io.locker.api.LockException;
+import io.locker.internal.proxy.Route;
+import io.locker.internal.proxy.RouteSelector;
+import io.locker.internal.proxy.RouteSelector.RoutesFailedException;
 import io.locker.kubernetes.LoginSource.Login;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.ServerClock;
@@ -8,11 +11,11 @@ import io.locker.spi.TimeSource;
 import io.locker.versioned.Attempt;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Makes one attempt at a request, with the current login and on a route that works. This class is thread-safe. */
@@ -32,8 +35,8 @@ final class ApiClient implements AutoCloseable {
     private final ServerClock clock;
     private final ApiErrors errors;
     private final AtomicReference<@Nullable Dated> current = new AtomicReference<>();
-    private final List<Transport> transports;
-    private volatile Transport preferred;
+    private final Map<Route, Transport> transports;
+    private final RouteSelector routes;
 
     ApiClient(Cluster cluster, OpenRequest request, ServerClock clock, ApiErrors errors) {
         this.clock = clock;
@@ -41,9 +44,9 @@ final class ApiClient implements AutoCloseable {
         logins = cluster.logins();
         time = request.time();
         transports = cluster.routes().stream()
-                .map(route -> new Transport(cluster.endpoint(), route, request.requestTimeout()))
-                .toList();
-        preferred = transports.get(0);
+                .collect(Collectors.toMap(
+                        route -> route, route -> new Transport(cluster.endpoint(), route, request.requestTimeout())));
+        routes = new RouteSelector(cluster.routes(), time);
     }
 
     /** Returns a response that answers the request, and throws {@link LockException} otherwise. */
@@ -51,7 +54,7 @@ final class ApiClient implements AutoCloseable {
         attempt.notSent();
         attempt.describeTimeout(logins::describeDelay);
         Login login = login();
-        attempt.describeTimeout(() -> errors.timedOut(request));
+        attempt.describeTimeout(() -> errors.timedOut(request, routes.proxyField()));
         String token = login.token();
         try {
             attempt.loggingIn(login.secret(token));
@@ -82,36 +85,46 @@ final class ApiClient implements AutoCloseable {
         return response;
     }
 
-    /** Tries the next route only while nothing has been sent. */
     private ApiResponse send(ApiRequest request, Login login, String token, Attempt attempt) {
-        List<Transport> untried = new ArrayList<>(transports);
-        Collections.rotate(untried, -untried.indexOf(preferred));
-        StringBuilder details = new StringBuilder();
-        while (true) {
-            Transport transport = untried.remove(0);
-            Exchange exchange = new Exchange(request, login, token, attempt::sending);
-            long now = time.nanos();
-            attempt.onAbandon(() -> time.at(now + MIN_PATIENCE, exchange::close));
-            TimeSource.Timer turn = untried.isEmpty()
-                    ? () -> {}
-                    : time.at(now + attempt.remaining().toNanos() / 2, exchange::closeUnlessSent);
-            try (exchange) {
-                ApiResponse response = transport.send(exchange);
-                preferred = transport;
-                return response;
-            } catch (IOException e) {
-                details.append(' ').append(transport.route()).append(" detail=").append(e);
-                if (attempt.isSent() || untried.isEmpty()) {
-                    // What broke this connection has probably broken the idle ones too, perhaps silently.
-                    retire(login);
-                    attempt.pause(attempt.isSent() ? Duration.ZERO : PAUSE_AFTER_FAILED_CONNECT);
-                    throw errors.unanswered(request, attempt.isSent(), details.toString(), e);
-                }
-            } finally {
-                turn.cancel();
-                closeIfRetired(login);
-            }
+        try {
+            return routes.send(
+                    attempt.remaining(),
+                    route -> callOn(route, new Exchange(request, login, token, attempt::sending), attempt));
+        } catch (RoutesFailedException e) {
+            // What broke this connection has probably broken the idle ones too, perhaps silently.
+            retire(login);
+            attempt.pause(attempt.isSent() ? Duration.ZERO : PAUSE_AFTER_FAILED_CONNECT);
+            throw errors.unanswered(request, attempt.isSent(), " " + e.getMessage(), e.last());
+        } finally {
+            closeIfRetired(login);
         }
+    }
+
+    private RouteSelector.Call<ApiResponse> callOn(Route route, Exchange exchange, Attempt attempt) {
+        long now = time.nanos();
+        attempt.onAbandon(() -> time.at(now + MIN_PATIENCE, exchange::close));
+        return new RouteSelector.Call<>() {
+            @Override
+            public ApiResponse send() throws IOException {
+                try (exchange) {
+                    return transport(route).send(exchange);
+                }
+            }
+
+            @Override
+            public void abortIfConnecting() {
+                exchange.closeUnlessSent();
+            }
+
+            @Override
+            public boolean mayTryAnotherRoute() {
+                return !attempt.isSent();
+            }
+        };
+    }
+
+    private Transport transport(Route route) {
+        return Objects.requireNonNull(transports.get(route));
     }
 
     /** Returns the login for the next request. Reading it again also replaces the connections. */
@@ -130,7 +143,7 @@ final class ApiClient implements AutoCloseable {
 
     /** Starts a watch on the route that has worked last. */
     ApiResponse watch(Exchange exchange) throws IOException {
-        return preferred.send(exchange);
+        return transport(routes.preferred()).send(exchange);
     }
 
     /** Closes the idle connections now, and the others after their requests. */
@@ -152,13 +165,13 @@ final class ApiClient implements AutoCloseable {
     void closeIfRetired(Login login) {
         Dated known = current.get();
         if (known == null || !known.login.equals(login)) {
-            transports.forEach(transport -> transport.closeIdle(login));
+            transports.values().forEach(transport -> transport.closeIdle(login));
         }
     }
 
     @Override
     public void close() {
-        transports.forEach(Transport::close);
+        transports.values().forEach(Transport::close);
         logins.close();
     }
 }

@@ -88,8 +88,8 @@ final class ApiErrors {
         return permitted.contains(verb) && now - deniedSince.computeIfAbsent(verb, first -> now) < STARTUP.toNanos();
     }
 
-    LockException timedOut(ApiRequest request) {
-        return new OutcomeUnknownException("The API server did not respond in time." + fields(request), null);
+    LockException timedOut(ApiRequest request, String details) {
+        return new OutcomeUnknownException("The API server did not respond in time." + fields(request) + details, null);
     }
 
     /** Describes a request without a response. The details are fields that say what happened on each route. */

@@ -1,5 +1,6 @@
 package io.locker.kubernetes;
 
+import io.locker.internal.proxy.Route;
 import io.locker.spi.HostPort;
 import java.util.List;
 

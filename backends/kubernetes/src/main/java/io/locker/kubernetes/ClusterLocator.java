@@ -1,6 +1,8 @@
 package io.locker.kubernetes;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.proxy.ProcessProxy;
+import io.locker.internal.proxy.Route;
 import io.locker.kubernetes.Cluster.Endpoint;
 import io.locker.kubernetes.LoginSource.Identity;
 import io.locker.spi.BackendProvider.OpenRequest;
@@ -70,7 +72,7 @@ record ClusterLocator(Map<String, String> environment, Path serviceAccount, User
         BackendUri uri = address.uri();
         if (address.server() != null) {
             // The credentials of the pod and the kubeconfig are only for the servers that they come with.
-            List<Route> routes = ProcessProxy.routesTo(address.server(), environment);
+            List<Route> routes = ProcessProxy.routesTo("https", address.server(), environment);
             return new Defaults(new Endpoint(address.server()), routes, () -> "default", () -> "", () -> {
                 throw new IllegalArgumentException("An address with a host needs tokenFile, or cert and key;"
                         + " to name only a namespace, write kubernetes:NAMESPACE. address=" + uri);
@@ -87,7 +89,8 @@ record ClusterLocator(Map<String, String> environment, Path serviceAccount, User
                 config.endpoint(),
                 config.proxy()
                         .map(List::of)
-                        .orElseGet(() -> ProcessProxy.routesTo(config.endpoint().server(), environment)),
+                        .orElseGet(() ->
+                                ProcessProxy.routesTo("https", config.endpoint().server(), environment)),
                 config::namespace,
                 () -> config.reread().authority(),
                 () -> config.reread().identity());

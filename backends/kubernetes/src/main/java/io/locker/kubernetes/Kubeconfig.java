@@ -2,6 +2,7 @@ package io.locker.kubernetes;
 
 import com.grack.nanojson.JsonWriter;
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.proxy.Route;
 import io.locker.kubernetes.Cluster.Endpoint;
 import io.locker.kubernetes.LoginSource.Identity;
 import io.locker.spi.HostPort;

@@ -3,6 +3,7 @@ package io.locker.kubernetes;
 import com.grack.nanojson.JsonWriter;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
+import io.locker.internal.proxy.Route;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;

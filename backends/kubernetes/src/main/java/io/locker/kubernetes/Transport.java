@@ -1,5 +1,6 @@
 package io.locker.kubernetes;
 
+import io.locker.internal.proxy.Route;
 import io.locker.kubernetes.Cluster.Endpoint;
 import io.locker.kubernetes.LoginSource.Login;
 import io.locker.spi.HostPort;
@@ -161,10 +162,6 @@ final class Transport implements AutoCloseable {
     /** Sends the request of an exchange, and reads the response. */
     ApiResponse send(Exchange exchange) throws IOException {
         return exchange.run(http, endpoint);
-    }
-
-    Route route() {
-        return route;
     }
 
     /** The pool's own method would wait for each server to confirm the end of TLS, and block all requests meanwhile. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.proxy.Route;
 import io.locker.kubernetes.Cluster.Endpoint;
 import io.locker.spi.HostPort;
 import io.locker.spi.UserHome;

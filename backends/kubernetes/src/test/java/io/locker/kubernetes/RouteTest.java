@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.proxy.Route;
 import io.locker.kubernetes.ScriptedApiServer.Reply;
 import io.locker.memory.VirtualTime;
 import io.locker.spi.TimeSource;
@@ -13,6 +14,7 @@ import io.locker.spi.VersionedStore.Put;
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
 import io.locker.testsupport.server.KubernetesLaunchConfig;
+import io.locker.testsupport.server.TunnelProxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.locker.api.BackendUnavailableException;
 import io.locker.fuzz.RefusalChecks;
+import io.locker.internal.proxy.ProcessProxy;
+import io.locker.internal.proxy.Route;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
@@ -82,7 +84,7 @@ class KubernetesFuzzTest {
         String text = new String(bytes, UTF_8);
         for (String proxy : List.of(text, "proxy.invalid")) {
             assertThat(ProcessProxy.routesTo(
-                            new HostPort("192.0.2.1", 443), Map.of("HTTPS_PROXY", proxy, "NO_PROXY", text)))
+                            "https", new HostPort("192.0.2.1", 443), Map.of("HTTPS_PROXY", proxy, "NO_PROXY", text)))
                     .endsWith(Route.DIRECT);
         }
     }

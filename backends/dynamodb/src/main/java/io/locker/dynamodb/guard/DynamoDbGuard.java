@@ -52,7 +52,7 @@ public final class DynamoDbGuard {
     private DynamoDbGuard(DynamoDbClient client, Duration timeout) {
         this.client = client;
         this.timeout = timeout;
-        requests = new DynamoDbRequests(DynamoDbRequests.settings("dynamodb:", timeout), () -> {});
+        requests = new DynamoDbRequests(DynamoDbRequests.settings("dynamodb:", timeout), () -> {}, () -> "");
     }
 
     /**

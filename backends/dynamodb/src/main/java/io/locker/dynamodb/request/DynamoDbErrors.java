@@ -45,15 +45,15 @@ public final class DynamoDbErrors {
     }
 
     /** Translates a failure, and tells the attempt if it is routine or a refused login. */
-    static LockException translate(RuntimeException failure, Attempt attempt, String table) {
+    static LockException translate(RuntimeException failure, Attempt attempt, String place) {
         if (failure instanceof BackendUnavailableException ours) {
             return ours.getCause() instanceof NotPermittedException ? attempt.loginRefused(ours) : ours;
         }
-        String fields = "table=" + table + " detail=" + failure.getMessage();
+        String fields = place + " detail=" + failure.getMessage();
         if (failure instanceof AwsServiceException response) {
             // A write may have been applied despite a status of 500 or more.
             return response.statusCode() / 100 == 4
-                    ? rejected(response, attempt, "table=" + table + " code=" + code(response))
+                    ? rejected(response, attempt, place + " code=" + code(response))
                     : attempt.retry(
                             new OutcomeUnknownException("DynamoDB failed during a request. " + fields, failure));
         }

@@ -1,5 +1,6 @@
 package io.locker.dynamodb.request;
 
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
@@ -14,6 +15,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.exception.NonRetryableException;
@@ -30,15 +32,19 @@ public final class DynamoDbRequests {
 
     private static final RetryStrategy NO_RETRIES = AwsRetryStrategy.doNotRetry();
 
+    private final BackendUri address;
     private final StoreRunner runner;
     private final Runnable forgetCredentials;
+    private final Supplier<String> proxyField;
     private final ServerClock clock;
 
     /** A call of the SDK, which must apply the given settings to its request. */
     public interface Call<T> extends Function<Consumer<AwsRequestOverrideConfiguration.Builder>, T> {}
 
-    public DynamoDbRequests(OpenRequest request, Runnable forgetCredentials) {
+    public DynamoDbRequests(OpenRequest request, Runnable forgetCredentials, Supplier<String> proxyField) {
+        this.proxyField = proxyField;
         this.forgetCredentials = forgetCredentials;
+        address = request.uri();
         runner = new StoreRunner("dynamodb", request, MAX_REQUESTS, MAX_HEARTBEATS);
         // The header has whole seconds, and the second one allows for differences between the service's hosts.
         clock = new ServerClock(request.time(), Duration.ofSeconds(2));
@@ -75,6 +81,8 @@ public final class DynamoDbRequests {
     public <T> T send(Attempt attempt, String table, Call<T> call) {
         attempt.notSent();
         attempt.loggingIn(null);
+        attempt.describeTimeout(() -> new BackendUnavailableException(
+                "The store did not respond in time. address=" + address + proxyField.get(), null));
         for (boolean renewed = false; ; renewed = true) {
             try {
                 return call.apply(new Transmission(attempt)::configure);
@@ -85,7 +93,7 @@ public final class DynamoDbRequests {
                     forgetCredentials.run();
                 }
                 if (renewed || !DynamoDbErrors.isExpiredLogin(e)) {
-                    throw DynamoDbErrors.translate(e, attempt, table);
+                    throw DynamoDbErrors.translate(e, attempt, "table=" + table + proxyField.get());
                 }
             }
         }

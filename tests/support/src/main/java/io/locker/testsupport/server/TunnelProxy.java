@@ -1,7 +1,8 @@
-package io.locker.kubernetes;
+package io.locker.testsupport.server;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.locker.internal.concurrent.DaemonThreads;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -12,35 +13,36 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** An HTTP and SOCKS 5 proxy that leads every tunnel to one port on the loopback address, whatever it is asked for. */
-final class TunnelProxy implements AutoCloseable {
+public final class TunnelProxy implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<String> tunnels = new CopyOnWriteArrayList<>();
     private final int target;
     private final String required;
 
     /** Starts a proxy that asks for a login unless an HTTP request contains the required text. */
-    TunnelProxy(int target, String required) throws IOException {
+    public TunnelProxy(int target, String required) throws IOException {
         this.target = target;
         this.required = required;
-        Daemons.start("test-proxy", this::serveOne);
+        DaemonThreads.start("test-proxy", this::serveOne);
     }
 
-    int port() {
+    /** Returns the port on which the proxy listens. */
+    public int port() {
         return listener.getLocalPort();
     }
 
     /** Returns the host and port that each tunnel was asked for. */
-    List<String> tunnels() {
+    public List<String> tunnels() {
         return List.copyOf(tunnels);
     }
 
     private void serveOne() {
         try (Socket client = listener.accept()) {
-            Daemons.start("test-proxy", this::serveOne);
+            DaemonThreads.start("test-proxy", this::serveOne);
             DataInputStream in = new DataInputStream(client.getInputStream());
             tunnels.add(in.readByte() == 5 ? socks(in, client.getOutputStream()) : http(in, client.getOutputStream()));
             Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
-            Daemons.start("test-proxy", () -> copy(server, client));
+            DaemonThreads.start("test-proxy", () -> copy(server, client));
             copy(client, server);
         } catch (IOException closed) {
             // The client or the test has ended.

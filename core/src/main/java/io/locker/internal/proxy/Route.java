@@ -1,4 +1,4 @@
-package io.locker.kubernetes;
+package io.locker.internal.proxy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -10,36 +10,40 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A way to the API server.
+ * A way to an HTTP server.
  *
  * @param proxy the proxy; null for a direct connection
  * @param isSocks whether the proxy speaks SOCKS 5, and not HTTP
  * @param user the user at an HTTP proxy; empty for none
  * @param password that user's password
  */
-record Route(@Nullable HostPort proxy, boolean isSocks, String user, String password) {
-    static final Route DIRECT = new Route(null, false, "", "");
+public record Route(@Nullable HostPort proxy, boolean isSocks, String user, String password) {
+    public static final Route DIRECT = new Route(null, false, "", "");
 
     private static final Pattern URL =
-            Pattern.compile("(?i)(?:(socks5h?://)|(?:http://)?(?:([^:/]*)(?::([^/]*))?@)?)([^/@]+)/?");
+            Pattern.compile("(?i)(?:(socks5h?://)|(?:http://)?(?:([^:/]*)(?::([^/]*))?@)?)([\\w.:\\[\\]-]+)/?");
 
     /** Parses a proxy's URL; empty if it is malformed, or of a kind that is not supported. */
-    static Optional<Route> ofProxy(String url) {
+    public static Optional<Route> ofProxy(String url) {
         Matcher parts = URL.matcher(url.strip());
         if (!parts.matches()) {
             return Optional.empty();
         }
         boolean isSocks = parts.group(1) != null;
-        try {
-            return HostPort.parse(parts.group(4), isSocks ? 1080 : 80)
-                    .map(proxy -> new Route(proxy, isSocks, decode(parts.group(2)), decode(parts.group(3))));
-        } catch (IllegalArgumentException malformedEscape) {
-            return Optional.empty();
-        }
+        return HostPort.parse(parts.group(4), isSocks ? 1080 : 80)
+                .map(proxy -> new Route(proxy, isSocks, decode(parts.group(2)), decode(parts.group(3))));
     }
 
+    /** Text with a percent sign that starts no escape was not encoded, and stays as it is. */
     private static String decode(@Nullable String part) {
-        return part == null ? "" : URLDecoder.decode(part.replace("+", "%2B"), UTF_8);
+        if (part == null) {
+            return "";
+        }
+        try {
+            return URLDecoder.decode(part.replace("+", "%2B"), UTF_8);
+        } catch (IllegalArgumentException notEncoded) {
+            return part;
+        }
     }
 
     @Override
