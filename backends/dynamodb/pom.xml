@@ -35,6 +35,13 @@
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>dynamodb</artifactId>
       <version>${aws-sdk.version}</version>
+      <exclusions>
+        <!-- Spring would use HttpClient 5 for the application's requests. The SDK's clients take apache-client. -->
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>

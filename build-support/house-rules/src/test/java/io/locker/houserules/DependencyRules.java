@@ -24,8 +24,10 @@ final class DependencyRules {
     private static final Set<String> SHARED_GROUPS =
             Set.of("io.netty", "org.slf4j", "ch.qos.logback", "com.google.protobuf", "com.google.guava");
 
-    /** Without these, parts of another Netty version would join the application's, and could stop it. */
     private static final Set<String> INTENDED = Set.of(
+            // Spring would prefer HttpClient 5 to the application's HTTP client.
+            "excludes software.amazon.awssdk:apache5-client from software.amazon.awssdk:dynamodb",
+            // Parts of another Netty version would join the application's, and could stop it.
             "excludes io.netty:* from com.rabbitmq:amqp-client",
             "excludes io.netty:netty-tcnative-boringssl-static from org.apache.zookeeper:zookeeper",
             "excludes io.netty:netty-transport-native-epoll from org.apache.zookeeper:zookeeper",
