@@ -51,6 +51,54 @@
 
   <build>
     <plugins>
+      <!-- Only the jar with the classifier "module" has the declaration. Tools that read the directory of classes do
+           not see it, because it is under META-INF/versions. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>module</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/main/module</root>
+              </compileSourceRoots>
+              <multiReleaseOutput>true</multiReleaseOutput>
+              <compilerId>javac</compilerId>
+              <compilerArgs combine.self="override" />
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-jar</id>
+            <configuration>
+              <detectMultiReleaseJar>false</detectMultiReleaseJar>
+              <excludes>
+                <exclude>META-INF/versions/**</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>module</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>module</classifier>
+              <outputDirectory>${project.build.directory}/module</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>

@@ -1,8 +1,10 @@
 package io.locker.houserules;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.locker.Locker;
+import io.locker.guards.Offer;
 import io.locker.jdbc.postgresql.PostgresOptions;
 import io.locker.test.TestLocker;
 import io.locker.testkit.TestProcess;
@@ -10,6 +12,8 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.lang.module.ModuleDescriptor;
+import java.lang.module.ModuleFinder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,6 +63,7 @@ class ModulePathTest {
         core = jarOf(Locker.class, "io.locker.core");
         others = join(
                 jarOf(PostgresOptions.class, "io.locker.jdbc"),
+                jarOf(Offer.class, "io.locker.guards"),
                 jarOf(TestLocker.class, "io.locker.test"),
                 jarOf(Class.forName("org.sqlite.JDBC"), "org.xerial.sqlitejdbc"));
         program = compile("program", DECLARATION, PROGRAM);
@@ -147,6 +152,48 @@ class ModulePathTest {
                 .contains("done in module io.locker.core");
     }
 
+    @Test
+    void aModuleReadsTheGuardsWithoutRequiringThem() throws IOException {
+        String app = compile("guarded", DECLARATION, PROGRAM.replace("Locker.class", Offer.class.getName() + ".class"));
+
+        assertThat(run("-p", join(app, core, others), "-m", "app/app.Main", "memory:"))
+                .contains("done in module io.locker.guards");
+    }
+
+    @Test
+    void theExplicitCoreExportsEveryPackage() {
+        ModuleDescriptor module = ModuleFinder.of(explicitCore())
+                .find("io.locker.core")
+                .orElseThrow()
+                .descriptor();
+
+        assertThat(module.exports().stream().map(ModuleDescriptor.Exports::source))
+                .as("the exports in core/src/main/module/module-info.java")
+                .containsExactlyInAnyOrderElementsOf(module.packages());
+    }
+
+    @Test
+    void anImageWithTheExplicitCoreFindsBackendsBesideIt() {
+        Path image = directory.resolve("image");
+        String said =
+                tool("jlink", "-p", join(program, "" + explicitCore()), "--add-modules", "app,java.sql.rowset", "--output", "" + image);
+        assertThat(image).as(said).exists();
+
+        for (String path : List.of("--class-path", "--module-path")) {
+            assertThat(run(image, path, others, "-m", "app/app.Main", "memory:", "file:linked"))
+                    .contains("done in module io.locker.core");
+        }
+    }
+
+    private Path explicitCore() {
+        assumeTrue(!Path.of(core).startsWith(directory), "Maven has not packaged the core.");
+        String name = "locker-core-" + System.getProperty("locker.version") + "-module.jar";
+        Path installed = Path.of(core).resolveSibling(name);
+        return Files.exists(installed)
+                ? installed
+                : Path.of(core).resolveSibling("module").resolve(name);
+    }
+
     /** Returns the jar of a class. Before Maven has packaged a module, its classes are packed here. */
     private String jarOf(Class<?> type, String module) throws Exception {
         Path source =
@@ -155,8 +202,12 @@ class ModulePathTest {
             return source.toString();
         }
         String jar = directory.resolve(module + ".jar").toString();
-        assertThat(tool("jar", "--create", "--file", jar, "-C", source.toString(), "."))
+        assertThat(tool("jar", "--create", "--file", jar, "-C", source.toString(), "io"))
                 .isEmpty();
+        if (Files.exists(source.resolve("META-INF/services"))) {
+            assertThat(tool("jar", "--update", "--file", jar, "-C", source.toString(), "META-INF/services"))
+                    .isEmpty();
+        }
         return jar;
     }
 
@@ -178,8 +229,12 @@ class ModulePathTest {
     }
 
     private String run(String... arguments) {
+        return run(Path.of(System.getProperty("java.home")), arguments);
+    }
+
+    private String run(Path runtime, String... arguments) {
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(runtime.resolve("bin/java").toString());
         command.add("-XX:TieredStopAtLevel=1");
         command.addAll(List.of(arguments));
         return TestProcess.command(command).directory(directory).run().requireSuccess();
