@@ -819,6 +819,8 @@
               <manifestEntries>
                 <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
                 <Bundle-License>Apache-2.0</Bundle-License>
+                <!-- Set by the profile "commit", or on the command line. -->
+                <Implementation-Build>${git.commit.id.abbrev}</Implementation-Build>
               </manifestEntries>
             </archive>
           </configuration>
@@ -1102,6 +1104,45 @@
                 </goals>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Finds the commit for the manifests, in a clone. -->
+      <id>commit</id>
+      <activation>
+        <file>
+          <exists>${maven.multiModuleProjectDirectory}/.git</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>io.github.git-commit-id</groupId>
+            <artifactId>git-commit-id-maven-plugin</artifactId>
+            <version>9.2.0</version>
+            <executions>
+              <execution>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>revision</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <!-- The plugin runs Git in the parent of this directory. Given .git, it would leave a linked worktree. -->
+              <dotGitDirectory>${maven.multiModuleProjectDirectory}/.mvn</dotGitDirectory>
+              <useNativeGit>true</useNativeGit>
+              <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
+              <abbrevLength>8</abbrevLength>
+              <includeOnlyProperties>
+                <property>^git.commit.id.abbrev$</property>
+              </includeOnlyProperties>
+              <!-- Maven packs a jar again for a changed file, but not for a changed manifest. -->
+              <generateGitPropertiesFile>true</generateGitPropertiesFile>
+              <generateGitPropertiesFilename>${project.build.outputDirectory}/META-INF/maven/io.locker/${project.artifactId}/git.properties</generateGitPropertiesFilename>
+            </configuration>
           </plugin>
         </plugins>
       </build>

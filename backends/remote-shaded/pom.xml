@@ -135,6 +135,7 @@
                   <manifestEntries>
                     <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
                     <Bundle-License>Apache-2.0</Bundle-License>
+                    <Implementation-Build>${git.commit.id.abbrev}</Implementation-Build>
                     <Implementation-Title>${project.name}</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
                   </manifestEntries>

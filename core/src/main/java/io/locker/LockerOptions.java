@@ -5,6 +5,7 @@ import io.locker.api.DurationText;
 import io.locker.api.WorkerOptions;
 import io.locker.driver.ClientSettings;
 import io.locker.hold.UnicodeValidation;
+import io.locker.internal.provider.MixedVersions;
 import io.locker.spi.TimeSource;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -41,6 +42,11 @@ public record LockerOptions(
         int maxClaims) {
     private static final Duration DEFAULT_LEASE = Duration.ofSeconds(30);
     private static final Duration DEFAULT_UNRENEWED_LEASE = Duration.ofSeconds(4);
+
+    static {
+        // Programs and frameworks create their options before they open a client.
+        MixedVersions.warn();
+    }
 
     /**
      * Creates options with the default workers and the default limit of claims. The lease is set as by

@@ -7,6 +7,7 @@ import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.FailureReporter;
 import io.locker.cli.support.QuietLogs;
 import io.locker.cli.support.Terminal;
+import io.locker.internal.provider.MixedVersions;
 import java.util.List;
 
 /**
@@ -30,6 +31,7 @@ public final class Main {
 
     static int run(String... words) {
         QuietLogs.unlessSet();
+        MixedVersions.disableWarning();
         return FailureReporter.guard(
                 () -> {
                     checkEncoding(words);

@@ -5,12 +5,14 @@ import io.locker.cli.support.CommandException;
 import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.FailureReporter;
 import io.locker.cli.support.Terminal;
+import io.locker.internal.provider.LockerJar;
 import io.locker.spi.NearestName;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -136,13 +138,18 @@ public final class LockerCommand implements Callable<Integer> {
         return ExitCode.USAGE;
     }
 
-    /** The version from the jar's manifest. */
+    /** The version and the commit from the jar's manifest. */
     static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {
             String version = LockerCommand.class.getPackage().getImplementationVersion();
+            String commit = Optional.ofNullable(LockerCommand.class.getResource("LockerCommand.class"))
+                    .flatMap(LockerJar::containing)
+                    .filter(jar -> !jar.commit().isEmpty())
+                    .map(jar -> " commit " + jar.commit())
+                    .orElse("");
             return new String[] {
-                "locker " + (version == null ? "development" : version) + " (Java " + Runtime.version() + ")"
+                "locker " + (version == null ? "development" : version) + " (Java " + Runtime.version() + ")" + commit
             };
         }
     }

@@ -62,7 +62,7 @@ public final class BackendProviderLookup {
      * @return a provider that explains a missing library; empty if there is none
      */
     public static Optional<BackendProvider> find(String scheme) {
-        Optional<BackendProvider> declared = find(scheme, declaredProviders());
+        Optional<BackendProvider> declared = MixedVersions.explaining(() -> find(scheme, declaredProviders()));
         if (declared.isPresent()) {
             return declared;
         }

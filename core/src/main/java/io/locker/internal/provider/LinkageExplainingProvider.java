@@ -5,6 +5,7 @@ import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.Checkup;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Adds advice to the error when a backend cannot be opened because a class or a method is missing. */
 public final class LinkageExplainingProvider implements BackendProvider {
@@ -31,35 +32,30 @@ public final class LinkageExplainingProvider implements BackendProvider {
 
     @Override
     public void examine(OpenRequest request, Checkup checkup) {
-        try {
+        Checkup unused = explaining(request, () -> {
             provider.examine(request, checkup);
-        } catch (NoClassDefFoundError | IncompatibleClassChangeError | ClassFormatError e) {
-            throw explained(request, e);
-        }
+            return checkup;
+        });
     }
 
     @Override
     public Backend open(OpenRequest request) {
-        try {
-            return provider.open(request);
-        } catch (NoClassDefFoundError | IncompatibleClassChangeError | ClassFormatError e) {
-            throw explained(request, e);
-        }
+        return explaining(request, () -> provider.open(request));
     }
 
     @Override
     public Backend openExisting(OpenRequest request) {
-        try {
-            return provider.openExisting(request);
-        } catch (NoClassDefFoundError | IncompatibleClassChangeError | ClassFormatError e) {
-            throw explained(request, e);
-        }
+        return explaining(request, () -> provider.openExisting(request));
     }
 
-    private static BackendUnavailableException explained(OpenRequest request, LinkageError failure) {
-        String missing = String.valueOf(failure.getMessage());
-        return BackendUnavailableException.lasting(
-                explanation(missing) + " scheme=" + request.uri().scheme() + " missing=" + missing, failure);
+    private static <T> T explaining(OpenRequest request, Supplier<T> call) {
+        try {
+            return MixedVersions.explaining(call);
+        } catch (NoClassDefFoundError | IncompatibleClassChangeError | ClassFormatError failure) {
+            String missing = String.valueOf(failure.getMessage());
+            throw BackendUnavailableException.lasting(
+                    explanation(missing) + " scheme=" + request.uri().scheme() + " missing=" + missing, failure);
+        }
     }
 
     private static String explanation(String missing) {

@@ -71,7 +71,10 @@ record LockerFactory(
         } catch (NoClassDefFoundError missing) {
             throw driverMissing(missing);
         } catch (RuntimeException e) {
-            throw e.getCause() instanceof NoClassDefFoundError missing ? driverMissing(missing) : e;
+            throw e.getCause() instanceof NoClassDefFoundError missing
+                            && !MixedVersionsFailureAnalyzer.isMissingFromLocker(missing)
+                    ? driverMissing(missing)
+                    : e;
         }
     }
 
