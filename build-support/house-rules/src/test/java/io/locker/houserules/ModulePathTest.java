@@ -175,8 +175,14 @@ class ModulePathTest {
     @Test
     void anImageWithTheExplicitCoreFindsBackendsBesideIt() {
         Path image = directory.resolve("image");
-        String said =
-                tool("jlink", "-p", join(program, "" + explicitCore()), "--add-modules", "app,java.sql.rowset", "--output", "" + image);
+        String said = tool(
+                "jlink",
+                "-p",
+                join(program, "" + explicitCore()),
+                "--add-modules",
+                "app,java.sql.rowset",
+                "--output",
+                "" + image);
         assertThat(image).as(said).exists();
 
         for (String path : List.of("--class-path", "--module-path")) {
