@@ -7,7 +7,7 @@
   <artifactId>locker-schedules</artifactId>
   <version>0</version>
   <packaging>pom</packaging>
-  <description>Lists the jars of Fray for .ci/schedules, which gives those with the scope runtime to jlink.</description>
+  <description>Lists Fray's jars for .ci/schedules, which gives those with the scope runtime to jlink.</description>
 
   <properties>
     <fray.version>0.9.2</fray.version>
