@@ -126,11 +126,17 @@ public final class LockerExtension implements BuildCompatibleExtension {
 
     /** Compares names, because the application may have no JPA. */
     private static boolean enablesCache(AnnotationInfo annotation) {
-        if (annotation.name().equals("jakarta.persistence.Cacheable")) {
+        String name;
+        try {
+            name = annotation.name();
+        } catch (IllegalStateException notOnClassPath) {
+            return false; // the JVM ignores such an annotation too
+        }
+        if (name.equals("jakarta.persistence.Cacheable")) {
             AnnotationMember value = annotation.members().get(AnnotationMember.VALUE);
             return value == null || value.asBoolean();
         }
-        return annotation.name().equals("org.hibernate.annotations.Cache");
+        return name.equals("org.hibernate.annotations.Cache");
     }
 
     /**

@@ -76,4 +76,17 @@ final class CachedEntitiesTest {
 
         assertThat(warnings).isEmpty();
     }
+
+    @Test
+    void anAnnotationWhoseClassIsMissingDoesNotFailTheBuild() {
+        AnnotationInfo missing = proxy(AnnotationInfo.class, (proxy, method, arguments) -> {
+            throw new IllegalStateException("The annotation's class is not indexed.");
+        });
+        addLockedBean();
+
+        extension.noteEntity(returning(ClassInfo.class, Map.of("name", "Pear", "annotations", List.of(missing))));
+        extension.warnOfCachedEntities(messages);
+
+        assertThat(warnings).isEmpty();
+    }
 }
