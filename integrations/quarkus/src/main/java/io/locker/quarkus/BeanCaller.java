@@ -25,8 +25,11 @@ import org.jspecify.annotations.Nullable;
 final class BeanCaller implements ScheduledJobs.Caller {
     private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
     private final RunningCalls calls;
+    private final Instance<RequestContextController> requests;
 
-    BeanCaller(RunningCalls calls) {
+    /** The controllers must be injected, because Quarkus removes a bean that is only looked up. */
+    BeanCaller(RunningCalls calls, Instance<RequestContextController> requests) {
+        this.requests = requests;
         this.calls = calls;
     }
 
@@ -59,9 +62,8 @@ final class BeanCaller implements ScheduledJobs.Caller {
     }
 
     /** Applies a function to the bean of a method, or to null if the method is static. */
-    static <T> T withBeanOf(Method method, Function<@Nullable Object, T> use) {
-        try (Instance.Handle<RequestContextController> request =
-                CDI.current().select(RequestContextController.class).getHandle()) {
+    <T> T withBeanOf(Method method, Function<@Nullable Object, T> use) {
+        try (Instance.Handle<RequestContextController> request = requests.getHandle()) {
             request.get().activate();
             try {
                 return Modifier.isStatic(method.getModifiers())

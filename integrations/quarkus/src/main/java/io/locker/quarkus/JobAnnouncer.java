@@ -19,14 +19,14 @@ final class JobAnnouncer {
     private JobAnnouncer() {}
 
     /** A failure is only logged, because the first run announces the ticks too. */
-    static void announceAll(ScheduledJobs jobs) {
+    static void announceAll(ScheduledJobs jobs, BeanCaller beans) {
         Instance<Scheduler> found = CDI.current().select(Scheduler.class);
         Set<Method> announced = new HashSet<>();
         for (Trigger trigger : triggersOf(found)) {
             try {
                 methodOf(trigger).filter(announced::add).ifPresent(method -> {
                     JobMethod job = jobs.parsed(method, method.getAnnotation(LockedJob.class));
-                    LockName name = job.dependsOnBean() ? BeanCaller.withBeanOf(method, job::nameOf) : job.nameOf(null);
+                    LockName name = job.dependsOnBean() ? beans.withBeanOf(method, job::nameOf) : job.nameOf(null);
                     jobs.jobOf(job, name)
                             .announce(
                                     trigger,

@@ -5,8 +5,10 @@ import io.locker.api.LockName;
 import io.locker.internal.holding.RunningCalls;
 import io.locker.jobs.LockJob;
 import jakarta.annotation.Priority;
+import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
@@ -36,8 +38,12 @@ final class ScheduledJobs {
     }
 
     @Inject
-    ScheduledJobs(Provider<Locker> locker, Settings settings, CurrentHolds holds) {
-        this(locker, settings, holds, new BeanCaller(holds.runningCalls()));
+    ScheduledJobs(
+            Provider<Locker> locker,
+            Settings settings,
+            CurrentHolds holds,
+            Instance<RequestContextController> requests) {
+        this(locker, settings, holds, new BeanCaller(holds.runningCalls(), requests));
     }
 
     ScheduledJobs(Provider<Locker> locker, Settings settings, CurrentHolds holds, Caller caller) {
@@ -48,10 +54,10 @@ final class ScheduledJobs {
     }
 
     /** Runs after the application's own observers, whose work a job that catches up may need. */
-    void announce(@Observes @Priority(Integer.MAX_VALUE) Startup event) {
+    void announce(@Observes @Priority(Integer.MAX_VALUE) Startup event, Instance<RequestContextController> requests) {
         try {
             Class.forName("io.quarkus.scheduler.Scheduler");
-            JobAnnouncer.announceAll(this);
+            JobAnnouncer.announceAll(this, new BeanCaller(calls, requests));
         } catch (ClassNotFoundException noScheduler) {
             // Such an application has no jobs.
         }
