@@ -16,7 +16,11 @@ final class FloorSimulationTest {
     @Test
     void revisionsRiseThroughDeletionsPausesAndLostMessages() {
         Long only = Long.getLong("locker.sim.seed");
-        long[] seeds = only == null ? LongStream.range(0, SEEDS).toArray() : new long[] {only};
+        long[] seeds = only == null
+                ? LongStream.range(0, SEEDS)
+                        .map(n -> Repetitions.firstSeed() + n)
+                        .toArray()
+                : new long[] {only};
         long recreations = 0;
         for (long seed : seeds) {
             VersionedWorld world = new VersionedWorld(seed, Bug.NONE);

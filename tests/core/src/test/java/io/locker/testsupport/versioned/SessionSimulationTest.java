@@ -16,7 +16,8 @@ final class SessionSimulationTest {
     @Test
     void aStaleReadNeverEndsALiveSession() {
         Long only = Long.getLong("locker.sim.seed");
-        LongStream seeds = only == null ? LongStream.range(0, SEEDS) : LongStream.of(only);
+        LongStream seeds =
+                only == null ? LongStream.range(0, SEEDS).map(n -> Repetitions.firstSeed() + n) : LongStream.of(only);
 
         seeds.forEach(seed -> assertThat(new SessionWorld(seed, Bug.NONE).run())
                 .as("-Dlocker.sim.seed=%d", seed)
