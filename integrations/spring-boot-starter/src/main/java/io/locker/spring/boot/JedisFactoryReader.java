@@ -14,6 +14,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisClientConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /** Reads the settings of a {@link JedisConnectionFactory}. Loaded only if the application has Jedis. */
@@ -27,7 +28,8 @@ final class JedisFactoryReader {
     static RedisFactorySettings read(ListableBeanFactory beans) {
         JedisConnectionFactory factory = beans.getBean(JedisConnectionFactory.class);
         JedisClientConfiguration client = factory.getClientConfiguration();
-        if (client.getCustomizer().isPresent()) {
+        if (ClassUtils.hasMethod(JedisClientConfiguration.class, "getCustomizer")
+                && client.getCustomizer().isPresent()) {
             // It may replace the login, the database or the use of TLS.
             throw new IllegalStateException("locker.use=redis cannot see what a JedisClientConfigBuilderCustomizer"
                     + " changes; set locker.at instead.");

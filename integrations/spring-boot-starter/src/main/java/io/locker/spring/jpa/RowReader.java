@@ -209,7 +209,12 @@ final class RowReader {
             StatementInspector locking = sql -> Optional.ofNullable(inspector == null ? null : inspector.inspect(sql))
                             .orElse(sql)
                     + " for update";
-            builder = builder.statementInspector(locking);
+            try {
+                builder = builder.statementInspector(locking);
+            } catch (NoSuchMethodError e) {
+                // An exception would only become a warning, and let an update be lost.
+                throw new LinkageError("This check of an entity needs Spring Boot 3.3 or later.", e);
+            }
         }
         return builder.openStatelessSession();
     }
