@@ -1,5 +1,6 @@
 package io.locker.benchmarks;
 
+import io.locker.benchmarks.crowd.LoadedFailoverTrial;
 import io.locker.benchmarks.crowd.NodeCapacityTrial;
 import io.locker.benchmarks.faults.FaultMatrixTrial;
 import io.locker.benchmarks.lab.Report;
@@ -51,6 +52,9 @@ public final class Benchmarks {
         kinds.put(
                 "crowd",
                 new Kind("locker: many locks, sessions and waiting claims on one node", NodeCapacityTrial::new));
+        kinds.put(
+                "failover",
+                new Kind("locker: holds lost when a leader with many locks is killed", LoadedFailoverTrial::new));
         kinds.put("start", new Kind("./locker run compared with bare JVM startup", CommandStartupTrial::new));
         kinds.put("memory", new Kind("heap for each hold and each waiting claim", HeapUsageTrial::new));
         kinds.put("names", new Kind("a store: many awaited and held names in one client", ManyNamesTrial::new));

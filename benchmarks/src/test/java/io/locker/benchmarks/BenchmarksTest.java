@@ -187,6 +187,7 @@ class BenchmarksTest {
                 "topic",
                 "server",
                 "crowd",
+                "failover",
                 "start",
                 "idle",
                 "memory"

@@ -70,6 +70,13 @@ class ServerBenchmarksTest {
     }
 
     @Test
+    void theHoldsLostInAFailoverAreCounted() throws Exception {
+        assertThat(BenchmarkOutput.of(temp, "failover", "--clients=2", "--sessions=6", "--locks=60", "--kills=1"))
+                .contains("2 clients hold 60 locks in 6 sessions")
+                .contains("\"lost holds\":0");
+    }
+
+    @Test
     void theKillOfALeaderIsMeasured() throws Exception {
         assertThat(BenchmarkOutput.of(temp, "server", "--who=locker-api", "--nodes=3", "--parts=failover", "--kills=1"))
                 .contains("\"3 nodes failover locker-api\":[");

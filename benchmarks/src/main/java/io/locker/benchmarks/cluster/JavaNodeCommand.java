@@ -23,7 +23,9 @@ final class JavaNodeCommand {
 
     static List<String> command(List<String> options, String main, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(ChildJvm.java()));
-        command.addAll(HEAP);
+        if (options.stream().noneMatch(option -> option.startsWith("-XX:MaxRAM="))) {
+            command.addAll(HEAP);
+        }
         command.addAll(List.of("-cp", classPath()));
         command.addAll(options); // may have another class path
         command.add(main);

@@ -8,10 +8,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Three nodes of Locker's server with default settings. All are named {@code localhost}, which they resolve to the
- * proxies.
+ * proxies, if there are any.
  */
 public final class LockerDeployment implements Deployment {
     private static final int NODES = 3;
@@ -19,9 +20,9 @@ public final class LockerDeployment implements Deployment {
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
 
     private final Cluster cluster;
-    private final PeerNetwork network;
+    private final Optional<PeerNetwork> network;
 
-    private LockerDeployment(Cluster cluster, PeerNetwork network) {
+    private LockerDeployment(Cluster cluster, Optional<PeerNetwork> network) {
         this.cluster = cluster;
         this.network = network;
     }
@@ -40,12 +41,21 @@ public final class LockerDeployment implements Deployment {
             network.addProxy(node, ports.peers().get(node));
             nodes.add(new LockerLaunchConfig(HOST, ports, node, javaOptions));
         }
-        return new LockerDeployment(Cluster.of(ComparedService.LOCKER, nodes), network);
+        return new LockerDeployment(Cluster.of(ComparedService.LOCKER, nodes), Optional.of(network));
+    }
+
+    /** Starts nodes that reach each other directly, and waits until one serves. */
+    public static LockerDeployment startWithoutProxies(List<String> javaOptions) {
+        Ports ports = Ports.free(NODES);
+        List<ServerLaunchConfig> nodes = IntStream.range(0, NODES)
+                .<ServerLaunchConfig>mapToObj(node -> new LockerLaunchConfig(HOST, ports, node, javaOptions))
+                .toList();
+        return new LockerDeployment(Cluster.of(ComparedService.LOCKER, nodes), Optional.empty());
     }
 
     @Override
     public Optional<PeerNetwork> network() {
-        return Optional.of(network);
+        return network;
     }
 
     @Override
