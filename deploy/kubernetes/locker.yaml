@@ -70,9 +70,12 @@ spec:
             - {name: LOCKER_SERVER_NODES, value: "locker-0.locker,locker-1.locker,locker-2.locker"}
             # Restrict access with network policies, or replace this setting with tls and access.
             - {name: LOCKER_SERVER_INSECURE, value: "true"}
-            # The host names that clients in other namespaces use, in addition to the fully qualified ones.
             - name: NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+            # A new cluster names its members locker-0.locker.NAMESPACE.svc and so on, which mean the same pods in every
+            # namespace. A cluster that began with the short names keeps them, also on a new volume.
+            - {name: LOCKER_SERVER_DOMAIN, value: $(NAMESPACE).svc}
+            # The host names that clients in other namespaces use, in addition to the fully qualified ones.
             - {name: LOCKER_SERVER_HTTP_HOSTS, value: "locker.$(NAMESPACE),*.locker.$(NAMESPACE)"}
             - {name: LOCKER_SERVER_LOG_FORMAT, value: json}
           ports:
