@@ -89,9 +89,10 @@ spec:
             httpGet: {path: /healthz, port: http}
             periodSeconds: 10
             failureThreshold: 6
+          # The heap may take 60% of the limit. RocksDB, the collector and the JVM itself need the rest.
           resources:
-            requests: {cpu: 500m, memory: 1Gi}
-            limits: {memory: 1Gi}
+            requests: {cpu: 500m, memory: 1536Mi}
+            limits: {memory: 1536Mi}
           volumeMounts:
             - {name: data, mountPath: /data}
   volumeClaimTemplates:
