@@ -43,6 +43,15 @@
       <groupId>com.alipay.sofa</groupId>
       <artifactId>jraft-core</artifactId>
     </dependency>
+    <!-- Maven applies the parent's versions and exclusions for a consumer only to direct dependencies. -->
+    <dependency>
+      <groupId>com.alipay.sofa</groupId>
+      <artifactId>bolt</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.alipay.sofa.common</groupId>
+      <artifactId>sofa-common-tools</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
