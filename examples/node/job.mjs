@@ -7,13 +7,16 @@ const write = async (token, text) => console.log(`${text} with token ${token}`);
 
 // region use
 const client = await new LockerClient(nodes, "locker.proto").open();
-const hold = await client.acquire("orders/42", { waitMillis: 10_000, purpose: "nightly" });
-if (hold) {
-  hold.signal.addEventListener("abort", () => console.log(hold.signal.reason.message));
-  for (const each of work) {
-    if (hold.isValid) await write(hold.token, each); // what is written to refuses a smaller token
+try {
+  const hold = await client.acquire("orders/42", { waitMillis: 10_000, purpose: "nightly" });
+  if (hold) {
+    hold.signal.addEventListener("abort", () => console.log(hold.signal.reason.message));
+    for (const each of work) {
+      if (hold.isValid) await write(hold.token, each); // what is written to refuses a smaller token
+    }
+    await hold.release();
   }
-  await hold.release();
+} finally {
+  await client.close(); // also releases the lock after an exception
 }
-await client.close();
 // endregion

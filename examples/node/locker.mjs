@@ -1,5 +1,5 @@
 // A client of Locker's lock server, over gRPC, in one file: copy it and change it. What a client has to do is said in
-// locker.proto, by numbered rules; the numbers in this file are those.
+// locker.proto, by numbered rules; the numbers in this file are those. For a client to install, see clients/node.
 //
 //   npm install @grpc/grpc-js @grpc/proto-loader
 import grpc from "@grpc/grpc-js";
@@ -72,22 +72,27 @@ export class LockerClient {
 
   /**
    * Takes nodes as "host:port", any of which may be down, and where locker.proto lies. Options: leaseMillis, holder
-   * (for people), token (who comes), credentials (such as grpc.credentials.createSsl(ca)).
+   * (for people), token (who comes), credentials (such as grpc.credentials.createSsl(ca)), openMillis (the time limit
+   * of open).
    */
   constructor(nodes, proto, options = {}) {
-    const { leaseMillis = 15_000, holder = `${hostname()} ${process.pid}`, token } = options;
+    const { leaseMillis = 15_000, holder = `${hostname()} ${process.pid}`, token, openMillis = 60_000 } = options;
     const credentials = options.credentials ?? grpc.credentials.createInsecure();
     this.#nodes = [...nodes];
     this.#listed = [...nodes];
-    this.#options = { lease: leaseMillis, holder, token, credentials };
+    // A frozen leader can cost this time more than once per lease: under its listed name, and under that of a redirect.
+    const silence = Math.max(1_000, leaseMillis / 8);
+    this.#options = { lease: leaseMillis, holder, token, credentials, openMillis, silence };
     this.#opening.promise.catch(() => {}); // told to whoever opens
     const services = grpc.loadPackageDefinition(loader.loadSync(proto, SHAPE)).locker.v1;
     this.#Locks = services.Locks;
     this.#Cluster = services.Cluster;
   }
 
-  /** Opens the session; ends when a node has taken it. */
+  /** Opens the session; ends when a node has taken it, and fails if none does in time. */
   open() {
+    const giveUp = () => this.#opened || this.#finish(`No node has opened the session in time. nodes=${this.#listed}`);
+    setTimeout(giveUp, Math.min(this.#options.openMillis, 2 ** 31 - 1)).unref();
     this.#beats = setInterval(() => this.#beat(), this.#options.lease / 4);
     this.#connect();
     return this.#opening.promise;
@@ -173,6 +178,9 @@ export class LockerClient {
   // Rules 2 and 4: a lease counts from the moment before the sign of life was sent.
   #signOfLife(call, answered) {
     const sent = performance.now();
+    const line = this.#line;
+    const leaveIfSilent = () => line === this.#line && line.heard <= sent && line.stream.cancel();
+    setTimeout(leaveIfSilent, this.#options.silence * (line.ready ? 1 : 2)).unref();
     this.#say(call, (word) => {
       const alive = word.kind === "resumed" ? word.resumed.alive : word.replied?.reply.kind === "done";
       if (!alive) {
@@ -206,7 +214,7 @@ export class LockerClient {
     }
     const stream = client.Session(metadata);
     const line = { node: this.#nodes[0], client, stream, ready: false, heard: performance.now(), waiting: [] };
-    const hurry = setTimeout(() => stream.cancel(), Math.max(1_000, this.#options.lease / 4));
+    const hurry = setTimeout(() => stream.cancel(), this.#options.silence * (this.#opened ? 1 : 2));
     this.#line = line;
     stream.on("data", (words) => {
       clearTimeout(hurry);

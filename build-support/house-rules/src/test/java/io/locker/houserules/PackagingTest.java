@@ -97,6 +97,24 @@ class PackagingTest {
     }
 
     @Test
+    void pipAndNpmInstallTheClientsOfTheTarball(@TempDir Path root) {
+        Programs.need("pip", "pip3");
+        Programs.need("npm", "npm");
+        run(root, UNPACK);
+        assertThat(root.resolve("opt/locker/share/locker/locker.proto")).isNotEmptyFile();
+
+        run(root, """
+                echo {} >package.json
+                pip3 install --no-index --target . ./opt/locker/share/locker/clients/python
+                npm install --offline --no-audit --install-links ./opt/locker/share/locker/clients/node
+                rm -r opt
+                python3 -c 'from locker import Client'
+                node --input-type=module -e 'import { Client } from "locker-client"'
+                ls locker/py.typed node_modules/locker-client/src/api.d.ts
+                """);
+    }
+
+    @Test
     void theTarballWorksWhereItIsUnpacked(@TempDir Path root) {
         run(root, UNPACK + " && install -D -t etc/locker opt/locker/share/locker/server.conf");
         run(root, "install -D -m 644 -t etc/systemd/system opt/locker/lib/systemd/system/*");

@@ -272,6 +272,33 @@ class NodeJsClientTest {
     }
 
     @Test
+    @Tag("slow")
+    void aHoldOutlastsAFrozenNodeThatHasTwoNames() {
+        String nodes = "127.0.0.1:%d,localhost:%d,127.0.0.1:%d".formatted(proxy.port(), proxy.port(), cluster.port(0));
+        Duration lease = Duration.ofSeconds(15);
+        try (ScriptProcess keeper = keeper(nodes, "a", lease, Duration.ZERO)) {
+            keeper.awaitText("held ");
+            proxy.freeze();
+            Await.letPass(lease.plusSeconds(1));
+            givesBack(keeper);
+        }
+    }
+
+    @Test
+    void anOpeningThatNoNodeAnswersFails() {
+        proxy.freeze();
+        String program = """
+                import { LockerClient } from "./locker.mjs";
+                await new LockerClient([process.argv[1]], "locker.proto", { openMillis: 300 }).open();
+                """;
+        var result = TestProcess.command(node, "--input-type=module", "-e", program, "127.0.0.1:" + proxy.port())
+                .directory(scripts)
+                .run(Await.SOON);
+
+        assertThat(result.output()).contains("No node has opened the session in time.");
+    }
+
+    @Test
     void aPlaceInTheQueueOutlivesTheConnection() throws Exception {
         try (Hold first = locker.lock("place").acquire();
                 ScriptProcess keeper = keeper(proxy.port(), "place")) {

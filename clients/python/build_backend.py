@@ -1,0 +1,36 @@
+"""The build hooks of PEP 517. With them, pip needs no network, and writes nothing into this directory."""
+
+import base64
+import email
+import hashlib
+import tarfile
+import zipfile
+from pathlib import Path
+
+METADATA = Path("PKG-INFO").read_bytes()
+STEM = f"locker_client-{email.message_from_bytes(METADATA)['Version']}"
+SOURCES = [*sorted(Path("src").rglob("*.py")), Path("src/locker/py.typed")]
+WHEEL = b"Wheel-Version: 1.0\nGenerator: locker\nRoot-Is-Purelib: true\nTag: py3-none-any\n"
+
+
+def build_wheel(wheel_directory: str, config_settings: object = None, metadata_directory: object = None) -> str:
+    files = {path.relative_to("src").as_posix(): path.read_bytes() for path in SOURCES}
+    files[f"{STEM}.dist-info/METADATA"] = METADATA
+    files[f"{STEM}.dist-info/WHEEL"] = WHEEL
+    name = f"{STEM}-py3-none-any.whl"
+    record = ""
+    with zipfile.ZipFile(Path(wheel_directory, name), "w") as wheel:
+        for path, content in files.items():
+            wheel.writestr(path, content)
+            digest = base64.urlsafe_b64encode(hashlib.sha256(content).digest()).decode().rstrip("=")
+            record += f"{path},sha256={digest},{len(content)}\n"
+        wheel.writestr(f"{STEM}.dist-info/RECORD", f"{record}{STEM}.dist-info/RECORD,,\n")
+    return name
+
+
+def build_sdist(sdist_directory: str, config_settings: object = None) -> str:
+    name = f"{STEM}.tar.gz"
+    with tarfile.open(Path(sdist_directory, name), "w:gz") as archive:
+        for path in ["PKG-INFO", "README.md", "build_backend.py", "pyproject.toml", *map(Path.as_posix, SOURCES)]:
+            archive.add(path, f"{STEM}/{path}")
+    return name

@@ -1,0 +1,7 @@
+"""Distributed locks and semaphores on Locker's lock server. Start with `Client.lock`."""
+
+from ._client import Client
+from ._errors import BusyError, LockerError, LostError, RefusedError, UnavailableError
+from ._hold import Hold
+
+__all__ = ["BusyError", "Client", "Hold", "LockerError", "LostError", "RefusedError", "UnavailableError"]

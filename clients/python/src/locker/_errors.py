@@ -1,0 +1,30 @@
+"""The failures that a client reports."""
+
+
+class LockerError(Exception):
+    """The base of all failures. It is raised itself for untrusted certificates, and for URLs of several clusters."""
+
+
+class BusyError(LockerError):
+    """Others held the lock for the whole wait. The block has not run."""
+
+
+class LostError(LockerError):
+    """The hold has ended, and another client may have the lock."""
+
+
+class UnavailableError(LockerError):
+    """No node has served a request in time. The block has not run, so a retry is safe."""
+
+
+class RefusedError(LockerError):
+    """The server has refused a request. `code` is the HTTP API's type of problem, such as "unauthenticated"."""
+
+    def __init__(self, message: str, code: str = "") -> None:
+        super().__init__(message)
+        self.code = code
+
+
+def is_claim_gone(error: LockerError) -> bool:
+    """Returns whether the server has said that a hold, or a place in the queue, no longer exists."""
+    return isinstance(error, RefusedError) and error.code in ("broken", "not-held", "session-ended")
