@@ -51,7 +51,7 @@ final class JobsCommand implements Callable<Integer> {
     @Nullable
     String succeededWithin;
 
-    @Option(names = "--forget", description = "Delete the recorded runs of the named jobs.")
+    @Option(names = "--forget", description = "Delete the runs, ticks and pause of the named jobs.")
     boolean forget;
 
     @Option(names = "--pause", description = "Skip the scheduled runs of the named jobs on all machines.")
@@ -202,9 +202,14 @@ final class JobsCommand implements Callable<Integer> {
         }
         try (Locker locker = where.open()) {
             for (LockName job : jobs) {
-                boolean existed = locker.job(job.value()).forget();
+                LockJob retired = LockJob.of(locker.job(job.value()));
+                boolean wasPaused = retired.currentPause().isPresent();
+                boolean existed = retired.forget();
                 Terminal.say((existed ? "The job's history was deleted." : "The job has no recorded runs.") + " name="
                         + job);
+                if (wasPaused) {
+                    Terminal.say("The job is no longer paused, and runs wherever it is still scheduled. name=" + job);
+                }
             }
         }
     }

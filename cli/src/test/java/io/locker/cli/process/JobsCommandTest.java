@@ -95,6 +95,17 @@ final class JobsCommandTest extends CommandTest {
                 .isEqualTo("ran\n");
     }
 
+    @Test
+    void forgettingAPausedJobSaysThatThePauseHasEnded() {
+        assertThat(output(0, "run", "--history", "other", "--", "true")).isEmpty();
+        assertThat(output(0, "jobs", "--pause", "job")).isEmpty();
+
+        TestProcess forget = locker("jobs", "--forget", "job", "other");
+
+        assertThat(forget.exitCode()).isZero();
+        assertThat(forget.err()).containsOnlyOnce("no longer paused").contains("still scheduled. name=job");
+    }
+
     private String output(int exitCode, String... arguments) {
         TestProcess process = locker(arguments);
         assertThat(process.exitCode()).as(process::err).isEqualTo(exitCode);
