@@ -2,7 +2,6 @@ package io.locker.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.api.FencingToken;
 import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
 import io.locker.testkit.check.FairShare;
@@ -32,13 +31,6 @@ abstract class HammerContract extends ContractPart {
     private static final int PROCESSES = 4;
     private static final int THREADS = 4;
     private static final Duration A_WHILE = Duration.ofSeconds(3);
-
-    /**
-     * How often a waiter may be overtaken: a process that knows that others wait hands the lock on 64 times among its
-     * own threads. The one that holds it when the waiter comes hears of that by a wake-up, which may be late on a busy
-     * machine, and at the latest when its token has no room for one more hand-over.
-     */
-    private static final int MOST_OVERTAKINGS = 65 * PROCESSES + FencingToken.STEP - 1;
 
     private final List<LockTakerProcess> started = new ArrayList<>();
 
@@ -146,17 +138,12 @@ abstract class HammerContract extends ContractPart {
     }
 
     /**
-     * On a versioned store, a claim can lose the race to join the queue for half a second before it knocks. The number
-     * of holds in that time depends on the machine, so only tickets have a bound there.
+     * Only a ticket shows when its claim joined the queue. How many holds pass before that depends on the machine, so
+     * Locker's simulation bounds the time until a claim is queued.
      */
     private void checkOrder(List<ObservedHold> holds, boolean byTicket) {
         if (byTicket) {
             assertThat(FifoOrder.check(holds, 0)).isEmpty();
-        } else if (!fixture().isVersionedStore() && FifoOrder.worst(holds) > MOST_OVERTAKINGS) {
-            // Without a ticket, a wait counts from the call, also if the thread then gets no processor to send its
-            // claim.
-            throw new Await.OutOfTime(
-                    "A caller was overtaken too often. " + FifoOrder.check(holds, MOST_OVERTAKINGS), null);
         }
     }
 }
