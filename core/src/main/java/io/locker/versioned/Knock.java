@@ -5,10 +5,12 @@ import io.locker.internal.concurrent.Uninterruptibly;
 import io.locker.internal.failure.Backoff;
 import io.locker.spi.VersionedStore.Item;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key beside a lock, with which a client that keeps losing asks the others to stand back. Creating it needs no
+ * A key beside a lock, with which a client that keeps losing asks the others to wait. Creating it needs no
  * earlier read, so a distant client has the same chance as a near one. A knock only delays writes: no grant depends on
  * it, and so threads that race here can only waste time.
  */
@@ -17,54 +19,88 @@ final class Knock {
     private static final int ATTEMPTS_PER_LIFETIME = 8;
     private static final Backoff POLLS = Backoff.ofMillis(50, 200);
 
+    /** A client that still wants a refused swap plans it anew at once. After this time, it has stopped trying. */
+    private static final long ABANDONED_AFTER = 50_000_000L;
+
     /** A version of the key, and when it ends on this client's clock. */
     private record Known(String version, long endsAt) {}
 
     private final StoreClient client;
     private final StoreTime time;
     private final String lockKey;
-    private volatile @Nullable Known own;
+    private final BackgroundTask removal;
+    private final AtomicInteger changesInProgress = new AtomicInteger();
+    private final AtomicReference<@Nullable Known> own = new AtomicReference<>();
+    private volatile long abandonedAt;
     private volatile @Nullable Known foreign;
 
     Knock(StoreClient client, StoreTime time, String lockKey) {
         this.client = client;
         this.time = time;
         this.lockKey = lockKey;
+        removal = new BackgroundTask(client.time(), this::removeIfAbandoned);
     }
 
     boolean isOwn() {
-        Known known = own;
+        Known known = own.get();
         return known != null && known.endsAt - client.time().nanos() > 0;
     }
 
     /** Knocks, and returns false if another client does. */
     boolean place(Deadline deadline) {
-        Known old = own;
+        Known old = own.get();
         long lifetime =
                 Math.max(MIN_LIFETIME, ATTEMPTS_PER_LIFETIME * client.latency().attempt());
         long endsAt = client.time().nanos() + lifetime;
         ValueHeader value = new ValueHeader(lifetime / 1_000_000, time.exists() ? time.latest() + lifetime / 1_000 : 0);
-        own = client.putRetryable(Keys.ofKnock(lockKey), old == null ? null : old.version, value.encode(), deadline)
+        Known placed = client.putRetryable(Keys.ofKnock(lockKey), old == null ? null : old.version, value.encode(), deadline)
                 .map(version -> new Known(version, endsAt))
                 .orElse(null);
-        return own != null;
+        own.set(placed);
+        return placed != null;
     }
 
-    /** Removes this client's knock, if there is one. Never fails, because the caller's own request has succeeded. */
+    /** Keeps this client's knock until {@link #endChange}. */
+    void beginChange() {
+        changesInProgress.incrementAndGet();
+    }
+
+    /** Has this client's knock removed soon, unless another change begins. */
+    void endChange() {
+        abandonedAt = client.time().nanos() + ABANDONED_AFTER;
+        if (changesInProgress.decrementAndGet() == 0 && own.get() != null) {
+            removal.schedule(ABANDONED_AFTER);
+        }
+    }
+
+    private void removeIfAbandoned() {
+        if (changesInProgress.get() > 0) {
+            return;
+        }
+        long left = abandonedAt - client.time().nanos();
+        if (left > 0) {
+            removal.schedule(left);
+        } else {
+            remove(client.newDeadline());
+        }
+    }
+
+    /** Removes this client's knock, if there is one. Never fails. */
     void remove(Deadline deadline) {
-        Known known = own;
+        Known known = own.get();
         if (known != null) {
-            own = null;
             try {
                 boolean unused = client.delete(Keys.ofKnock(lockKey), known.version, deadline);
             } catch (LockException e) {
                 // The next client that waits for it, or a sweep, removes it.
             }
+            // Only now, so that a client that closes during the deletion does not leave the key behind.
+            own.compareAndSet(known, null);
         }
     }
 
     /** Waits for the end of another client's knock, as far as the call has time. Returns whether there was one. */
-    boolean standBack(Deadline deadline) {
+    boolean awaitForeign(Deadline deadline) {
         Known first = read(deadline);
         Known current = first;
         for (int polls = 1; current != null && current.equals(first); polls++) {

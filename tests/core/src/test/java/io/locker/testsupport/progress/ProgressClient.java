@@ -41,6 +41,10 @@ final class ProgressClient implements WakeListener {
     private final StoreLockClient protocol;
     private CompletableFuture<Boolean> woken = new CompletableFuture<>();
     private long claims;
+    private long holds;
+    private long claimedAt;
+    private boolean isOutsideQueue;
+    private long longestMillisOutsideQueue;
     private boolean timedOut;
     private boolean hasFailed;
 
@@ -67,6 +71,7 @@ final class ProgressClient implements WakeListener {
     boolean use(Demand demand, long waitMillis, long workMillis) {
         boolean granted = acquire(demand, waitMillis);
         if (granted) {
+            holds++;
             world.work(demand, workMillis);
             protocol.want(new LockOperation.Release(new ClaimId(session, claims), 0), time.nanos());
             assertThat(drive()).isInstanceOf(ClaimUpdate.Released.class);
@@ -77,6 +82,8 @@ final class ProgressClient implements WakeListener {
     boolean acquire(Demand demand, long waitMillis) {
         ClaimId id = new ClaimId(session, ++claims);
         timedOut = false;
+        claimedAt = time.nanos();
+        isOutsideQueue = true;
         protocol.want(
                 new LockOperation.Acquire(Claim.of(id, demand, ClaimOrigin.NONE), LockOperation.WaitMode.QUEUE),
                 time.nanos());
@@ -92,11 +99,22 @@ final class ProgressClient implements WakeListener {
         return result instanceof ClaimUpdate.Granted;
     }
 
+    long holds() {
+        return holds;
+    }
+
+    /** Returns the longest time for which a claim, including the present one, was neither queued nor granted. */
+    long longestMillisOutsideQueue() {
+        return Math.max(longestMillisOutsideQueue, isOutsideQueue ? (time.nanos() - claimedAt) / MILLI : 0);
+    }
+
     /** Sends requests until the caller has the lock, or has another result and nothing more is due. */
     private ClaimUpdate drive() {
         ClaimUpdate result = null;
         while (true) {
             for (ClaimUpdate update : protocol.updates()) {
+                longestMillisOutsideQueue = longestMillisOutsideQueue();
+                isOutsideQueue &= update instanceof ClaimUpdate.Contended;
                 if (!(update instanceof ClaimUpdate.Queued || update instanceof ClaimUpdate.Contended)) {
                     result = update;
                 }

@@ -21,6 +21,7 @@ import io.locker.testsupport.versioned.MemoryVersionedServer;
 import io.locker.testsupport.versioned.MemoryVersionedServer.Feature;
 import io.locker.versioned.VersionedBackend;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -107,16 +108,19 @@ final class ProgressWorld implements AutoCloseable {
                 : new MemoryVersionedServer(threads, Feature.CLOCK);
     }
 
-    /** Starts clients that each repeat a step until the world ends. */
-    void repeat(int count, long roundTripMillis, Consumer<ProgressClient> step) {
+    /** Starts clients that each repeat a step until the world ends, and returns a list that they join as they open. */
+    List<ProgressClient> repeat(int count, long roundTripMillis, Consumer<ProgressClient> step) {
+        List<ProgressClient> opened = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             threads.execute(() -> {
                 ProgressClient client = open(roundTripMillis, Duration.ofHours(1));
+                opened.add(client);
                 while (!threads.isStopped()) {
                     step.accept(client);
                 }
             });
         }
+        return opened;
     }
 
     /** Opens a client on a simulated thread. It sends no heartbeats, and so dies after its lease. */

@@ -1,0 +1,133 @@
+package io.locker.testsupport.versioned;
+
+import static io.locker.testsupport.versioned.VersionedScene.NAME;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.StoreBackend;
+import io.locker.spi.Swap;
+import io.locker.spi.TimeSource;
+import io.locker.testkit.Await;
+import io.locker.testkit.ForwardingVersionedStore;
+import io.locker.versioned.VersionedBackend;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** How a knock ends. Each test begins when a distant client has knocked, and its last swap was refused. */
+final class KnockTest {
+    private static final Duration WRITE_TIME = Duration.ofMillis(150);
+    private static final Duration A_MOMENT = Duration.ofMillis(50);
+
+    private final VersionedScene scene = new VersionedScene();
+    private final StoreBackend near = scene.open();
+    private final PausingTime time = new PausingTime();
+    private final StoreBackend distant = VersionedBackend.open(
+            new DistantStore(), new OpenRequest(scene.request.uri(), Duration.ofSeconds(5), time));
+    private Runnable beforeDistantWrite = () -> VersionedScene.write(near, NAME, "near");
+
+    @BeforeEach
+    void knock() {
+        time.allowsPauses = true;
+        VersionedScene.write(near, NAME, "near");
+        for (int swaps = 0; swaps < 10 && !hasKnock(); swaps++) {
+            assertThat(swap()).isFalse();
+        }
+        assertThat(hasKnock()).isTrue();
+    }
+
+    @Test
+    void aKnockEndsIfARefusedSwapIsNotRepeated() {
+        scene.time.advance(A_MOMENT);
+
+        Await.until("the knock is gone", () -> !hasKnock());
+    }
+
+    @Test
+    void aKnockEndsAfterAFailedCall() {
+        beforeDistantWrite = () -> {
+            throw BackendUnavailableException.lasting("Refused.", null);
+        };
+
+        assertThatThrownBy(() -> distant.post(NAME, List.of("request"), Set.of())).hasMessage("Refused.");
+        scene.time.advance(A_MOMENT);
+
+        Await.until("the knock is gone", () -> !hasKnock());
+    }
+
+    @Test
+    void aKnockLastsUntilARepeatedSwapSucceeds() {
+        assertThat(swap()).isFalse();
+        beforeDistantWrite = () -> assertThat(hasKnock()).isTrue();
+
+        assertThat(swap()).isTrue();
+
+        assertThat(hasKnock()).isFalse();
+    }
+
+    @Test
+    void aKnockEndsWhenItsClientCloses() {
+        distant.close();
+
+        assertThat(hasKnock()).isFalse();
+    }
+
+    private boolean swap() {
+        Swap swap = new Swap(NAME, near.read(NAME).revision(), "distant", Swap.Taken.NOTHING, Set.of());
+        return distant.compareAndSet(swap).applied();
+    }
+
+    private boolean hasKnock() {
+        return scene.server.items().keySet().stream().anyMatch(key -> key.startsWith("sknock"));
+    }
+
+    private final class DistantStore extends ForwardingVersionedStore {
+        DistantStore() {
+            super(scene.connect());
+        }
+
+        @Override
+        public Optional<String> put(Put put, Duration timeout) {
+            if (put.key().startsWith("l")) {
+                scene.time.advance(WRITE_TIME);
+                beforeDistantWrite.run();
+            }
+            return super.put(put, timeout);
+        }
+    }
+
+    /** The scene's clock, which a pause advances. */
+    private final class PausingTime implements TimeSource {
+        /** False while the client opens, so that it sends its requests on the caller's thread. */
+        private boolean allowsPauses;
+
+        @Override
+        public long nanos() {
+            return scene.time.nanos();
+        }
+
+        @Override
+        public boolean followsRealTime() {
+            return allowsPauses;
+        }
+
+        @Override
+        public Timer at(long atNanos, Runnable task) {
+            return scene.time.at(atNanos, task);
+        }
+
+        @Override
+        public boolean await(long atNanos, CompletableFuture<?> done) {
+            if (!done.isDone()) {
+                scene.time.advance(Duration.ofNanos(Math.max(0, atNanos - nanos())));
+            }
+            return done.isDone();
+        }
+    }
+}
