@@ -177,7 +177,7 @@ public final class StoreRunner implements AutoCloseable {
     private LockException abandon(Attempt attempt) {
         boolean unknown = attempt.abandon() && writes(attempt.kind());
         attempt.takeAbort().ifPresent(abort -> {
-            CompletableFuture<?> unused = runAside(abort, ABORT_WAIT);
+            CompletableFuture<?> unused = runOnNewThread(abort, ABORT_WAIT);
         });
         LockException failure = closed.get()
                 ? unavailable("The client is closed.")
@@ -205,7 +205,7 @@ public final class StoreRunner implements AutoCloseable {
         return new BackendUnavailableException(sentence + " address=" + settings.uri(), null);
     }
 
-    private CompletableFuture<?> runAside(Runnable action, Duration wait) {
+    private CompletableFuture<?> runOnNewThread(Runnable action, Duration wait) {
         CompletableFuture<?> done =
                 CompletableFuture.runAsync(action, task -> DaemonThreads.start(threadName + "-close", task));
         TimeSource.system().await(TimeSource.system().nanos() + wait.toNanos(), done);
@@ -216,7 +216,7 @@ public final class StoreRunner implements AutoCloseable {
     void disconnect(Runnable action) {
         Duration timeout = settings.requestTimeout();
         CompletableFuture<?> done =
-                runAside(action, silent && timeout.compareTo(SILENT_CLOSE_WAIT) > 0 ? SILENT_CLOSE_WAIT : timeout);
+                runOnNewThread(action, silent && timeout.compareTo(SILENT_CLOSE_WAIT) > 0 ? SILENT_CLOSE_WAIT : timeout);
         if (done.isDone()) {
             Object unused = Futures.join(done);
         }

@@ -22,7 +22,7 @@ final class StoreTime {
     private static final long MAX_READING_AGE = 5_000_000_000L;
 
     /** The age up to which drift moves each bound by at most 10 ms. */
-    private static final long SHARP_READING_AGE = 500_000_000L;
+    private static final long PRECISE_READING_AGE = 500_000_000L;
 
     /** The year 2112. A later time is an error, and would use up the revisions. */
     private static final long MAX_MICROS = 1L << 52;
@@ -66,15 +66,15 @@ final class StoreTime {
     }
 
     /** Returns whether a new reading would narrow the bounds noticeably. That of a coarse clock does not. */
-    boolean isBlurred() {
+    boolean canNarrowBounds() {
         return clock != null
                 && clock.resolution().toNanos() < MAX_READING_AGE / DRIFT
-                && time.nanos() - lastReading(clock).receivedAtNanos() > SHARP_READING_AGE;
+                && time.nanos() - lastReading(clock).receivedAtNanos() > PRECISE_READING_AGE;
     }
 
-    /** Asks for the time if the bounds {@linkplain #isBlurred are blurred}. */
-    void sharpen(Deadline deadline) {
-        if (isBlurred()) {
+    /** Asks for the time if the bounds {@linkplain #canNarrowBounds can be narrowed}. */
+    void narrowBounds(Deadline deadline) {
+        if (canNarrowBounds()) {
             refreshSince(time.nanos(), deadline);
         }
     }
