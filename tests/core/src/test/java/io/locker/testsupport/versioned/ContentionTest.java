@@ -17,11 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** How a knock ends. Each test begins when a distant client has knocked, and its last swap was refused. */
-final class KnockTest {
+/** How a knock ends, and that the rules for busy locks cost nothing on a quiet one. */
+final class ContentionTest {
     private static final Duration WRITE_TIME = Duration.ofMillis(150);
     private static final Duration A_MOMENT = Duration.ofMillis(50);
 
@@ -31,10 +30,14 @@ final class KnockTest {
     private final StoreBackend distant = VersionedBackend.open(
             new DistantStore(), new OpenRequest(scene.request.uri(), Duration.ofSeconds(5), time));
     private Runnable beforeDistantWrite = () -> VersionedScene.write(near, NAME, "near");
+    private int knockReads;
 
-    @BeforeEach
-    void knock() {
+    ContentionTest() {
         time.allowsPauses = true;
+    }
+
+    /** Lets the distant client lose until it knocks. */
+    private void knock() {
         VersionedScene.write(near, NAME, "near");
         for (int swaps = 0; swaps < 10 && !hasKnock(); swaps++) {
             assertThat(swap()).isFalse();
@@ -44,6 +47,7 @@ final class KnockTest {
 
     @Test
     void aKnockEndsIfARefusedSwapIsNotRepeated() {
+        knock();
         scene.time.advance(A_MOMENT);
 
         Await.until("the knock is gone", () -> !hasKnock());
@@ -51,6 +55,7 @@ final class KnockTest {
 
     @Test
     void aKnockEndsAfterAFailedCall() {
+        knock();
         beforeDistantWrite = () -> {
             throw BackendUnavailableException.lasting("Refused.", null);
         };
@@ -63,6 +68,7 @@ final class KnockTest {
 
     @Test
     void aKnockLastsUntilARepeatedSwapSucceeds() {
+        knock();
         assertThat(swap()).isFalse();
         beforeDistantWrite = () -> assertThat(hasKnock()).isTrue();
 
@@ -73,9 +79,35 @@ final class KnockTest {
 
     @Test
     void aKnockEndsWhenItsClientCloses() {
+        knock();
         distant.close();
 
         assertThat(hasKnock()).isFalse();
+    }
+
+    @Test
+    void anOutdatedCacheCausesNoPause() {
+        beforeDistantWrite = () -> {};
+        assertThat(swap()).isTrue();
+        scene.time.advance(Duration.ofSeconds(2));
+        near.post(NAME, List.of("request"), Set.of());
+        long start = time.nanos();
+
+        assertThat(swap()).isTrue();
+
+        assertThat(Duration.ofNanos(time.nanos() - start)).isEqualTo(WRITE_TIME.multipliedBy(2));
+    }
+
+    @Test
+    void aClientThatWritesRarelyReadsNoKnock() {
+        beforeDistantWrite = () -> {};
+
+        for (int i = 0; i < 40; i++) {
+            assertThat(swap()).isTrue();
+            scene.time.advance(Duration.ofSeconds(2));
+        }
+
+        assertThat(knockReads).isZero();
     }
 
     private boolean swap() {
@@ -90,6 +122,12 @@ final class KnockTest {
     private final class DistantStore extends ForwardingVersionedStore {
         DistantStore() {
             super(scene.connect());
+        }
+
+        @Override
+        public Optional<Item> get(String key, Duration timeout) {
+            knockReads += key.startsWith("sknock") ? 1 : 0;
+            return super.get(key, timeout);
         }
 
         @Override
