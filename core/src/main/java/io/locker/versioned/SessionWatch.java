@@ -152,23 +152,23 @@ final class SessionWatch {
      */
     boolean hasExpired(Item item, long sentAt, Deadline deadline) {
         Watched known = observe(item);
-        if (hasStoodStill(known)) {
+        if (isUnchangedForALease(known)) {
             return true;
         }
         time.refresh(deadline);
-        return isPastItsTime(known) && time.refreshSince(sentAt, deadline) && isPastItsTime(known);
+        return hasExpiredByServerClock(known) && time.refreshSince(sentAt, deadline) && hasExpiredByServerClock(known);
     }
 
     private boolean isOverdue(@Nullable Watched known) {
-        return known != null && (hasStoodStill(known) || isPastItsTime(known));
+        return known != null && (isUnchangedForALease(known) || hasExpiredByServerClock(known));
     }
 
-    private boolean hasStoodStill(Watched known) {
+    private boolean isUnchangedForALease(Watched known) {
         return client.time().nanos() - known.unchangedSince >= known.timeToLive();
     }
 
     /** A time in a value may precede a jump of the clock, so it does not count for a time to live after one. */
-    private boolean isPastItsTime(Watched known) {
+    private boolean hasExpiredByServerClock(Watched known) {
         long expiresAt = known.value.second();
         return expiresAt != 0 && time.earliestByLastReading() > expiresAt && !time.jumpedWithin(known.timeToLive());
     }
@@ -232,7 +232,7 @@ final class SessionWatch {
             }
             boolean hasEndTime = time.exists() && known.value.second() != 0;
             boolean wasRenewed = known.unchangedSince != known.knownSince;
-            return (hasEndTime || wasRenewed) && !hasStoodStill(known) ? Liveness.ALIVE : Liveness.UNKNOWN;
+            return (hasEndTime || wasRenewed) && !isUnchangedForALease(known) ? Liveness.ALIVE : Liveness.UNKNOWN;
         } finally {
             mutex.unlock();
         }
