@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key beside a lock, with which a client that keeps losing asks the others to wait. Creating it needs no
- * earlier read, so a distant client has the same chance as a near one. A knock only delays writes: no grant depends on
- * it, and so threads that race here can only waste time.
+ * A key beside a lock, with which a client that keeps losing asks the others to wait. Creating it needs no earlier
+ * read, so a distant client has the same chance as a near one. A knock only delays writes: no grant depends on it, and
+ * so threads that race here can only waste time.
  */
 final class Knock {
     private static final long MIN_LIFETIME = 1_000_000_000L;
@@ -53,7 +53,8 @@ final class Knock {
                 Math.max(MIN_LIFETIME, ATTEMPTS_PER_LIFETIME * client.latency().attempt());
         long endsAt = client.time().nanos() + lifetime;
         ValueHeader value = new ValueHeader(lifetime / 1_000_000, time.exists() ? time.latest() + lifetime / 1_000 : 0);
-        Known placed = client.putRetryable(Keys.ofKnock(lockKey), old == null ? null : old.version, value.encode(), deadline)
+        Known placed = client.putRetryable(
+                        Keys.ofKnock(lockKey), old == null ? null : old.version, value.encode(), deadline)
                 .map(version -> new Known(version, endsAt))
                 .orElse(null);
         own.set(placed);

@@ -215,8 +215,8 @@ public final class StoreRunner implements AutoCloseable {
     /** Runs an action that closes connections. After the request timeout, it continues in the background. */
     void disconnect(Runnable action) {
         Duration timeout = settings.requestTimeout();
-        CompletableFuture<?> done =
-                runOnNewThread(action, silent && timeout.compareTo(SILENT_CLOSE_WAIT) > 0 ? SILENT_CLOSE_WAIT : timeout);
+        CompletableFuture<?> done = runOnNewThread(
+                action, silent && timeout.compareTo(SILENT_CLOSE_WAIT) > 0 ? SILENT_CLOSE_WAIT : timeout);
         if (done.isDone()) {
             Object unused = Futures.join(done);
         }

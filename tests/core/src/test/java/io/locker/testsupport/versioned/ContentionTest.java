@@ -60,7 +60,8 @@ final class ContentionTest {
             throw BackendUnavailableException.lasting("Refused.", null);
         };
 
-        assertThatThrownBy(() -> distant.post(NAME, List.of("request"), Set.of())).hasMessage("Refused.");
+        assertThatThrownBy(() -> distant.post(NAME, List.of("request"), Set.of()))
+                .hasMessage("Refused.");
         scene.time.advance(A_MOMENT);
 
         Await.until("the knock is gone", () -> !hasKnock());

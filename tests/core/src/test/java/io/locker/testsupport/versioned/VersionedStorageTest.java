@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -304,9 +305,13 @@ final class VersionedStorageTest {
 
             @Override
             public Timer at(long atNanos, Runnable task) {
-                Timer timer = scene.time.at(atNanos, task);
+                return scene.time.at(atNanos, task);
+            }
+
+            @Override
+            public boolean await(long atNanos, CompletableFuture<?> done) {
                 scene.time.advance(Duration.ofNanos(atNanos - nanos()));
-                return timer;
+                return done.isDone();
             }
         };
         StoreBackend backend =
