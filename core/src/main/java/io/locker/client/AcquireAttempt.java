@@ -270,7 +270,7 @@ final class AcquireAttempt {
             hold.lose(Loss.Reason.CLOSED, "");
         } else if (!hold.isValid()) {
             // A maximum hold time that ends before the caller has the hold would do so after every retry.
-            fail(hold.tooLate(), (waits && limited) || own.session().deadline() - time.nanos() <= 0);
+            fail(hold.sessionEndedFirst(), (waits && limited) || own.session().deadline() - time.nanos() <= 0);
             hold.releaseInBackground();
         } else if (!ticketNumber.isDone()) {
             // The response with the ticket's number was lost, so the ticket needs a new one.
@@ -318,7 +318,7 @@ final class AcquireAttempt {
     }
 
     void endWithClient() {
-        failForGood(LockFailureTranslator.closedMeanwhile(request.name()));
+        failWithoutRetry(LockFailureTranslator.closedMeanwhile(request.name()));
     }
 
     /** Reports a failure, which is retried if it is transient and the caller still waits. */
@@ -327,7 +327,7 @@ final class AcquireAttempt {
     }
 
     /** Fails without a retry. */
-    void failForGood(RuntimeException failure) {
+    void failWithoutRetry(RuntimeException failure) {
         fail(failure, false);
     }
 
@@ -363,9 +363,9 @@ final class AcquireAttempt {
                 + (cause == null ? "" : " detail=" + cause.getMessage());
         if (waits) {
             withdraw();
-            failForGood(new OutcomeUnknownException(message, cause));
+            failWithoutRetry(new OutcomeUnknownException(message, cause));
         } else {
-            failForGood(new BackendUnavailableException(message, cause));
+            failWithoutRetry(new BackendUnavailableException(message, cause));
             withdraw();
         }
     }

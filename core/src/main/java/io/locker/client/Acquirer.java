@@ -33,7 +33,7 @@ final class Acquirer implements BlockingAcquirer {
         Runnable freeSlot = limit.tryReserve();
         AcquireAttempt attempt = new AcquireAttempt(context, request, request.mayRecall(), freeSlot, report);
         if (freeSlot == null) {
-            attempt.failForGood(limit.refusal(request.name()));
+            attempt.failWithoutRetry(limit.refusal(request.name()));
         }
         return attempt;
     }

@@ -46,7 +46,7 @@ final class AsyncAcquireStarter {
         if (answers.sum() != before) {
             watch();
         } else if (decided.compareAndSet(false, true)) {
-            attempt.failForGood(new BackendUnavailableException(
+            attempt.failWithoutRetry(new BackendUnavailableException(
                     "The claim was not sent in time, because earlier requests are still awaiting a response.", null));
         }
     }

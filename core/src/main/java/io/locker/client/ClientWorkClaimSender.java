@@ -166,7 +166,7 @@ final class ClientWorkClaimSender implements WorkClaimSender {
                 held = hold;
                 outcome.complete(new ClaimOutcome.Granted(new HeldTurn(from, hold)));
             } else {
-                fail(hold.tooLate());
+                fail(hold.sessionEndedFirst());
                 hold.releaseInBackground();
             }
         }

@@ -295,7 +295,7 @@ final class ServiceAdapter extends LockTableAdapter {
                 }
                 return serviceClient.due(now) - now <= 0;
             });
-            ended.forEach(SessionDriver::toldOver);
+            ended.forEach(SessionDriver::endedAtBackend);
             if (more) {
                 send();
             }

@@ -173,9 +173,9 @@ public final class SessionDriver {
     }
 
     /** Handles the backend's report that the session has ended. */
-    void toldOver() {
+    void endedAtBackend() {
         locked(() -> {
-            lifecycle.toldOver(time.nanos());
+            lifecycle.endedAtBackend(time.nanos());
             reschedule();
         });
         tellLoss();

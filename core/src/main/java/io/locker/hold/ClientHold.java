@@ -386,13 +386,13 @@ public final class ClientHold implements Hold {
     }
 
     /** If the session is lost too, its reason takes precedence. */
-    void takenAway(Loss.Reason reason, String detail) {
+    void loseGrant(Loss.Reason reason, String detail) {
         lose(sessionLossOr(reason), detail);
     }
 
     /** Records that another client or the store has ended the hold, and returns the exception to throw. */
     RuntimeException missingAtBackend() {
-        takenAway(Loss.Reason.BROKEN, "The backend no longer has the grant.");
+        loseGrant(Loss.Reason.BROKEN, "The backend no longer has the grant.");
         return whyInvalid();
     }
 
@@ -403,7 +403,7 @@ public final class ClientHold implements Hold {
 
     /** Ends a hold whose mode at the backend is unknown, and releases its grant. */
     void loseInUnknownMode() {
-        takenAway(Loss.Reason.BACKEND_DOWN, "The backend did not confirm the downgrade.");
+        loseGrant(Loss.Reason.BACKEND_DOWN, "The backend did not confirm the downgrade.");
         releaseLostGrant();
     }
 
@@ -503,7 +503,7 @@ public final class ClientHold implements Hold {
         }
         noticeExpiry(lifecycle());
         if (phase() == Phase.HELD) {
-            takenAway(Loss.Reason.EXPIRED, "The deadline has passed.");
+            loseGrant(Loss.Reason.EXPIRED, "The deadline has passed.");
             releaseLostGrant();
         }
         return false;
@@ -606,7 +606,7 @@ public final class ClientHold implements Hold {
     }
 
     /** Returns the exception for a grant that arrived after its session ended. */
-    public BackendUnavailableException tooLate() {
+    public BackendUnavailableException sessionEndedFirst() {
         return new BackendUnavailableException(
                 "The session ended before the lock was granted; acquire again. name=" + name().value() + " session="
                         + session.id(),

@@ -55,7 +55,7 @@ final class HeldGrant implements HoldListener {
 
     void onUpdate(ClaimHandle from, ClaimUpdate update) {
         if (update instanceof ClaimUpdate.Lost lost) {
-            current.takenAway(lost.reason(), lost.detail());
+            current.loseGrant(lost.reason(), lost.detail());
         } else {
             contended = true;
             current.onContention();

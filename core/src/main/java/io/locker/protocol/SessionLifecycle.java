@@ -197,7 +197,7 @@ public final class SessionLifecycle {
      *
      * @param now the time
      */
-    public void toldOver(long now) {
+    public void endedAtBackend(long now) {
         checkDeadline(now);
         if (phase == Phase.ALIVE) {
             lose(Loss.Reason.EXPIRED, now);

@@ -115,7 +115,7 @@ final class ServiceClientProcess extends TableClientProcess {
             }
         }
         for (String session : serviceClient.endedSessions()) {
-            leases().stream().filter(lease -> lease.id().equals(session)).forEach(ClientSession::toldOver);
+            leases().stream().filter(lease -> lease.id().equals(session)).forEach(ClientSession::endedAtBackend);
         }
     }
 

@@ -96,8 +96,8 @@ public final class ClientSession implements HoldChecker.Validity {
     }
 
     /** Handles an unsolicited notification from the backend that this session has ended. */
-    public void toldOver() {
-        keeper.toldOver(clock.now());
+    public void endedAtBackend() {
+        keeper.endedAtBackend(clock.now());
         believed = clock.now();
     }
 
