@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ public final class RunningCalls {
 
     private final TimeSource time;
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
+    private final Set<RunningCalls> children = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Long> deadline = new CompletableFuture<>();
     private final Set<CompletableFuture<?>> writes = ConcurrentHashMap.newKeySet();
     private volatile boolean finished;
@@ -114,6 +116,11 @@ public final class RunningCalls {
         CompletableFuture<?> unused = write.thenRun(() -> writes.remove(write));
     }
 
+    /** Also waits for the calls of a child container that uses the same client. */
+    public void include(RunningCalls child) {
+        children.add(child);
+    }
+
     /** Returns whether the shutdown has begun. */
     public boolean isStopping() {
         return deadline.isDone();
@@ -143,7 +150,10 @@ public final class RunningCalls {
     }
 
     private List<Call> running() {
-        return calls.stream().filter(call -> !call.awaitsShutdown()).toList();
+        return Stream.concat(
+                        calls.stream().filter(call -> !call.awaitsShutdown()),
+                        children.stream().flatMap(child -> child.running().stream()))
+                .toList();
     }
 
     /**

@@ -4,6 +4,7 @@ import io.locker.Locker;
 import io.locker.internal.holding.RunningCalls;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
@@ -36,11 +37,23 @@ final class GracefulShutdown implements DestructionAwareBeanPostProcessor {
     /** Notes which of the context's clients the annotations use, and returns it. */
     Locker protect(Locker locker) {
         used = locker;
+        parent().ifPresent(owner -> owner.protect(locker));
         return locker;
+    }
+
+    /** Returns the shutdown of the parent context, if this context has no client of its own. */
+    private Optional<GracefulShutdown> parent() {
+        return Optional.ofNullable(beans.getParentBeanFactory())
+                .filter(parent -> beans.getBeanNamesForType(Locker.class, false, false).length == 0)
+                .map(parent -> parent.getBeanProvider(LockedPostProcessor.class).getIfUnique())
+                .map(LockedPostProcessor::shutdown);
     }
 
     void start(RunningCalls running) {
         calls = running;
+        parent().map(owner -> owner.calls)
+                .filter(owners -> owners != running)
+                .ifPresent(owners -> owners.include(running));
         Steps steps = new Steps(running);
         beans.registerSingleton(ObjectUtils.identityToString(steps), steps);
         beans.getBeanProvider(ApplicationEventMulticaster.class)

@@ -288,4 +288,8 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     EarlyHolds earlyHolds() {
         return earlyHolds;
     }
+
+    GracefulShutdown shutdown() {
+        return shutdown;
+    }
 }

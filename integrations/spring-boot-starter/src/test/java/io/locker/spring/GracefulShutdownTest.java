@@ -214,4 +214,21 @@ class GracefulShutdownTest {
 
         assertThat(hold.isValid()).isTrue();
     }
+
+    @Test
+    void theParentDoesNotReleaseTheLockOfACallInAChildContext() throws Exception {
+        start("0s");
+        try (AnnotationConfigApplicationContext child = new AnnotationConfigApplicationContext()) {
+            child.setParent(context);
+            child.registerBean(Service.class, Service::new);
+            child.register(LockerAutoConfiguration.class);
+            child.refresh();
+            CompletableFuture<?> unused = call(child.getBean(Service.class), "mono");
+            Await.get(started);
+        }
+
+        context.close();
+
+        assertThat(other.lock("a").tryAcquire()).isEmpty();
+    }
 }
