@@ -69,8 +69,9 @@ abstract class JobTask implements SchedulingAwareRunnable, JobScheduler {
         return task.toString();
     }
 
-    private final class CallOutOfTurn implements SchedulingAwareRunnable {
-        private final RunOffer offer;
+    /** A call that repeats or makes up a run. */
+    final class CallOutOfTurn implements SchedulingAwareRunnable {
+        final RunOffer offer;
 
         CallOutOfTurn(RunOffer offer) {
             this.offer = offer;

@@ -63,8 +63,8 @@ class TickingInstance {
 
         @Override
         public ScheduledFuture<?> schedule(Runnable attempt, Instant start) {
-            long same = tick;
-            return super.schedule(() -> call(attempt, same), start);
+            Instant offered = ((JobTask.CallOutOfTurn) attempt).offer.tick().orElseThrow();
+            return super.schedule(() -> call(attempt, offered.getEpochSecond()), start);
         }
 
         private static void call(Runnable task, long number) {

@@ -41,30 +41,32 @@ class JobOutageTest {
 
     @Test
     void anOutageAtAnyRequestDoesNotCostTheTick() {
-        failEachRequest(true, BEYOND_LEASE, trial -> trial.play(Scenario.TICK));
+        failEachRequest(true, BEYOND_LEASE, LEASE, trial -> trial.play(Scenario.TICK));
     }
 
     @Tag("ci")
     @ParameterizedTest
     @EnumSource
     void thePromiseHoldsWhicheverRequestFails(Scenario scenario) {
+        // A healthy instance trusts a recorded start, so only its writer repeats one whose lease has ended.
+        Duration lease = scenario == Scenario.HAND_OVER ? HOUR : LEASE;
         for (Duration outage : List.of(Duration.ZERO, BEYOND_TIMEOUT, BEYOND_LEASE)) {
-            failEachRequest(false, outage, trial -> trial.play(scenario));
-            failEachRequest(true, outage, trial -> trial.play(scenario));
+            failEachRequest(false, outage, lease, trial -> trial.play(scenario));
+            failEachRequest(true, outage, lease, trial -> trial.play(scenario));
         }
     }
 
     @Test
     void aTickThatALongOutageCostsIsVisible() {
-        failEachRequest(true, Duration.ofDays(1), Trial::neverReturn);
+        failEachRequest(true, Duration.ofDays(1), LEASE, Trial::neverReturn);
     }
 
-    private static void failEachRequest(boolean takesEffect, Duration outage, Consumer<Trial> play) {
+    private static void failEachRequest(boolean takesEffect, Duration outage, Duration lease, Consumer<Trial> play) {
         int request = 0;
         for (boolean struck = true; struck; request++) {
             Fault fault = new Fault(request, takesEffect, outage);
             try (JobInstances all = new JobInstances()) {
-                Trial trial = new Trial(all, all.new Instance(LEASE), fault);
+                Trial trial = new Trial(all, all.new Instance(lease), fault);
                 try {
                     play.accept(trial);
                 } catch (AssertionError e) {
