@@ -8,6 +8,7 @@ import io.locker.LockerOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import io.locker.api.NotPermittedException;
+import io.locker.internal.holding.RunningCalls;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,8 @@ class FixedModeHoldTest {
     @Test
     void aChangeOfModeIsRefusedAndTheLockIsStillReleased() throws Exception {
         try (Locker locker = Locker.open("memory:", LockerOptions.defaults().withLease(Duration.ofMinutes(5)))) {
-            ReentrantHold entered = new ReentrantHold(locker.lock("job").acquire(), 0, left -> {});
+            RunningCalls.Call call = new CurrentHolds().runningCalls().begin("job");
+            ReentrantHold entered = new ReentrantHold(locker.lock("job").acquire(), 0, call, left -> {});
             Hold hold = entered.hold();
 
             assertThatThrownBy(() -> hold.downgrade(LockMode.SHARED)).isInstanceOf(NotPermittedException.class);
