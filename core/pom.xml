@@ -51,12 +51,18 @@
 
   <build>
     <plugins>
-      <!-- Only the jar with the classifier "module" has the declaration. Tools that read the directory of classes do
-           not see it, because it is under META-INF/versions. -->
+      <!-- Only the jar with the classifier "module" has the declaration, under META-INF/versions. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <!-- The plugin would find the declaration that an earlier build has left among the classes. -->
+              <useModulePath>false</useModulePath>
+            </configuration>
+          </execution>
           <execution>
             <id>module</id>
             <phase>prepare-package</phase>
