@@ -74,6 +74,8 @@
                 <root>${project.basedir}/src/main/module</root>
               </compileSourceRoots>
               <multiReleaseOutput>true</multiReleaseOutput>
+              <!-- Its own output would count as a changed dependency, so each build would compile everything. -->
+              <useIncrementalCompilation>false</useIncrementalCompilation>
               <compilerId>javac</compilerId>
               <compilerArgs combine.self="override" />
             </configuration>
