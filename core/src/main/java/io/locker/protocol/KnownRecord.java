@@ -3,6 +3,7 @@ package io.locker.protocol;
 import io.locker.api.LockName;
 import io.locker.spi.LockRecord;
 import io.locker.statemachine.LockState;
+import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class KnownRecord {
     private final StoreLockSettings settings;
-    private final Set<String> dead = new TreeSet<>();
+    private Set<String> dead = Collections.emptySet();
 
     /** This client's ended sessions that may have left claims. The store may consider them alive a little longer. */
-    private final Set<String> ended = new TreeSet<>();
+    private Set<String> ended = Collections.emptySet();
 
     private DecodedRecord decoded;
 
@@ -96,6 +97,7 @@ final class KnownRecord {
 
     /** Leaves the sessions' claims out of the predicted state, so that the next write removes them. */
     void markDead(Set<String> sessions) {
+        dead = modifiable(dead);
         dead.addAll(sessions);
         decoded = decoded.next(decoded.record(), dead, settings.limits());
     }
@@ -105,7 +107,13 @@ final class KnownRecord {
     }
 
     void markEnded(String ownSession) {
+        ended = modifiable(ended);
         ended.add(ownSession);
+    }
+
+    /** Creates a set only when it gets an element, because most locks never have a dead session. */
+    private static Set<String> modifiable(Set<String> sessions) {
+        return sessions.isEmpty() ? new TreeSet<>() : sessions;
     }
 
     void boundStoreTime(long micros, long now) {
