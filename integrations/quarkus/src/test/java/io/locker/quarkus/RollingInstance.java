@@ -13,6 +13,9 @@ import java.util.concurrent.TimeUnit;
 @ApplicationScoped
 public class RollingInstance {
 
+    /** Called by the container. */
+    public RollingInstance() {}
+
     void started(@Observes Startup event) {
         System.out.println("ready");
     }
