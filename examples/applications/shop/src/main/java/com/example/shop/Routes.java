@@ -38,7 +38,7 @@ public class Routes {
 
     @PostMapping("/stock/{name}/add")
     public void add(@PathVariable String name) {
-        if (items.findById(name).isEmpty()) {
+        if (!items.existsById(name)) {
             throw new ResponseStatusException(HttpStatus.NOT_FOUND);
         }
         stock.addOne(name);
