@@ -8,8 +8,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The results add up to one {@linkplain #answer answer} to each {@link Question}. A finding always decides its
  * question. An answer is sound only if the backend {@linkplain #claim claims} the question, has a sound result for it,
- * and has left no part of it unchecked.
+ * and has left no part of it unchecked. It promises no more than its {@linkplain #observations observations} say.
  *
  * <p>A detail is one sentence, followed by {@code key=value} fields. No text may contain a password. This class is not
  * thread-safe.
@@ -45,6 +47,7 @@ public final class Checkup {
     private static final class Evidence {
         final List<Result> results = new ArrayList<>();
         final List<Answer> partialAnswers = new ArrayList<>();
+        final Map<Question, List<String>> unexamined = new EnumMap<>(Question.class);
         final Set<Question> claims = EnumSet.noneOf(Question.class);
         boolean setUp = true;
     }
@@ -167,6 +170,18 @@ public final class Checkup {
         evidence.partialAnswers.add(new Answer(question, Status.NOT_CHECKED, reason, ""));
     }
 
+    /**
+     * Records what a sound answer does not cover. Unlike {@link #leaveOpen}, this does not change the answer.
+     *
+     * @param question the question
+     * @param sentence a sentence such as "The disk was not examined."
+     */
+    public void notExamined(Question question, String sentence) {
+        Objects.requireNonNull(question, "question");
+        Objects.requireNonNull(sentence, "sentence");
+        evidence.unexamined.computeIfAbsent(question, key -> new ArrayList<>()).add(sentence);
+    }
+
     private void add(Result result) {
         evidence.results.add(result);
         Question question = subject != null ? subject : questionOf(result);
@@ -190,13 +205,17 @@ public final class Checkup {
     }
 
     /**
-     * Records that a check found no problem.
+     * Records that a check found no problem. Without an observation, the check counts as not checked.
      *
      * @param check the check
-     * @param detail a description of what the check observed
+     * @param detail what the check observed, such as a setting and its value, rather than a conclusion
      */
     public void sound(Check check, String detail) {
-        add(new Result(check, Status.SOUND, detail, Optional.empty(), ""));
+        if (Objects.requireNonNull(detail, "detail").isBlank()) {
+            notChecked(check, "The backend reported no problem, but did not say what it observed.");
+        } else {
+            add(new Result(check, Status.SOUND, detail, Optional.empty(), ""));
+        }
     }
 
     /**
@@ -355,6 +374,7 @@ public final class Checkup {
             sound(
                     Check.REPLICATION,
                     "All members are running. members=" + voters + " failuresTolerated=" + (voters - 1) / 2);
+            notExamined(Question.MEMBER_LOSS, "Whether clients can reach each member was not examined.");
             if (voters < 2) {
                 leaveOpen(Question.MEMBER_LOSS, "The store has one member, so there is no failover to check.");
             }
@@ -473,6 +493,24 @@ public final class Checkup {
                         .reduce((earlier, later) -> later)
                         .filter(sound -> evidence.claims.contains(question)))
                 .orElseGet(() -> new Answer(question, Status.NOT_CHECKED, unobserved(question), ""));
+    }
+
+    /**
+     * Returns the evidence for a sound answer.
+     *
+     * @param question the question
+     * @return the details of the question's sound results, followed by what was {@linkplain #notExamined not
+     *     examined}; empty if and only if the answer is not sound
+     */
+    public List<String> observations(Question question) {
+        if (answer(question).status() != Status.SOUND) {
+            return List.of();
+        }
+        return Stream.concat(
+                        parts(question, Status.SOUND).map(Answer::detail),
+                        evidence.unexamined.getOrDefault(question, List.of()).stream())
+                .distinct()
+                .toList();
     }
 
     private Stream<Answer> parts(Question question, Status status) {
