@@ -60,7 +60,7 @@ public abstract class HealthContract {
      * @param address the store's address
      * @param question the question
      * @param expected the outcome to wait for
-     * @return the detail of the answer
+     * @return the observations of a sound answer, or the detail of another
      */
     protected final String awaitAnswer(String address, Question question, Status expected) {
         List<Object> outcomes = new CopyOnWriteArrayList<>();
@@ -80,7 +80,10 @@ public abstract class HealthContract {
                     new AssertionError("The examinations had other outcomes. outcomes=" + Set.copyOf(outcomes)));
             throw e;
         }
-        return seen.get(seen.size() - 1).answer(question).detail();
+        Checkup last = seen.get(seen.size() - 1);
+        return expected == Status.SOUND
+                ? String.join(" ", last.observations(question))
+                : last.answer(question).detail();
     }
 
     private Checkup check(String address) {
