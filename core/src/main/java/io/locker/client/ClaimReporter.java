@@ -56,7 +56,7 @@ final class ClaimReporter {
     Report begin(AcquireParameters target) {
         List<ClaimObserver> audience = new ArrayList<>();
         for (LockObserver observer : observers) {
-            shielded(() -> audience.add(observer.claimed(
+            runCatching(() -> audience.add(observer.claimed(
                     target.options().nameTemplate(), target.demand().mode())));
         }
         return new Report(target, audience);
@@ -74,7 +74,7 @@ final class ClaimReporter {
         }
 
         void retrying(LockException failure) {
-            tell(audience, observer -> observer.retrying(failure));
+            notifyObservers(audience, observer -> observer.retrying(failure));
         }
 
         void finished(Optional<ClientHold> hold, @Nullable Throwable failure) {
@@ -85,17 +85,18 @@ final class ClaimReporter {
                 granted(outcome, askedAt, hold.get().token().handOver() > 0);
             } else {
                 Duration waited = since(askedAt);
-                tell(audience, observer -> observer.notGranted(waited, outcome(target, failure)));
+                notifyObservers(audience, observer -> observer.notGranted(waited, outcome(target, failure)));
             }
         }
 
         void granted(CompletableFuture<Optional<Loss.Reason>> outcome, long waitedSince, boolean handedOver) {
             Duration waited = since(waitedSince);
             long grantedAt = client.time().nanos();
-            tell(audience, observer -> observer.granted(waited, handedOver));
+            notifyObservers(audience, observer -> observer.granted(waited, handedOver));
             CompletableFuture<?> unused = outcome.thenAccept(loss -> {
                 Duration held = since(grantedAt);
-                tell(audience, loss.isPresent() ? each -> each.lost(held, loss.get()) : each -> each.released(held));
+                notifyObservers(
+                        audience, loss.isPresent() ? each -> each.lost(held, loss.get()) : each -> each.released(held));
             });
         }
     }
@@ -111,15 +112,15 @@ final class ClaimReporter {
         return Duration.ofNanos(client.time().nanos() - nanos);
     }
 
-    private void tell(List<ClaimObserver> audience, Consumer<ClaimObserver> event) {
+    private void notifyObservers(List<ClaimObserver> audience, Consumer<ClaimObserver> event) {
         backlog.incrementAndGet();
         client.threads().report(() -> {
             backlog.decrementAndGet();
-            audience.forEach(observer -> shielded(() -> event.accept(observer)));
+            audience.forEach(observer -> runCatching(() -> event.accept(observer)));
         });
     }
 
-    private void shielded(Runnable call) {
+    private void runCatching(Runnable call) {
         try {
             call.run();
         } catch (RuntimeException e) {

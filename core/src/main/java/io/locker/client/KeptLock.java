@@ -151,7 +151,7 @@ final class KeptLock {
             if (granted == null) {
                 return null;
             }
-            borrowed = keepAndLend(granted);
+            borrowed = beginFirstHold(granted);
             return borrowed != null ? borrowed : LeakDetectingHold.of(granted);
         } finally {
             if (borrowed == null) {
@@ -160,11 +160,11 @@ final class KeptLock {
         }
     }
 
-    /** If this returns null, the grant stays the caller's. */
-    private @Nullable KeptHold keepAndLend(ClientHold granted) {
+    /** Keeps the first grant and begins a hold on it; null if the grant remains an ordinary hold of the caller. */
+    private @Nullable KeptHold beginFirstHold(ClientHold granted) {
         mutex.lock();
         try {
-            KeptHold borrowed = keep(granted) ? lend(keeping.firstReturn()) : null;
+            KeptHold borrowed = tryKeep(granted) ? beginHold(keeping.firstReturn()) : null;
             if (borrowed == null) {
                 grant = granted;
                 endedInUse = true;
@@ -176,7 +176,7 @@ final class KeptLock {
         }
     }
 
-    private boolean keep(ClientHold granted) {
+    private boolean tryKeep(ClientHold granted) {
         mutex.lock();
         try {
             boolean kept = granted.attached().isEmpty()
@@ -194,7 +194,7 @@ final class KeptLock {
     @Nullable
     KeptHold take(AcquireParameters target, long askedAt) {
         CompletableFuture<Optional<Loss.Reason>> returned = reporter.accepts() ? new CompletableFuture<>() : null;
-        KeptHold borrowed = lend(returned);
+        KeptHold borrowed = beginHold(returned);
         if (borrowed == null) {
             end();
         } else if (returned != null) {
@@ -203,7 +203,7 @@ final class KeptLock {
         return borrowed;
     }
 
-    private @Nullable KeptHold lend(@Nullable CompletableFuture<Optional<Loss.Reason>> returned) {
+    private @Nullable KeptHold beginHold(@Nullable CompletableFuture<Optional<Loss.Reason>> returned) {
         mutex.lock();
         try {
             ClientHold lent = grant;
@@ -258,14 +258,14 @@ final class KeptLock {
         AcquireAttempt attempt = acquirer.unobserved(first.once().keptBy(keeping));
         attempt.whenDone(Runnable::run, (granted, failure) -> {
             ClientHold next = failure == null ? granted.orElse(null) : null;
-            if (next != null && keep(next)) {
+            if (next != null && tryKeep(next)) {
                 turn.release();
                 return;
             }
             end();
             spent.handle().driver().driveLater();
             if (next != null) {
-                giveBack(next);
+                releaseUnusedGrant(next);
             }
         });
         attempt.start();
@@ -294,7 +294,7 @@ final class KeptLock {
             }
             ended = true;
             if (period.end() == Phase.UNUSED) {
-                giveBack(Objects.requireNonNull(grant));
+                releaseUnusedGrant(Objects.requireNonNull(grant));
             }
             KeptHold last = borrower;
             if (last != null) {
@@ -308,7 +308,7 @@ final class KeptLock {
         }
     }
 
-    private void giveBack(ClientHold unused) {
+    private void releaseUnusedGrant(ClientHold unused) {
         client.threads().returnKeptGrant(() -> unused.endBy(Runnable::run));
     }
 

@@ -138,7 +138,7 @@ public final class ClaimHandle {
     }
 
     /** Dispatches an update, and returns whether it was the last one. */
-    boolean take(ClaimUpdate update) {
+    boolean dispatch(ClaimUpdate update) {
         ClaimPhase before = phase;
         ClaimPhase after = before.after(update);
         phase = after;

@@ -163,14 +163,14 @@ public final class ClientThreads {
                     if (failure != null) {
                         promise.completeExceptionally(failure);
                     } else {
-                        keep(promise, () -> meaning.apply(value));
+                        completeWith(promise, () -> meaning.apply(value));
                     }
                 },
                 callbacks());
         return promise;
     }
 
-    private static <R> void keep(CompletableFuture<R> promise, Supplier<R> result) {
+    private static <R> void completeWith(CompletableFuture<R> promise, Supplier<R> result) {
         try {
             promise.complete(result.get());
         } catch (RuntimeException e) {
@@ -182,7 +182,7 @@ public final class ClientThreads {
     public <R> CompletableFuture<R> later(Supplier<R> request) {
         CompletableFuture<R> result = new CompletableFuture<>();
         CompletableFuture<R> promise = promise(result, value -> value);
-        requestOrRun(() -> keep(result, request));
+        requestOrRun(() -> completeWith(result, request));
         return promise;
     }
 

@@ -102,16 +102,16 @@ final class DeadSessionCleanup {
         Set<String> dead = suspects.isEmpty() ? Set.of() : store.sessions().bury(suspects);
         seen.forEach((name, sessions) -> {
             if (!Collections.disjoint(dead, sessions)) {
-                adapter.tidy(name);
+                adapter.removeDeadClaims(name);
             }
         });
     }
 
     void begin() {
-        again(FIRST);
+        scheduleSweep(FIRST);
     }
 
-    private void again(long pause) {
+    private void scheduleSweep(long pause) {
         long varied = pause + ThreadLocalRandom.current().nextLong(1 + pause / 5);
         next.set(client.time()
                 .at(client.time().nanos() + varied, () -> client.threads().request(this::sweepPage)));
@@ -133,7 +133,7 @@ final class DeadSessionCleanup {
             return;
         }
         if (!adapter.hasSessions()) {
-            again(PAUSE); // an idle client sends nothing
+            scheduleSweep(PAUSE); // an idle client sends nothing
             return;
         }
         boolean found = false;
@@ -146,7 +146,7 @@ final class DeadSessionCleanup {
             LockException unused = client.bugs().unavailable("CleanUp", e);
             after = "";
         }
-        again(found ? NO_PAUSE : PAUSE);
+        scheduleSweep(found ? NO_PAUSE : PAUSE);
     }
 
     private boolean clearNextSample(RecordListing listing) {
@@ -190,14 +190,14 @@ final class DeadSessionCleanup {
             forgotten |= adapter.endForgottenClaims(name, sessions);
         }
         Set<String> dead = suspects.isEmpty() ? Set.of() : store.sessions().bury(suspects);
-        List<LockName> untidy = new ArrayList<>();
+        List<LockName> stale = new ArrayList<>();
         records.forEach((name, decoded) -> {
             boolean leftBehind = decoded.coming().isIdle() && !decoded.record().isEmpty();
             if (leftBehind || decoded.coming().sessions().stream().anyMatch(dead::contains)) {
-                untidy.add(name);
+                stale.add(name);
             }
         });
-        untidy.forEach(adapter::tidy);
-        return forgotten || !untidy.isEmpty();
+        stale.forEach(adapter::removeDeadClaims);
+        return forgotten || !stale.isEmpty();
     }
 }

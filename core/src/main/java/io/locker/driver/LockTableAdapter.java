@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     private final ClientContext client;
     private final TimeSource time;
-    private final CombiningMutex guard = new CombiningMutex(this::handOn);
+    private final CombiningMutex guard = new CombiningMutex(this::dispatchResults);
     private final Map<ClaimId, ClaimHandle> handles = new HashMap<>();
     private final LogThrottle failureWarnings = new LogThrottle();
     private final LogThrottle tokenWarnings = new LogThrottle();
@@ -47,19 +47,19 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     }
 
     /** Hands an operation to the state machine. */
-    abstract void take(LockName name, LockOperation operation);
+    abstract void applyOperation(LockName name, LockOperation operation);
 
     /** Ends all claims of a session in the state machine. */
-    abstract void end(String session, Function<LockName, LockException> why);
+    abstract void endSession(String session, Function<LockName, LockException> why);
 
     /** Takes the updates from the state machine. */
     abstract List<ClaimUpdate> updates();
 
     /** Dispatches the state machine's responses to pending requests. */
-    abstract void handOnAnswers();
+    abstract void dispatchResponses();
 
     /** Fails the pending requests. */
-    abstract void failQuestions(LockException why);
+    abstract void failPendingRequests(LockException why);
 
     /** Returns when the state machine must run again. */
     abstract long due();
@@ -151,22 +151,22 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
         guard.with(act);
     }
 
-    private void handOn() {
+    private void dispatchResults() {
         for (ClaimUpdate update : updates()) {
             ClaimHandle handle = handles.get(update.id());
-            if (handle != null && handle.take(update)) {
+            if (handle != null && handle.dispatch(update)) {
                 handles.remove(update.id());
             }
         }
-        handOnAnswers();
+        dispatchResponses();
         if (closed) {
-            failQuestions(new BackendUnavailableException("The client is closed.", null));
+            failPendingRequests(new BackendUnavailableException("The client is closed.", null));
         }
         warn(tokenWarnings, takeWarning());
     }
 
     /** Sets the timer for the next due work. */
-    final void rest() {
+    final void scheduleNext() {
         guarded(() -> {
             long due = due();
             if (!closed && (timer == null || due - timerAt < 0)) {
@@ -174,13 +174,13 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
                     timer.cancel();
                 }
                 timerAt = due;
-                timer = time.at(due, this::timeHasCome);
+                timer = time.at(due, this::onTimer);
             }
         });
     }
 
     /** Does not wait for the guard: the timer's thread also serves the heartbeats of all clients. */
-    private void timeHasCome() {
+    private void onTimer() {
         guard.post(() -> timer = null);
         if (waitingHeartbeats.get() == 0) {
             driveLater();
@@ -206,7 +206,7 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     @Override
     public void sessionEnded(SessionDriver session, Function<LockName, LockException> why) {
         guarded(() -> {
-            end(session.id(), why);
+            endSession(session.id(), why);
         });
     }
 
@@ -216,16 +216,16 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
         ClaimHandle handle = new ClaimHandle(operation.id(), name, this, session, turn);
         guard.post(() -> {
             handles.put(operation.id(), handle);
-            tell(handle, operation);
+            applyOrFail(handle, operation);
             if (session.isOver()) {
-                end(
+                endSession(
                         session.id(),
                         lock -> new BackendUnavailableException(
                                 "The session ended before the claim was sent; acquire again. name=" + lock.value()
                                         + " session=" + session.id(),
                                 null));
             } else if (client.isClosed() && !handle.isAnswered()) {
-                tell(handle, new LockOperation.Withdraw(operation.id()));
+                applyOrFail(handle, new LockOperation.Withdraw(operation.id()));
             }
         });
         return handle;
@@ -236,18 +236,18 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
         guard.post(() -> {
             ClaimHandle handle = handles.get(operation.id());
             if (handle != null && handle.admit(operation)) {
-                tell(handle, operation);
+                applyOrFail(handle, operation);
             }
         });
     }
 
     /** Submits an operation. A failure goes to the claim's owner, not to the thread that holds the mutex. */
-    private void tell(ClaimHandle handle, LockOperation operation) {
+    private void applyOrFail(ClaimHandle handle, LockOperation operation) {
         try {
-            take(handle.name(), operation);
+            applyOperation(handle.name(), operation);
         } catch (RuntimeException e) {
             LockException why = client.bugs().unavailable(operation.getClass().getSimpleName(), e);
-            if (handle.take(new ClaimUpdate.Failed(operation.id(), why))) {
+            if (handle.dispatch(new ClaimUpdate.Failed(operation.id(), why))) {
                 handles.remove(operation.id());
             }
         }
@@ -257,7 +257,7 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     public final void withdrawUnlessAnswered(ClaimHandle handle, boolean timeIsUp) {
         guarded(() -> {
             if (!handle.isAnswered()) {
-                take(handle.name(), new LockOperation.Withdraw(handle.id(), timeIsUp));
+                applyOperation(handle.name(), new LockOperation.Withdraw(handle.id(), timeIsUp));
             }
         });
         driveLater();

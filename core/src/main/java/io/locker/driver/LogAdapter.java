@@ -47,7 +47,7 @@ final class LogAdapter extends LockTableAdapter implements SessionObserver {
     private final TableSuspender suspender;
     private final LogParticipant participant;
     private final AtomicInteger discards = new AtomicInteger();
-    private final Map<Long, CompletableFuture<BackendResponse>> questions = new HashMap<>();
+    private final Map<Long, CompletableFuture<BackendResponse>> pendingRequests = new HashMap<>();
 
     LogAdapter(ClientContext client, LogBackend log, ParticipantSettings settings, TableSuspender suspender) {
         super(client);
@@ -63,12 +63,12 @@ final class LogAdapter extends LockTableAdapter implements SessionObserver {
     }
 
     @Override
-    void take(LockName name, LockOperation operation) {
+    void applyOperation(LockName name, LockOperation operation) {
         participant.want(name, operation, now());
     }
 
     @Override
-    void end(String session, Function<LockName, LockException> why) {
+    void endSession(String session, Function<LockName, LockException> why) {
         participant.sessionEnded(session, why);
     }
 
@@ -78,19 +78,19 @@ final class LogAdapter extends LockTableAdapter implements SessionObserver {
     }
 
     @Override
-    void handOnAnswers() {
+    void dispatchResponses() {
         for (Answer answer : participant.answers()) {
-            CompletableFuture<BackendResponse> question = questions.remove(answer.ticket());
-            if (question != null) {
-                question.complete(answer.seen());
+            CompletableFuture<BackendResponse> pending = pendingRequests.remove(answer.ticket());
+            if (pending != null) {
+                pending.complete(answer.seen());
             }
         }
     }
 
     @Override
-    void failQuestions(LockException why) {
-        questions.values().forEach(question -> question.complete(new BackendResponse.Failed(why)));
-        questions.clear();
+    void failPendingRequests(LockException why) {
+        pendingRequests.values().forEach(pending -> pending.complete(new BackendResponse.Failed(why)));
+        pendingRequests.clear();
     }
 
     @Override
@@ -111,13 +111,13 @@ final class LogAdapter extends LockTableAdapter implements SessionObserver {
 
     @Override
     void work() {
-        feed.pump(true, () -> false);
+        feed.runPendingIo(true, () -> false);
         drive(() -> false);
     }
 
     @Override
     public void drive(BooleanSupplier satisfied, BooleanSupplier late) {
-        feed.pump(false, late);
+        feed.runPendingIo(false, late);
         while (!satisfied.getAsBoolean() && !late.getAsBoolean()) {
             String entry = with(one -> isClosed() ? null : one.nextAppend(now()));
             if (entry == null) {
@@ -125,7 +125,7 @@ final class LogAdapter extends LockTableAdapter implements SessionObserver {
             }
             append(entry);
         }
-        rest();
+        scheduleNext();
     }
 
     private void append(String entry) {
@@ -166,18 +166,18 @@ final class LogAdapter extends LockTableAdapter implements SessionObserver {
     BackendResponse exchange(BackendRequest request, SessionDriver session, Duration timeout) {
         BackendResponse response = request instanceof BackendRequest.Heartbeat
                 ? heartbeat(request, timeout.toNanos())
-                : question(one -> one.ask(request));
-        return response != null ? response : new BackendResponse.Failed(tooLate());
+                : sendAndAwait(one -> one.ask(request));
+        return response != null ? response : new BackendResponse.Failed(deliveryTimeout());
     }
 
     /** A request that the participant has accepted, and the future of its response. */
-    private record Question(long ticket, CompletableFuture<BackendResponse> answer) {}
+    private record PendingRequest(long ticket, CompletableFuture<BackendResponse> answer) {}
 
     /**
      * Sends a request, and waits for at most the request timeout; returns null if no response arrived. Joining the log
      * takes several requests, so the timeout begins after them.
      */
-    private @Nullable BackendResponse question(ToLongFunction<LogParticipant> asks) {
+    private @Nullable BackendResponse sendAndAwait(ToLongFunction<LogParticipant> asks) {
         return suspender.<@Nullable BackendResponse>request(() -> awaitResponse(asks));
     }
 
@@ -187,10 +187,10 @@ final class LogAdapter extends LockTableAdapter implements SessionObserver {
         long timeout = client().requestTimeout().toNanos();
         while (true) {
             int before = discards.get();
-            Question question = submit(asks);
-            drive(question.answer::isDone, joins ? () -> false : deadline::isTooLateToSend);
-            boolean answered = (joins ? client().deadline() : deadline).await(question.answer);
-            BackendResponse response = conclude(question, answered, deadline.at(), timeout);
+            PendingRequest pending = submit(asks);
+            drive(pending.answer::isDone, joins ? () -> false : deadline::isTooLateToSend);
+            boolean answered = (joins ? client().deadline() : deadline).await(pending.answer);
+            BackendResponse response = endWait(pending, answered, deadline.at(), timeout);
             // A heartbeat with a shorter timeout may have discarded the connection. That must not cut this wait short.
             if (!(response instanceof BackendResponse.Failed failed)
                     || discards.get() == before
@@ -205,31 +205,31 @@ final class LogAdapter extends LockTableAdapter implements SessionObserver {
     /** Leaves the I/O to another thread, so that this one can abort that I/O at the deadline. */
     private @Nullable BackendResponse heartbeat(BackendRequest request, long timeout) {
         long deadline = now() + timeout;
-        Question question = submit(one -> one.ask(request));
-        client().threads().heartbeat(() -> drive(question.answer::isDone));
-        return conclude(question, awaitHeartbeat(question.answer, deadline, timeout), deadline, timeout);
+        PendingRequest pending = submit(one -> one.ask(request));
+        client().threads().heartbeat(() -> drive(pending.answer::isDone));
+        return endWait(pending, awaitHeartbeat(pending.answer, deadline, timeout), deadline, timeout);
     }
 
-    private Question submit(ToLongFunction<LogParticipant> asks) {
+    private PendingRequest submit(ToLongFunction<LogParticipant> asks) {
         return with(one -> {
             one.restartIfStopped(now());
-            Question question = new Question(asks.applyAsLong(one), new CompletableFuture<>());
-            questions.put(question.ticket, question.answer);
-            return question;
+            PendingRequest pending = new PendingRequest(asks.applyAsLong(one), new CompletableFuture<>());
+            pendingRequests.put(pending.ticket, pending.answer);
+            return pending;
         });
     }
 
     /** Ends the wait for a response, and discards silent connections if it has timed out. */
-    private @Nullable BackendResponse conclude(Question question, boolean answered, long deadline, long timeout) {
-        if (!answered || (question.answer.join() instanceof BackendResponse.Failed && now() - deadline >= 0)) {
+    private @Nullable BackendResponse endWait(PendingRequest pending, boolean answered, long deadline, long timeout) {
+        if (!answered || (pending.answer.join() instanceof BackendResponse.Failed && now() - deadline >= 0)) {
             discardSilentConnections(Duration.ofNanos(timeout / 2));
         }
         if (answered) {
-            return question.answer.join();
+            return pending.answer.join();
         }
         boolean unsent = with(one -> {
-            questions.remove(question.ticket);
-            return !one.abandon(question.ticket);
+            pendingRequests.remove(pending.ticket);
+            return !one.abandon(pending.ticket);
         });
         return unsent ? new BackendResponse.Failed(notReady()) : null;
     }
@@ -251,7 +251,7 @@ final class LogAdapter extends LockTableAdapter implements SessionObserver {
                 null);
     }
 
-    private static OutcomeUnknownException tooLate() {
+    private static OutcomeUnknownException deliveryTimeout() {
         return new OutcomeUnknownException("The log did not deliver the entry in time.", null);
     }
 
@@ -288,7 +288,7 @@ final class LogAdapter extends LockTableAdapter implements SessionObserver {
 
     /** Waits until this participant has applied all entries that were in the log at the time of the call. */
     private void catchUp() {
-        BackendResponse response = question(LogParticipant::read);
+        BackendResponse response = sendAndAwait(LogParticipant::read);
         if (response == null) {
             throw with(LogParticipant::progress).phase() == LogParticipant.Phase.SERVING
                     ? new BackendUnavailableException("The log did not deliver the entry in time.", null)

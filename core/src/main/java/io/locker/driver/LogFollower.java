@@ -60,7 +60,7 @@ final class LogFollower {
      * Performs the log I/O other than appends on this thread, until {@code late} returns true. Saves snapshots only if
      * {@code saves} is true.
      */
-    void pump(boolean saves, BooleanSupplier late) {
+    void runPendingIo(boolean saves, BooleanSupplier late) {
         while (!late.getAsBoolean()) {
             ReplicaIoRequest task = adapter.with(participant -> participant.nextTask(saves, adapter.now()));
             if (task == null) {
@@ -76,7 +76,7 @@ final class LogFollower {
                 follow(follow.from());
             } else if (task instanceof SaveSnapshot save) {
                 log.save(save.snapshot());
-                tell(LogParticipant::saved);
+                withParticipant(LogParticipant::saved);
             } else {
                 load((LoadSnapshot) task);
             }
@@ -90,12 +90,12 @@ final class LogFollower {
     private void load(LoadSnapshot task) {
         endDelivery();
         if (task.resumeAt() > 0 && log.canResumeAt(task.resumeAt()) && log.madeAt() == task.madeAt()) {
-            tell(participant -> participant.loaded(Optional.empty(), task.madeAt(), adapter.now()));
+            withParticipant(participant -> participant.loaded(Optional.empty(), task.madeAt(), adapter.now()));
             return;
         }
         Optional<Snapshot> newest = log.newest();
         long madeAt = log.madeAt();
-        tell(participant -> participant.loaded(newest, madeAt, adapter.now()));
+        withParticipant(participant -> participant.loaded(newest, madeAt, adapter.now()));
     }
 
     private void failed(ReplicaIoRequest task, LockException why) {
@@ -107,7 +107,7 @@ final class LogFollower {
                             : "The client cannot read the log.",
                     why);
         }
-        tell(participant -> participant.taskFailed(why, adapter.now()));
+        withParticipant(participant -> participant.taskFailed(why, adapter.now()));
     }
 
     /** An action on the participant that has no result. */
@@ -115,7 +115,7 @@ final class LogFollower {
         void on(LogParticipant participant);
     }
 
-    private void tell(ParticipantAction act) {
+    private void withParticipant(ParticipantAction act) {
         adapter.with(participant -> {
             act.on(participant);
             return participant;
@@ -134,7 +134,7 @@ final class LogFollower {
             guard.unlock();
         }
         hasFollowed = true;
-        tell(LogParticipant::followed);
+        withParticipant(LogParticipant::followed);
     }
 
     void endDelivery() {
@@ -156,8 +156,8 @@ final class LogFollower {
         @Override
         public void entry(Entry entry) {
             hasReceivedEntry = true;
-            tell(participant -> participant.onEntry(entry, adapter.now()));
-            adapter.rest();
+            withParticipant(participant -> participant.onEntry(entry, adapter.now()));
+            adapter.scheduleNext();
             report(adapter.with(LogParticipant::progress));
         }
 
@@ -167,8 +167,8 @@ final class LogFollower {
                 Throwable bug = Objects.requireNonNull(marker.getCause());
                 adapter.recordFailure(adapter.client().bugs().unavailable("Deliver", bug));
             }
-            tell(participant -> participant.unfollowed(adapter.now()));
-            adapter.rest();
+            withParticipant(participant -> participant.unfollowed(adapter.now()));
+            adapter.scheduleNext();
         }
     }
 

@@ -56,7 +56,7 @@ final class ServiceAdapter extends LockTableAdapter {
     private final ServiceConnector service;
     private final ServiceClient serviceClient;
     private final TableSuspender suspender;
-    private final Map<Long, CompletableFuture<Response>> questions = new HashMap<>();
+    private final Map<Long, CompletableFuture<Response>> pendingRequests = new HashMap<>();
     private final Map<String, SessionDriver> sessions = new HashMap<>();
     private @Nullable ConnectionListener present;
     private boolean sending;
@@ -76,12 +76,12 @@ final class ServiceAdapter extends LockTableAdapter {
     }
 
     @Override
-    void take(LockName name, LockOperation operation) {
+    void applyOperation(LockName name, LockOperation operation) {
         serviceClient.want(name, operation, now());
     }
 
     @Override
-    void end(String session, Function<LockName, LockException> why) {
+    void endSession(String session, Function<LockName, LockException> why) {
         sessions.remove(session);
         serviceClient.sessionEnded(session, why);
     }
@@ -92,19 +92,19 @@ final class ServiceAdapter extends LockTableAdapter {
     }
 
     @Override
-    void handOnAnswers() {
+    void dispatchResponses() {
         for (AnsweredQuestion told : serviceClient.answers()) {
-            CompletableFuture<Response> question = questions.remove(told.ticket());
-            if (question != null) {
-                question.complete(told.word());
+            CompletableFuture<Response> pending = pendingRequests.remove(told.ticket());
+            if (pending != null) {
+                pending.complete(told.word());
             }
         }
     }
 
     @Override
-    void failQuestions(LockException why) {
-        questions.values().forEach(question -> question.complete(new Failed(0, why)));
-        questions.clear();
+    void failPendingRequests(LockException why) {
+        pendingRequests.values().forEach(pending -> pending.complete(new Failed(0, why)));
+        pendingRequests.clear();
     }
 
     @Override
@@ -126,7 +126,7 @@ final class ServiceAdapter extends LockTableAdapter {
 
     @Override
     void work() {
-        hangUpIf(() -> serviceClient.isSilent(now()));
+        failConnectionIf(() -> serviceClient.isSilent(now()));
         connect();
         send();
     }
@@ -164,7 +164,7 @@ final class ServiceAdapter extends LockTableAdapter {
                 driveLater();
             }
         }
-        rest();
+        scheduleNext();
     }
 
     /** Sends until nothing is left or the limit of rounds is reached; returns the number of rounds. */
@@ -180,7 +180,7 @@ final class ServiceAdapter extends LockTableAdapter {
             } catch (RuntimeException | Error e) {
                 ServiceConnector.ServiceConnection used = batch.connection();
                 LockException bug = client().bugs().unknownOutcome("Send", e);
-                hangUpIf(() -> present != null && used.equals(present.connection), () -> bug);
+                failConnectionIf(() -> present != null && used.equals(present.connection), () -> bug);
             } finally {
                 boolean more = goesOn;
                 batch = guarded(() -> {
@@ -220,10 +220,10 @@ final class ServiceAdapter extends LockTableAdapter {
             ended(client().bugs().unavailable("Connect", e));
             return;
         }
-        if (!guarded(() -> begins(listener, connection))) {
+        if (!guarded(() -> adoptConnection(listener, connection))) {
             connection.close();
         }
-        rest();
+        scheduleNext();
     }
 
     private void ended(LockException why) {
@@ -232,10 +232,10 @@ final class ServiceAdapter extends LockTableAdapter {
         guarded(() -> {
             serviceClient.ended(why, now());
         });
-        rest();
+        scheduleNext();
     }
 
-    private boolean begins(ConnectionListener listener, ServiceConnector.ServiceConnection connection) {
+    private boolean adoptConnection(ConnectionListener listener, ServiceConnector.ServiceConnection connection) {
         LockException over = listener.over;
         if (isClosed() || over != null) {
             serviceClient.ended(
@@ -249,11 +249,11 @@ final class ServiceAdapter extends LockTableAdapter {
     }
 
     /** Closes a connection on which answers are missing. */
-    private void hangUpIf(BooleanSupplier isSilent) {
-        hangUpIf(isSilent, () -> new OutcomeUnknownException("The lock server did not respond in time.", null));
+    private void failConnectionIf(BooleanSupplier isSilent) {
+        failConnectionIf(isSilent, () -> new OutcomeUnknownException("The lock server did not respond in time.", null));
     }
 
-    private void hangUpIf(BooleanSupplier isBroken, Supplier<LockException> reason) {
+    private void failConnectionIf(BooleanSupplier isBroken, Supplier<LockException> reason) {
         ConnectionListener silent = guarded(() -> {
             ConnectionListener listener = present;
             if (listener == null || !isBroken.getAsBoolean()) {
@@ -267,7 +267,7 @@ final class ServiceAdapter extends LockTableAdapter {
         });
         if (silent != null) {
             silent.close();
-            rest();
+            scheduleNext();
         }
     }
 
@@ -310,7 +310,7 @@ final class ServiceAdapter extends LockTableAdapter {
                     serviceClient.ended(why, now());
                 }
             });
-            rest();
+            scheduleNext();
         }
 
         void close() {
@@ -349,9 +349,9 @@ final class ServiceAdapter extends LockTableAdapter {
         }
         boolean heartbeat = request instanceof BackendRequest.Heartbeat;
         BackendResponse response =
-                ServiceMessageTranslator.seen(request, question(one -> one.ask(request), timeout, heartbeat));
+                ServiceMessageTranslator.seen(request, sendAndAwait(one -> one.ask(request), timeout, heartbeat));
         if (heartbeat && response instanceof BackendResponse.Failed) {
-            hangUpIf(() -> serviceClient.isUnansweredSince(now() - timeout.toNanos() / 2));
+            failConnectionIf(() -> serviceClient.isUnansweredSince(now() - timeout.toNanos() / 2));
         }
         if (request instanceof BackendRequest.OpenSession
                 && response instanceof BackendResponse.Failed failed
@@ -362,11 +362,11 @@ final class ServiceAdapter extends LockTableAdapter {
     }
 
     /** Sends a request, and waits for the response. */
-    private Response question(ToLongFunction<ServiceClient> asks, Duration atMost) {
-        return question(asks, atMost, false);
+    private Response sendAndAwait(ToLongFunction<ServiceClient> asks, Duration atMost) {
+        return sendAndAwait(asks, atMost, false);
     }
 
-    private Response question(ToLongFunction<ServiceClient> asks, Duration atMost, boolean heartbeat) {
+    private Response sendAndAwait(ToLongFunction<ServiceClient> asks, Duration atMost, boolean heartbeat) {
         return suspender.request(() -> awaitResponse(asks, atMost, heartbeat));
     }
 
@@ -375,7 +375,7 @@ final class ServiceAdapter extends LockTableAdapter {
         long giveUpAt = now() + atMost.toNanos();
         long ticket = guarded(() -> {
             long drawn = asks.applyAsLong(serviceClient);
-            questions.put(drawn, answer);
+            pendingRequests.put(drawn, answer);
             return drawn;
         });
         connect();
@@ -387,7 +387,7 @@ final class ServiceAdapter extends LockTableAdapter {
             return answer.join();
         }
         boolean maybeDone = guarded(() -> {
-            questions.remove(ticket);
+            pendingRequests.remove(ticket);
             return serviceClient.abandon(ticket);
         });
         return new Failed(
@@ -409,7 +409,7 @@ final class ServiceAdapter extends LockTableAdapter {
             return null;
         }
         Duration limit = client().requestTimeout();
-        Response answer = question(one -> one.look(name), limit.compareTo(EXPLANATION) < 0 ? limit : EXPLANATION);
+        Response answer = sendAndAwait(one -> one.look(name), limit.compareTo(EXPLANATION) < 0 ? limit : EXPLANATION);
         if (answer instanceof LockInspected looked) {
             return looked;
         }
@@ -433,7 +433,7 @@ final class ServiceAdapter extends LockTableAdapter {
 
     @Override
     public List<Claim> waitingWork(ClaimHandle holder) {
-        LockInspected looked = look(holder.name());
+        LockInspected looked = inspectLock(holder.name());
         return guarded(() -> serviceClient.waitingWork(holder.name(), looked));
     }
 
@@ -450,18 +450,18 @@ final class ServiceAdapter extends LockTableAdapter {
 
     @Override
     public LockInfo inspect(LockName name) {
-        return info(name, look(name));
+        return info(name, inspectLock(name));
     }
 
-    private LockInspected look(LockName name) {
-        Response answer = question(one -> one.look(name), client().requestTimeout());
+    private LockInspected inspectLock(LockName name) {
+        Response answer = sendAndAwait(one -> one.look(name), client().requestTimeout());
         if (answer instanceof LockInspected looked) {
             return looked;
         }
-        throw noAnswer(answer);
+        throw failureOf(answer);
     }
 
-    private static LockException noAnswer(Response answer) {
+    private static LockException failureOf(Response answer) {
         LockException why = answer instanceof Failed failed ? failed.why() : null;
         if (why instanceof BackendUnavailableException || why instanceof NotPermittedException) {
             return why;
@@ -477,11 +477,11 @@ final class ServiceAdapter extends LockTableAdapter {
 
     @Override
     public List<LockName> names(String prefix, String after, int limit) {
-        Response answer = question(one -> one.list(prefix, after, limit), client().requestTimeout());
+        Response answer = sendAndAwait(one -> one.list(prefix, after, limit), client().requestTimeout());
         if (answer instanceof NamesListed listed) {
             return listed.names();
         }
-        throw noAnswer(answer);
+        throw failureOf(answer);
     }
 
     @Override

@@ -31,8 +31,8 @@ public final class SessionDriver {
     private final Set<HoldListener> holds = ConcurrentHashMap.newKeySet();
     private final AtomicLong claims = new AtomicLong();
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
-    private final AtomicBoolean noticing = new AtomicBoolean();
-    private final AtomicBoolean lossTold = new AtomicBoolean();
+    private final AtomicBoolean checkScheduled = new AtomicBoolean();
+    private final AtomicBoolean lossReported = new AtomicBoolean();
     private boolean busy;
     private TimeSource.@Nullable Timer timer;
     private volatile @Nullable LockException lastFailure;
@@ -83,8 +83,8 @@ public final class SessionDriver {
         return phase == Phase.ALIVE && deadline - time.nanos() > 0;
     }
 
-    boolean isLossTold() {
-        return lossTold.get();
+    boolean isLossReported() {
+        return lossReported.get();
     }
 
     /** Ensures that the backend has recorded the session, on the caller's thread. */
@@ -167,7 +167,7 @@ public final class SessionDriver {
     }
 
     /** Returns the reason for the loss if the deadline has passed, even if it is not yet reported; otherwise null. */
-    public Loss.@Nullable Reason overdue() {
+    public Loss.@Nullable Reason lossReason() {
         locked(() -> lifecycle.checkDeadline(time.nanos()));
         return phase == Phase.LOST ? lifecycle.lostBy() : null; // the reason never changes after the loss
     }
@@ -178,21 +178,21 @@ public final class SessionDriver {
             lifecycle.endedAtBackend(time.nanos());
             reschedule();
         });
-        tellLoss();
+        reportLoss();
     }
 
     /** Checks now whether the deadline has passed, without waiting for the timer. */
-    public void notice() {
-        if (noticing.getAndSet(true)) {
+    public void triggerDeadlineCheck() {
+        if (checkScheduled.getAndSet(true)) {
             return; // a loop over isValid() must not start a thread each time
         }
         try {
             client.threads().heartbeat(() -> {
-                noticing.set(false);
+                checkScheduled.set(false);
                 drive();
             });
         } catch (RuntimeException | Error noThread) {
-            noticing.set(false);
+            checkScheduled.set(false);
             throw noThread;
         }
     }
@@ -202,23 +202,23 @@ public final class SessionDriver {
      * session leaves the heartbeats to the timer: on a slow backend one is always due, and it would never return.
      */
     private void drive() {
-        BackendRequest request = take();
+        BackendRequest request = nextRequest();
         while (request != null) {
-            tellLoss(); // closing a lost session may hang, and its holders must not wait for that
+            reportLoss(); // closing a lost session may hang, and its holders must not wait for that
             BackendResponse response = adapter.send(request, this);
-            put(response);
+            onResponse(response);
             if (response instanceof BackendResponse.Failed failed) {
                 outages.failed(failed.why());
             } else {
                 outages.succeeded();
             }
             boolean opened = request instanceof BackendRequest.OpenSession && phase == Phase.ALIVE;
-            request = opened || response instanceof BackendResponse.Failed ? null : take();
+            request = opened || response instanceof BackendResponse.Failed ? null : nextRequest();
         }
-        tellLoss();
+        reportLoss();
     }
 
-    private @Nullable BackendRequest take() {
+    private @Nullable BackendRequest nextRequest() {
         mutex.lock();
         try {
             BackendRequest request = lifecycle.next(time.nanos());
@@ -230,7 +230,7 @@ public final class SessionDriver {
         }
     }
 
-    private void put(BackendResponse response) {
+    private void onResponse(BackendResponse response) {
         locked(() -> {
             busy = false;
             if (response instanceof BackendResponse.Failed failed) {
@@ -264,20 +264,20 @@ public final class SessionDriver {
         try {
             hangs = busy;
             if (hangs) {
-                BackendRequest unused = take(); // none while one is under way, and the mutex keeps it so
+                BackendRequest unused = nextRequest(); // none while one is under way, and the mutex keeps it so
             }
         } finally {
             mutex.unlock();
         }
         if (hangs) {
-            tellLoss();
+            reportLoss();
         } else {
-            notice();
+            triggerDeadlineCheck();
         }
     }
 
-    private void tellLoss() {
-        if (phase != Phase.LOST || lossTold.getAndSet(true)) {
+    private void reportLoss() {
+        if (phase != Phase.LOST || lossReported.getAndSet(true)) {
             return;
         }
         String detail = lastFailure == null ? "" : String.valueOf(lastFailure.getMessage());
@@ -302,7 +302,7 @@ public final class SessionDriver {
     public void close(CallDeadline closeBy) {
         markClosed();
         if (closeBy.isTooLateToSend()) {
-            notice();
+            triggerDeadlineCheck();
         } else {
             drive();
         }

@@ -97,10 +97,10 @@ public final class SessionPool {
                 throw new IllegalStateException("The client is closed.");
             }
             SessionDriver present = byUse.get(use);
-            if (present != null && present.overdue() == null && !present.isOver()) {
+            if (present != null && present.lossReason() == null && !present.isOver()) {
                 return markUsed(use, present);
             }
-            replaced.removeIf(SessionDriver::isLossTold);
+            replaced.removeIf(SessionDriver::isLossReported);
             for (Iterator<SessionDriver> each = byUse.values().iterator(); each.hasNext(); ) {
                 if (retireIfOver(each.next())) {
                     each.remove();
@@ -189,7 +189,7 @@ public final class SessionPool {
 
     @GuardedBy("guard")
     private boolean retireIfOver(SessionDriver session) {
-        if (session.overdue() == null) {
+        if (session.lossReason() == null) {
             return session.isOver();
         }
         replaced.add(session);
@@ -246,7 +246,7 @@ public final class SessionPool {
             if (idleCheck != null) {
                 idleCheck.cancel();
             }
-            replaced.removeIf(SessionDriver::isLossTold);
+            replaced.removeIf(SessionDriver::isLossReported);
             return Stream.concat(replaced.stream(), byUse.values().stream()).toList();
         } finally {
             guard.unlock();

@@ -330,7 +330,7 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
         sessions.remove(session);
     }
 
-    void tidy(LockName name) {
+    void removeDeadClaims(LockName name) {
         driver(name).removeDeadClaims();
     }
 

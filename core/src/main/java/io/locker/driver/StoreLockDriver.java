@@ -339,7 +339,7 @@ final class StoreLockDriver implements ClaimDriver {
     private void dispatchUpdates() {
         for (ClaimUpdate update : lockClient.updates()) {
             ClaimHandle handle = handles.get(update.id());
-            if (handle != null && handle.take(update)) {
+            if (handle != null && handle.dispatch(update)) {
                 handles.remove(update.id());
             }
         }

@@ -242,7 +242,7 @@ public final class ClientHold implements Hold {
         if (invalid.phase() == Phase.HELD && invalid.isOver(time.nanos())) {
             onMaxHoldReached();
         } else if (invalid.phase() == Phase.HELD) {
-            session.notice();
+            session.triggerDeadlineCheck();
         }
     }
 
@@ -277,7 +277,7 @@ public final class ClientHold implements Hold {
     }
 
     private Loss.Reason sessionLossOr(Loss.Reason reason) {
-        return Objects.requireNonNullElse(session.overdue(), reason);
+        return Objects.requireNonNullElse(session.lossReason(), reason);
     }
 
     // Callbacks and changes.
