@@ -181,7 +181,7 @@ public final class LockerServer implements AutoCloseable {
                 raft(config), beginning.position().index(), beginning.position().term(), beginning.image());
     }
 
-    static long timeOfDay() {
+    private static long timeOfDay() {
         return TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
     }
 

@@ -20,7 +20,6 @@ final class Shell {
     TestProcess.Result run(Duration atMost, List<String> command) {
         return TestProcess.command(command)
                 .directory(directory)
-                .environment("LOCKER_SERVER_WARM_UP", "false") // it would only cost the build time
                 .environment(variables -> variables.putAll(environment))
                 .run(atMost);
     }

@@ -5,10 +5,8 @@ import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.server.LockerServer;
 import io.locker.server.SecurityConfig;
 import io.locker.server.ServerConfig;
-import io.locker.server.WarmUp;
 import io.locker.server.http.HttpLimits;
 import io.locker.server.log.LogException;
-import io.locker.spi.TimeSource;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
@@ -29,8 +27,6 @@ public final class ServerMain {
     static final int MISCONFIGURED = 78;
     /** Short enough that the node exits before a service manager kills it. */
     private static final Duration STOPS_WITHIN = Duration.ofSeconds(12);
-    /** Measured from the start of the program, which must be ready within three seconds. */
-    private static final Duration WARM_UP_AWAITED = Duration.ofMillis(2_700);
 
     private static final System.Logger LOG = System.getLogger(ServerMain.class.getName());
     private static final System.Logger HOLDS = System.getLogger("io.locker.holds");
@@ -63,7 +59,6 @@ public final class ServerMain {
             return RestoreCommand.run(args.subList(1, args.size()), environment, out);
         }
         boolean checksOnly = !args.isEmpty() && args.get(0).equals("check");
-        long readyBy = TimeSource.system().nanos() + WARM_UP_AWAITED.toNanos();
         ServerConfig config;
         ServerConfig unqualified;
         Launch launch;
@@ -74,12 +69,11 @@ public final class ServerMain {
             ServerConfigReader reader = new ServerConfigReader(settings, environment);
             config = reader.config();
             unqualified = reader.unqualifiedConfig();
+            boolean unused = settings.isOn(Setting.WARM_UP); // refuses a value that is neither true nor false
             launch = new Launch(
                     reader.httpLimits(),
                     new SecurityConfigReader(settings).security(),
-                    settings.isOn(Setting.WARM_UP),
-                    settings.isOn(Setting.LOG_HOLDS),
-                    readyBy);
+                    settings.isOn(Setting.LOG_HOLDS));
         } catch (SettingException e) {
             return end(MISCONFIGURED, e);
         }
@@ -100,8 +94,7 @@ public final class ServerMain {
     }
 
     /** The settings that do not depend on the node's name. */
-    private record Launch(
-            HttpLimits httpLimits, SecurityConfig security, boolean warmUp, boolean logHolds, long readyBy) {}
+    private record Launch(HttpLimits httpLimits, SecurityConfig security, boolean logHolds) {}
 
     /** Runs a node until it fails, and returns the cause; returns empty if it must run under its unqualified name. */
     private static Optional<LogException> runNode(ServerConfig config, Launch launch, PrintStream out) {
@@ -110,10 +103,6 @@ public final class ServerMain {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server::close, STOPS_WITHIN), "locker-stop"));
             if (launch.logHolds()) {
                 server.logHolds(line -> HOLDS.log(System.Logger.Level.INFO, line));
-            }
-            if (launch.warmUp()) {
-                // The node is already serving, and a warm-up that takes longer continues in the background.
-                boolean unused = TimeSource.system().await(launch.readyBy(), WarmUp.start(TimeSource.system()));
             }
             return serve(server, config, out);
         }

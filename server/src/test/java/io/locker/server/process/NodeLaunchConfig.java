@@ -70,9 +70,6 @@ record NodeLaunchConfig(
         command.addAll(List.of("--grpc-port", Integer.toString(self.grpcPort())));
         command.addAll(List.of("--http-port", Integer.toString(self.httpPort())));
         command.add("--nodes=" + nodes.stream().map(NodeAddress::toString).collect(Collectors.joining(",")));
-        if (options.stream().noneMatch(option -> option.startsWith("--warm-up="))) {
-            command.add("--warm-up=false");
-        }
         command.addAll(options);
         return command;
     }
