@@ -91,8 +91,8 @@ spec:
             failureThreshold: 6
           # The heap may take 60% of the limit. RocksDB, the collector and the JVM itself need the rest.
           resources:
-            requests: {cpu: 500m, memory: 1536Mi}
-            limits: {memory: 1536Mi}
+            requests: {cpu: 500m, memory: 1Gi}
+            limits: {memory: 1Gi}
           volumeMounts:
             - {name: data, mountPath: /data}
   volumeClaimTemplates:

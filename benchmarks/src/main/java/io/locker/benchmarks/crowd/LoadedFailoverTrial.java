@@ -23,7 +23,7 @@ public final class LoadedFailoverTrial implements Trial {
 
     /** Reads the settings. */
     public LoadedFailoverTrial(Settings settings) {
-        javaOptions.add("-XX:MaxRAM=" + settings.text("memory", "1536m"));
+        javaOptions.add("-XX:MaxRAM=" + settings.text("memory", "1g"));
         javaOptions.add("-XX:MaxRAMPercentage=60"); // as in the Dockerfile
         javaOptions.add("-XX:+Use"
                 + settings.choices("collector", "G1", List.of("G1", "Serial")).get(0) + "GC");
