@@ -155,6 +155,12 @@ final class EtcdClient implements AutoCloseable {
         }
     }
 
+    /** Sends a request once, to the given member and no other. */
+    <Q extends Message, R extends Message> R callMember(HostAddress member, MethodDescriptor<Q, R> method, Q request)
+            throws EtcdException {
+        return transport.call(new Target(member, token(deadline())), method, request, deadline());
+    }
+
     /** Executes a transaction at most once; throws BackendUnavailableException or OutcomeUnknownException. */
     TxnResponse commit(TxnRequest txn, long deadline) {
         try {

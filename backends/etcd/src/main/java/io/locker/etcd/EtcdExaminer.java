@@ -21,6 +21,7 @@ final class EtcdExaminer {
 
     static void examine(OpenRequest request, Checkup checkup) {
         checkup.claim(Question.MEMBER_LOSS, Question.SPACE);
+        checkup.notExamined(Question.SPACE, "The disks, and members outside the address, were not examined.");
         EtcdAddress address = EtcdAddress.of(request.uri(), PasswordSource.of(request));
         if (address.tls() != null) {
             new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
@@ -28,7 +29,7 @@ final class EtcdExaminer {
         }
         try (EtcdClient client = EtcdClient.connect(address, request.requestTimeout(), request.time())) {
             checkup.sound(Check.CONNECTION, "A member accepts the login.");
-            new EtcdMembers(address, request).examine(client, checkup);
+            new EtcdMembers(address, request, client, checkup).examine();
             checkup.notChecked(
                     Check.DURABILITY,
                     "etcd syncs writes to disk unless it runs with --unsafe-no-fsync, which a client cannot detect.");

@@ -39,6 +39,8 @@ final class EtcdException extends Exception {
     private record Meaning(String pattern, Kind kind, String sentence) {}
 
     private static final int MAX_DETAIL = 200;
+    private static final String LEARNER = "not supported for learner";
+    private static final String OPERATION_LIMIT = "too many operations";
     private static final String NOT_ETCD =
             "The server does not offer the gRPC API or the JSON gateway of etcd 3.4 or later; check the port.";
 
@@ -50,10 +52,7 @@ final class EtcdException extends Exception {
             new Meaning(
                     "no leader", Kind.NOT_ACCEPTED, "The etcd cluster has no leader; check for members that are down."),
             new Meaning("too many requests", Kind.NOT_ACCEPTED, "The etcd cluster is overloaded."),
-            new Meaning(
-                    "not supported for learner",
-                    Kind.NOT_ACCEPTED,
-                    "The etcd member is a learner and cannot serve the request."),
+            new Meaning(LEARNER, Kind.NOT_ACCEPTED, "The etcd member is a learner and cannot serve the request."),
             new Meaning(
                     "invalid auth token|revision of auth store is old",
                     Kind.UNAUTHENTICATED,
@@ -76,7 +75,7 @@ final class EtcdException extends Exception {
                     Kind.REFUSED,
                     "The request is larger than etcd allows (--max-request-bytes)."),
             new Meaning(
-                    "too many operations",
+                    OPERATION_LIMIT,
                     Kind.REFUSED,
                     "The transaction has more operations than etcd allows (--max-txn-ops)."),
             new Meaning(
@@ -163,6 +162,14 @@ final class EtcdException extends Exception {
     /** Returns whether the server does not offer the protocol of the request, and so has changed nothing. */
     boolean isWrongProtocol() {
         return sentence.equals(NOT_ETCD);
+    }
+
+    boolean isFromLearner() {
+        return detail.contains(LEARNER);
+    }
+
+    boolean isOverOperationLimit() {
+        return detail.contains(OPERATION_LIMIT);
     }
 
     boolean mayHaveWritten() {

@@ -3,40 +3,109 @@ package io.locker.etcd;
 import io.locker.api.LockException;
 import io.locker.etcd.proto.Member;
 import io.locker.etcd.proto.MemberListRequest;
-import io.locker.internal.hosts.SilentHosts;
+import io.locker.etcd.proto.TxnRequest;
+import io.locker.etcd.proto.TxnResponse;
+import io.locker.internal.hosts.HostAddress;
+import io.locker.internal.hosts.Voters;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
+import io.locker.spi.Guarantee;
 import io.locker.spi.HostPort;
-import java.net.URI;
+import io.locker.spi.Question;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Finds the members of a cluster that are down. It contacts only the hosts of the address, because the URLs that
+ * Finds the members of a cluster that can serve. It contacts only the hosts of the address, because the URLs that
  * members advertise may belong to another network. The metrics of those hosts show which other members are connected.
  */
 final class EtcdMembers {
     private static final Pattern RUNNING = Pattern.compile(
             "(?m)^etcd_(?:server_id\\{server_id|network_active_peers\\{.*Remote)=\"([0-9a-f]{1,16})\"} [1-9]");
 
+    /** The default of --max-txn-ops, on which clients rely. */
+    private static final int TXN_OPERATIONS = 128;
+
     private final EtcdAddress address;
     private final OpenRequest request;
-    private final Set<Long> running = new HashSet<>();
+    private final EtcdClient client;
+    private final Checkup checkup;
 
-    EtcdMembers(EtcdAddress address, OpenRequest request) {
+    /** The members that have confirmed a read at a host of the address. */
+    private final Set<Long> addressed = new HashSet<>();
+
+    /** The members that appear in the metrics. */
+    private final Set<Long> connected = new HashSet<>();
+
+    EtcdMembers(EtcdAddress address, OpenRequest request, EtcdClient client, Checkup checkup) {
         this.address = address;
         this.request = request;
+        this.client = client;
+        this.checkup = checkup;
     }
 
-    void examine(EtcdClient client, Checkup checkup) {
-        List<String> down = silentHosts();
-        if (!down.isEmpty()) {
-            checkup.membersDown(down);
-            return;
+    void examine() {
+        List<String> down = new ArrayList<>();
+        for (HostPort host : address.members()) {
+            boolean answers = false;
+            for (HostAddress member : HostAddress.lookUp(host)) {
+                answers |= examineMember(member);
+            }
+            if (!answers) {
+                down.add(host.toString());
+            }
         }
+        if (down.isEmpty()) {
+            examineVoters();
+        } else {
+            checkup.membersDown(down);
+        }
+    }
+
+    /**
+     * Returns whether a member answers. One that lags, or is cut off from the majority, still reports its status, but
+     * confirms no read. A learner answers, but serves no client.
+     */
+    private boolean examineMember(HostAddress member) {
+        EtcdRequests.KeyRange key = EtcdRequests.KeyRange.only(address.prefix() + "/");
+        try {
+            addressed.add(client.callMember(member, EtcdMethods.RANGE, EtcdRequests.range(key))
+                    .getHeader()
+                    .getMemberId());
+        } catch (EtcdException e) {
+            return e.isFromLearner();
+        }
+        examineOperationLimit(member, key);
+        return true;
+    }
+
+    /** Each member has its own limit, which also applies to the branch of a transaction that does not run. */
+    private void examineOperationLimit(HostAddress member, EtcdRequests.KeyRange key) {
+        TxnRequest largest =
+                EtcdRequests.txn(List.of(), List.of(), Collections.nCopies(TXN_OPERATIONS, EtcdRequests.get(key)));
+        String fields = " server=" + member + " operations=" + TXN_OPERATIONS;
+        try {
+            TxnResponse unused = client.callMember(member, EtcdMethods.TXN, largest);
+        } catch (EtcdException e) {
+            if (e.isOverOperationLimit()) {
+                checkup.finding(
+                        Check.CAPACITY,
+                        "The member's --max-txn-ops is too low for the transactions of a contended lock." + fields,
+                        Guarantee.PROGRESS,
+                        "Set --max-txn-ops to at least " + TXN_OPERATIONS + " on every member.");
+            } else {
+                checkup.notChecked(
+                        Check.CAPACITY, "The test of --max-txn-ops failed." + fields + " detail=" + e.getMessage());
+            }
+        }
+    }
+
+    private void examineVoters() {
         List<Member> members;
         try {
             members = client.callIdempotent(
@@ -46,44 +115,21 @@ final class EtcdMembers {
             checkup.notChecked(Check.REPLICATION, "etcd did not list its members. detail=" + e.getMessage());
             return;
         }
-        if (!members.isEmpty() && (unseen(members).isEmpty() || readPeers())) {
-            checkup.majority(
-                    (int) members.stream()
-                            .filter(member -> !member.getLearner())
-                            .count(),
-                    unseen(members));
-        } else {
+        List<Member> voters =
+                members.stream().filter(member -> !member.getLearner()).toList();
+        List<String> others = unseen(voters);
+        if (voters.isEmpty() || (!others.isEmpty() && !readPeers())) {
             checkup.notChecked(
                     Check.REPLICATION,
-                    "Without /metrics, only the members in the address can be checked. others=" + unseen(members));
+                    "Without /metrics, only the members in the address can be checked. others=" + others);
+            return;
         }
-    }
-
-    /** Tries the ports first, because a client retries a closed one until its request times out. */
-    private List<String> silentHosts() {
-        List<String> closed = SilentHosts.among(
-                address.endpoints().stream()
-                        .flatMap(host -> HostPort.parse(host.getHost(), host.getPort()).stream())
-                        .toList(),
-                request.requestTimeout());
-        return closed.isEmpty()
-                ? address.endpoints().stream()
-                        .filter(host -> !serves(host))
-                        .map(URI::getAuthority)
-                        .toList()
-                : closed;
-    }
-
-    /** A member that is cut off from the majority still reports its status, but confirms no read. */
-    private boolean serves(URI host) {
-        EtcdAddress only = new EtcdAddress(List.of(host), address.prefix(), address.login(), address.tls());
-        try (EtcdClient client = EtcdClient.connect(only, request.requestTimeout(), request.time())) {
-            running.add(client.range(EtcdRequests.KeyRange.only(address.prefix() + "/"), client.deadline())
-                    .getHeader()
-                    .getMemberId());
-            return true;
-        } catch (LockException e) {
-            return false;
+        new Voters(voters.size(), unseen(voters), List.of(), voters.size() - others.size()).examine(checkup);
+        if (!others.isEmpty()) {
+            checkup.notExamined(
+                    Question.MEMBER_LOSS,
+                    "The voters outside the address answered only their peers; their lag was not examined. others="
+                            + others);
         }
     }
 
@@ -94,13 +140,13 @@ final class EtcdMembers {
                         .results())
                 .map(match -> Long.parseUnsignedLong(match.group(1), 16))
                 .toList();
-        running.addAll(ids);
+        connected.addAll(ids);
         return !ids.isEmpty();
     }
 
     private List<String> unseen(List<Member> members) {
         return members.stream()
-                .filter(member -> !running.contains(member.getId()))
+                .filter(member -> !addressed.contains(member.getId()) && !connected.contains(member.getId()))
                 .map(member -> member.getName().isEmpty() ? Long.toHexString(member.getId()) : member.getName())
                 .toList();
     }

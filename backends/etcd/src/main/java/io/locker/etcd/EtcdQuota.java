@@ -6,6 +6,7 @@ import io.locker.internal.tls.TlsOptions;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
+import io.locker.spi.Question;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class EtcdQuota {
     private static final int FULL_PERCENT = 90;
     private static final int MAX_METRICS_BYTES = 8 << 20;
+    private static final int LONG_HISTORY = 1_000;
+    private static final String NO_COMPACTION =
+            "No compaction was seen; without --auto-compaction-retention, the history fills the quota.";
 
     private EtcdQuota() {}
 
@@ -39,7 +43,29 @@ final class EtcdQuota {
                     Guarantee.PROGRESS,
                     "Run etcdctl compact and defrag, and turn on compaction; or raise --quota-backend-bytes.");
         } else {
-            checkup.sound(Check.CAPACITY, "The database has room." + fields);
+            checkup.sound(Check.CAPACITY, "The database is not near a quota." + fields);
+            examineHistory(metrics, quota > 0 && size >= quota / 2, fields, checkup);
+        }
+    }
+
+    /** etcd does not show its settings, and the first compaction of a young cluster may be yet to come. */
+    private static void examineHistory(String metrics, boolean isHalfFull, String fields, Checkup checkup) {
+        long revision = value(metrics, "etcd_debugging_mvcc_current_revision");
+        long compacted = value(metrics, "etcd_debugging_mvcc_compact_revision");
+        if (compacted > 0) {
+            checkup.sound(Check.CAPACITY, "The history has been compacted. upToRevision=" + compacted);
+            checkup.notExamined(Question.SPACE, "Whether compaction runs regularly was not examined.");
+        } else if (revision < LONG_HISTORY) {
+            checkup.notExamined(Question.SPACE, NO_COMPACTION);
+        } else if (isHalfFull) {
+            checkup.finding(
+                    Check.CAPACITY,
+                    "The history has never been compacted, and half of the quota is used." + fields + " revision="
+                            + revision,
+                    Guarantee.PROGRESS,
+                    "Turn on compaction, for example with --auto-compaction-retention=5m.");
+        } else {
+            checkup.notChecked(Check.CAPACITY, NO_COMPACTION + fields + " revision=" + revision);
         }
     }
 

@@ -12,6 +12,7 @@ import io.locker.testsupport.server.EtcdLaunchConfig;
 import io.locker.testsupport.server.TestCluster;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -46,13 +47,73 @@ final class EtcdExaminerTest extends HealthContract {
             String one = cluster.servers().get(0).url();
             assertThat(awaitAnswer(cluster.url(), Question.MEMBER_LOSS, Status.SOUND))
                     .contains("members=3");
-            assertThat(awaitAnswer(one, Question.MEMBER_LOSS, Status.SOUND)).contains("members=3");
+            assertThat(awaitAnswer(one, Question.MEMBER_LOSS, Status.NOT_CHECKED))
+                    .contains("list all members");
+            String twice = one + ",localhost:" + cluster.ports().get(0);
+            assertThat(awaitAnswer(twice, Question.MEMBER_LOSS, Status.NOT_CHECKED))
+                    .contains("list all members");
+            assertThat(awaitAnswer(cluster.url(cluster.ports().subList(0, 2)), Question.MEMBER_LOSS, Status.SOUND))
+                    .contains("names 2", "others=[node-2]");
 
             cluster.servers().get(2).kill();
 
             assertThat(awaitAnswer(cluster.url(), Question.MEMBER_LOSS, Status.FINDING))
                     .contains(":" + cluster.ports().get(2));
             assertThat(awaitAnswer(one, Question.MEMBER_LOSS, Status.FINDING)).contains("[node-2]");
+        }
+    }
+
+    @Test
+    void aLowLimitOnOperationsIsFound() {
+        try (TestServer server = TestServers.own(EtcdLaunchConfig.PLAIN.with("--max-txn-ops=127"))) {
+            assertThat(examine(server.url()).findings())
+                    .singleElement()
+                    .asString()
+                    .contains("--max-txn-ops");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aLearnerIsNeitherAVoterNorDown() {
+        List<Integer> peers = List.of(TestServers.freePort(), TestServers.freePort());
+        try (TestServer voter = TestServers.own(new EtcdLaunchConfig(peers.subList(0, 1), 0, List.of()));
+                EtcdTestStore store = new EtcdTestStore(voter.url())) {
+            store.administer("Cluster/MemberAdd", "http://127.0.0.1:" + peers.get(1), 1L);
+            try (TestServer learner =
+                    TestServers.own(new EtcdLaunchConfig(peers, 1, List.of("--initial-cluster-state=existing")))) {
+                String both = voter.url() + ",127.0.0.1:" + learner.port();
+
+                assertThat(awaitAnswer(both, Question.MEMBER_LOSS, Status.NOT_CHECKED))
+                        .contains("one member");
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    @Plants(Question.SPACE)
+    void aHistoryThatIsNeverCompactedIsReportedAsItGrows() {
+        try (TestServer server = TestServers.own(EtcdLaunchConfig.PLAIN.with("--quota-backend-bytes=16000000"));
+                EtcdTestStore store = new EtcdTestStore(server.url())) {
+            assertThat(awaitAnswer(server.url(), Question.SPACE, Status.SOUND)).contains("No compaction", "The disks");
+
+            write(store, 1_000, 1);
+            assertThat(awaitAnswer(server.url(), Question.SPACE, Status.NOT_CHECKED))
+                    .contains("No compaction");
+
+            write(store, 90, 100_000);
+            assertThat(awaitAnswer(server.url(), Question.SPACE, Status.FINDING))
+                    .contains("never been compacted");
+
+            store.administer("KV/Compact", 1_000L);
+            assertThat(awaitAnswer(server.url(), Question.SPACE, Status.SOUND)).contains("upToRevision=1000");
+        }
+    }
+
+    private static void write(EtcdTestStore store, int times, int bytes) {
+        for (int i = 0; i < times; i++) {
+            store.call(EtcdMethods.TXN, EtcdRequests.txn(List.of(EtcdRequests.put("key", new byte[bytes]))));
         }
     }
 }
