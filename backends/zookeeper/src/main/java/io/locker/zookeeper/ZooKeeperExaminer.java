@@ -2,7 +2,6 @@ package io.locker.zookeeper;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.locker.api.LockException;
 import io.locker.internal.credentials.PasswordSource;
 import io.locker.internal.hosts.HostAddress;
 import io.locker.internal.hosts.SeparateServers;
@@ -19,39 +18,31 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
-import org.apache.zookeeper.ZooDefs;
 
 /** Examines an ensemble for {@code locker doctor}. It creates no znode. */
 final class ZooKeeperExaminer {
     private static final Pattern STATUS = Pattern.compile("(?s)Zookeeper version: (\\S+).*\nMode: (\\S+)");
-    private static final Pattern VOTER = Pattern.compile("(?m)^server\\.[0-9]+=.*:participant");
     private static final int MAX_STATUS_BYTES = 4_096;
 
     private ZooKeeperExaminer() {}
 
     static void examine(OpenRequest request, Checkup checkup) {
         checkup.claim(Question.MEMBER_LOSS, Question.SPACE);
-        Set<String> voting = new HashSet<>();
+        checkup.notExamined(Question.SPACE, "The servers' disks and heaps were not examined.");
         ZooKeeperAddress address = ZooKeeperAddress.of(request.uri(), PasswordSource.of(request));
         if (address.tls() != null) {
             new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
                     .examine(address.servers(), CertificateExaminer.Preamble.NONE);
             checkup.membersDown(SilentHosts.among(address.servers(), request.requestTimeout()));
-            checkup.leaveOpen(
-                    Question.MEMBER_LOSS, "With TLS, only the ports of the servers in the address are tried.");
         } else {
-            address.servers()
-                    .forEach(server -> examineServer(server, request.requestTimeout(), checkup)
-                            .ifPresent(voting::add));
+            address.servers().forEach(server -> examineServer(server, request.requestTimeout(), checkup));
         }
         ZnodeLayout layout = ZnodeLayout.of(address);
         try (ZooKeeperConnection connection =
@@ -62,8 +53,9 @@ final class ZooKeeperExaminer {
             checkup.notChecked(
                     Check.DURABILITY,
                     "ZooKeeper syncs writes to disk unless forceSync=no, which a client cannot detect.");
-            if (address.tls() == null) {
-                examineEnsemble(connection, voting, checkup);
+            // A session at a server that is known to be down would only time out.
+            if (checkup.answer(Question.MEMBER_LOSS).status() != Checkup.Status.FINDING) {
+                new ZooKeeperVoters(address, request, checkup).examine(connection);
             }
             ZooKeeperQuotas.examine(connection, layout, checkup);
             if (found.get(0) instanceof OpResult.ErrorResult) {
@@ -114,32 +106,6 @@ final class ZooKeeperExaminer {
         }
     }
 
-    /**
-     * Compares the voters that were seen running with the ensemble's configuration. A difference is no finding, because
-     * that znode can keep its old content after a change of the servers' files.
-     */
-    private static void examineEnsemble(ZooKeeperConnection connection, Set<String> voting, Checkup checkup) {
-        long voters;
-        try {
-            voters = VOTER.matcher(ZooKeeperQuotas.read(connection, ZooDefs.CONFIG_NODE))
-                    .results()
-                    .count();
-        } catch (LockException e) {
-            checkup.leaveOpen(Question.MEMBER_LOSS, "The ensemble did not list its members. detail=" + e.getMessage());
-            return;
-        }
-        if (voters == 0) {
-            checkup.leaveOpen(Question.MEMBER_LOSS, "The server lists no ensemble, so there is no failover to check.");
-        } else if (voting.size() == voters) {
-            checkup.majority(voting.size(), List.of());
-        } else {
-            checkup.notChecked(
-                    Check.REPLICATION,
-                    "Not every member was seen running; name each once in the address. members=" + voters + " running="
-                            + voting.size());
-        }
-    }
-
     /** Returns a text that is the same for two names of one server. */
     private static String identity(HostPort server) {
         try {
@@ -149,28 +115,26 @@ final class ZooKeeperExaminer {
         }
     }
 
-    /** Returns the identity of the server if it runs and votes. */
-    private static Optional<String> examineServer(HostPort server, Duration timeout, Checkup checkup) {
+    private static void examineServer(HostPort server, Duration timeout, Checkup checkup) {
         String status;
         try {
             status = status(server, timeout);
         } catch (IOException e) {
             reportDown(server, e.toString(), checkup);
-            return Optional.empty();
+            return;
         }
         Matcher fields = STATUS.matcher(status);
-        if (fields.find()) {
+        if (status.contains("not currently serving")) {
+            reportDown(server, status.strip(), checkup);
+        } else if (!fields.find()) {
+            checkup.notChecked(
+                    Check.VERSION, "The server did not return its status for the srvr command. server=" + server);
+        } else if (fields.group(2).equals("read-only")) {
+            reportDown(server, "It has lost the quorum, and is read-only.", checkup);
+        } else {
             checkup.version("ZooKeeper", fields.group(1), "3.6");
             checkup.sound(Check.REPLICATION, "The server is running. server=" + server + " mode=" + fields.group(2));
-            return fields.group(2).matches("leader|follower") ? Optional.of(identity(server)) : Optional.empty();
-        } else if (status.contains("not currently serving")) {
-            reportDown(server, status.strip(), checkup);
-        } else {
-            List.of(Check.VERSION, Check.REPLICATION)
-                    .forEach(check -> checkup.notChecked(
-                            check, "The server did not return its status for the srvr command. server=" + server));
         }
-        return Optional.empty();
     }
 
     private static void reportDown(HostPort server, String detail, Checkup checkup) {

@@ -11,10 +11,16 @@ import io.locker.testkit.Await;
 import io.locker.testkit.Examination;
 import io.locker.testsupport.health.HealthContract;
 import io.locker.testsupport.health.Plants;
+import io.locker.testsupport.server.FaultProxy;
+import io.locker.testsupport.server.ServerLaunchConfig;
 import io.locker.testsupport.server.TestCluster;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
+import io.locker.testsupport.server.ZooKeeperLaunchConfig;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.apache.zookeeper.Quotas;
 import org.apache.zookeeper.StatsTrack;
 import org.apache.zookeeper.ZooKeeper;
@@ -97,6 +103,12 @@ final class ZooKeeperExaminerTest extends HealthContract {
             assertThat(awaitAnswer(cluster.url(), Question.MEMBER_LOSS, Status.SOUND))
                     .contains("members=3");
             TestServer leader = cluster.leader();
+            try (FaultProxy second = new FaultProxy(leader.port());
+                    FaultProxy third = new FaultProxy(leader.port())) {
+                String oneServer = cluster.url(List.of(leader.port(), second.port(), third.port()));
+                assertThat(awaitAnswer(oneServer, Question.MEMBER_LOSS, Status.NOT_CHECKED))
+                        .contains("members=3 running=1");
+            }
             TestServer follower = cluster.servers().get((cluster.servers().indexOf(leader) + 1) % 3);
 
             follower.kill();
@@ -106,5 +118,40 @@ final class ZooKeeperExaminerTest extends HealthContract {
             assertThat(awaitAnswer(leader.url(), Question.MEMBER_LOSS, Status.NOT_CHECKED))
                     .contains("members=3 running=1");
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void anObserverIsNotAVoter() {
+        try (TestCluster cluster = startThree(":observer")) {
+            Await.until(
+                    Await.EVENTUALLY,
+                    "the two voters are a finding",
+                    () -> awaitAnswer(cluster.url(), Question.MEMBER_LOSS, Status.FINDING)
+                            .contains("two members"));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void votersWithWeightsAreNotCountedAsEqual() {
+        try (TestCluster cluster = startThree("", "group.1=1:2:3", "weight.1=1", "weight.2=1", "weight.3=0")) {
+            assertThat(awaitAnswer(cluster.url(), Question.MEMBER_LOSS, Status.NOT_CHECKED))
+                    .contains("weights");
+        }
+    }
+
+    private static TestCluster startThree(String roleOfThird, String... more) {
+        List<String> settings = new ArrayList<>(List.of(more));
+        for (int id = 1; id <= 3; id++) {
+            settings.add("server." + id + "=127.0.0.1:" + TestServers.freePort() + ":" + TestServers.freePort()
+                    + (id == 3 ? roleOfThird : ""));
+        }
+        return new TestCluster(
+                Stream.of(1, 2, 3)
+                        .<ServerLaunchConfig>map(id ->
+                                new ZooKeeperLaunchConfig(settings, id, ZooKeeperLaunchConfig.PLAIN.javaOptions()))
+                        .toList(),
+                ZooKeeperLaunchConfig::leads);
     }
 }
