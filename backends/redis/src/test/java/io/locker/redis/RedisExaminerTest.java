@@ -52,6 +52,9 @@ final class RedisExaminerTest extends HealthContract {
                 RedisConsole console = RedisConsole.of(server.port())) {
             console.ask("CONFIG", "SET", "maxmemory", "1gb");
             assertThat(examine(server.url()).findings()).isEmpty();
+            assertThat(awaitAnswer(server.url(), Question.RESTART, Status.SOUND))
+                    .contains("appendfsync is always", "The disk was not examined", "configuration file");
+            assertThat(awaitAnswer(server.url(), Question.SPACE, Status.SOUND)).contains("used_memory=", "The disk");
             for (List<String> planted : List.of(
                     List.of("appendfsync", "everysec", "always", "DURABILITY DURABLE .*appendfsync=everysec.*"),
                     List.of("no-appendfsync-on-rewrite", "yes", "no", "DURABILITY DURABLE .*rewrite=yes"),
@@ -74,9 +77,7 @@ final class RedisExaminerTest extends HealthContract {
             assertFinds(primary.url() + "?wait=1", "REPLICATION PROGRESS .*replicas=0 wait=1");
 
             follower.ask("REPLICAOF", "127.0.0.1", Integer.toString(primary.port()));
-            Await.until(
-                    "the replica is connected",
-                    () -> console.fact("replication", "connected_slaves").equals("1"));
+            console.awaitReplica();
 
             assertFinds(primary.url(), "REPLICATION LINEARIZABLE .*replicas=1 wait=0");
             assertThat(examine(primary.url() + "?wait=1").findings()).isEmpty();
@@ -89,7 +90,7 @@ final class RedisExaminerTest extends HealthContract {
                 TestServer sentinel = TestServers.own(new SentinelLaunchConfig(primary.port()));
                 RedisConsole console = RedisConsole.of(sentinel.port())) {
             String address = "redis-sentinel://127.0.0.1:" + sentinel.port() + "#mymaster";
-            assertThat(examine(address).results()).hasSize(8).allMatch(result -> result.status() == Status.SOUND);
+            assertThat(examine(address).results()).hasSize(9).allMatch(result -> result.status() == Status.SOUND);
 
             console.ask("SENTINEL", "SET", "mymaster", "down-after-milliseconds", "30000");
 
@@ -146,11 +147,10 @@ final class RedisExaminerTest extends HealthContract {
 
     @Test
     @Tag("slow")
-    @Plants(Question.MEMBER_LOSS)
-    void aDeadNodeOfAClusterIsFound() {
+    void aClusterOfOnePrimaryAndItsDeadNodeAreFound() {
         try (ReplicatedShard shard = new ReplicatedShard()) {
-            assertThat(awaitAnswer(shard.primary.url() + "?wait=1", Question.MEMBER_LOSS, Status.NOT_CHECKED))
-                    .contains("every replica");
+            assertThat(awaitAnswer(shard.primary.url() + "?wait=1", Question.MEMBER_LOSS, Status.FINDING))
+                    .contains("primaries=1");
 
             shard.replica.kill();
 
@@ -158,10 +158,84 @@ final class RedisExaminerTest extends HealthContract {
         }
     }
 
+    @Test
+    void fewerSentinelsThanTheQuorumAreFound() {
+        try (TestServer primary = TestServers.own(SOUND);
+                TestServer sentinel = TestServers.own(new SentinelLaunchConfig(primary.port()));
+                RedisConsole console = RedisConsole.of(sentinel.port())) {
+            String address = "redis-sentinel://127.0.0.1:" + sentinel.port() + "#mymaster";
+            console.ask("SENTINEL", "SET", "mymaster", "quorum", "2");
+            assertFinds(address, "REPLICATION PROGRESS .*knownSentinels=1 quorum=2");
+
+            console.ask("ACL", "SETUSER", "default", "-sentinel|ckquorum");
+            assertFinds(address, "REPLICATION PROGRESS .*knownSentinels=1 quorum=2");
+
+            console.ask("SENTINEL", "SET", "mymaster", "quorum", "1");
+            assertThat(examine(address).findings()).isEmpty();
+            assertThat(examine(address).checks(Status.NOT_CHECKED)).containsExactly(Check.REPLICATION);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    @Plants(Question.MEMBER_LOSS)
+    void aReplicaCountsOnlyIfItConfirmsWritesAndMayBePromoted() {
+        try (TestServer primary = TestServers.own(SOUND.with("--repl-diskless-sync-delay", "600"));
+                TestServer replica = TestServers.own(SOUND.with(
+                        "--replica-priority", "0", "--replicaof", "127.0.0.1", Integer.toString(primary.port())))) {
+            String address = primary.url() + "?wait=1";
+            awaitFinding(address, "state=wait_bgsave");
+
+            ReplicatedShard.ask(primary, "CONFIG", "SET", "repl-diskless-sync-delay", "0");
+            assertThat(awaitAnswer(address, Question.MEMBER_LOSS, Status.NOT_CHECKED))
+                    .doesNotContain("survive");
+            try (TestServer sentinel = TestServers.own(new SentinelLaunchConfig(primary.port()))) {
+                awaitFinding(
+                        "redis-sentinel://127.0.0.1:" + sentinel.port() + "#mymaster?wait=1", "replica-priority=0");
+            }
+
+            replica.freeze();
+            awaitFinding(address, "notConfirming=[127.0.0.1:" + replica.port());
+            replica.thaw();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    @Plants(Question.MEMBER_LOSS)
+    void aClusterNeedsAReplicaThatItMayPromoteAndClientsReach() {
+        List<String> buses = List.of("" + TestServers.freePort(), "" + TestServers.freePort());
+        try (ReplicatedShard shard = new ReplicatedShard();
+                TestServer second = ReplicatedShard.startNode(buses.get(0));
+                TestServer third = ReplicatedShard.startNode(buses.get(1))) {
+            ReplicatedShard.ask(shard.primary, "CLUSTER", "DELSLOTS", "0", "1");
+            for (int slot = 0; slot < 2; slot++) {
+                TestServer node = List.of(second, third).get(slot);
+                ReplicatedShard.ask(node, "CLUSTER", "SET-CONFIG-EPOCH", "" + (100 + slot));
+                ReplicatedShard.ask(node, "CLUSTER", "ADDSLOTS", "" + slot);
+                ReplicatedShard.ask(shard.primary, "CLUSTER", "MEET", "127.0.0.1", "" + node.port(), buses.get(slot));
+            }
+            String address = shard.primary.url() + "?wait=1";
+            assertThat(awaitAnswer(address, Question.MEMBER_LOSS, Status.NOT_CHECKED))
+                    .contains("every replica");
+
+            int closed = TestServers.freePort();
+            ReplicatedShard.ask(shard.replica, "CONFIG", "SET", "cluster-announce-port", "" + closed);
+            awaitFinding(address, "unreachable=[127.0.0.1:" + closed + "]");
+
+            ReplicatedShard.ask(shard.replica, "CONFIG", "SET", "cluster-replica-no-failover", "yes");
+            awaitFinding(address, "primaries=3 cluster-replica-no-failover=yes");
+        }
+    }
+
     private void awaitDown(String address, TestServer dead) {
+        awaitFinding(address, "down=[127.0.0.1:" + dead.port() + "]");
+    }
+
+    private void awaitFinding(String address, String text) {
         Await.until(
-                "the dead server is named",
-                () -> examine(address).findings().stream()
-                        .anyMatch(finding -> finding.endsWith("down=[127.0.0.1:" + dead.port() + "]")));
+                Await.EVENTUALLY,
+                "a finding has " + text,
+                () -> examine(address).findings().stream().anyMatch(finding -> finding.contains(text)));
     }
 }

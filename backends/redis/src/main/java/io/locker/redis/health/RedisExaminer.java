@@ -79,11 +79,12 @@ public final class RedisExaminer {
             }
             primaries(address, request, primary.server()).examine(checkup);
             examiner.examineMembers(address, finder);
-            FailoverExaminer failover = new FailoverExaminer(request, checkup);
+            FailoverExaminer failover =
+                    new FailoverExaminer(request, primary.server().node(), checkup);
             if (address.primary() != null) {
                 failover.examineSentinels(finder, address.nodes(), address.primary());
             } else if (primary.server().isCluster()) {
-                failover.examineCluster(examiner.setting(FailoverExaminer.NODE_TIMEOUT));
+                failover.examineCluster(examiner.setting(FailoverExaminer.NODE_TIMEOUT), examiner::askIfAllowed);
             }
         }
     }
@@ -180,14 +181,14 @@ public final class RedisExaminer {
             }
         } else if (primary.server().isCluster()) {
             askIfAllowed(new RedisRequest("CLUSTER", "NODES"))
-                    .ifPresent(nodes -> down.addAll(RedisMembers.downInCluster(nodes.text())));
+                    .ifPresent(nodes -> down.addAll(new ClusterNodes(nodes.text()).down()));
         }
         checkup.membersDown(List.copyOf(down));
         checkup.leaveOpen(
                 Question.MEMBER_LOSS,
                 settings.replicas() == 0
                         ? "No grant waits for a replica, so there is no safe failover to check."
-                        : "A grant waits for every replica, so locks survive the loss of one, but acquires then fail.");
+                        : "A grant waits for every replica, so acquires fail while one is missing; no failover was tried.");
     }
 
     private void examineDurability() {
@@ -209,7 +210,11 @@ public final class RedisExaminer {
                     "Redis does not report whether it syncs writes to disk; this check requires CONFIG GET and INFO"
                             + " persistence.");
         } else if (sync.equals("always") && skips.equals("no")) {
-            checkup.sound(Check.DURABILITY, "Redis writes each grant to disk before it responds.");
+            checkup.sound(
+                    Check.DURABILITY, "appendonly is yes, appendfsync is always, and no-appendfsync-on-rewrite is no.");
+            checkup.notExamined(
+                    Question.RESTART,
+                    "The disk was not examined, nor whether the configuration file has the same settings.");
         } else {
             checkup.finding(
                     Check.DURABILITY,
@@ -222,6 +227,7 @@ public final class RedisExaminer {
 
     private void examineReplication() {
         long replicas = number("connected_slaves");
+        List<String> behind = RedisMembers.notConfirming(primary.server().facts());
         String fields = " replicas=" + replicas + " wait=" + settings.replicas();
         if (replicas < 0) {
             checkup.notChecked(Check.REPLICATION, "Redis does not report its replicas.");
@@ -237,10 +243,18 @@ public final class RedisExaminer {
                     "A grant waits for more replicas than are connected, so every acquire fails." + fields,
                     Guarantee.PROGRESS,
                     "Start the missing replicas, or lower wait in the address.");
+        } else if (!behind.isEmpty()) {
+            checkup.finding(
+                    Check.REPLICATION,
+                    "A grant waits for replicas that confirm no writes." + fields + " notConfirming=" + behind,
+                    Guarantee.PROGRESS,
+                    "Let these replicas finish their synchronization, or restart them.");
         } else {
             checkup.sound(
                     Check.REPLICATION,
-                    replicas == 0 ? "No replica is connected." : "A grant waits for all replicas." + fields);
+                    replicas == 0
+                            ? "No replica is connected."
+                            : "Each connected replica is online, and a grant waits for all." + fields);
         }
     }
 
@@ -259,7 +273,9 @@ public final class RedisExaminer {
                     "Set maxmemory-policy noeviction. If a hosted service does not allow that, add allowEviction=true"
                             + " to the address, and protect the resource with a guard.");
         } else {
-            deletion.sound(Check.CAPACITY, "Redis does not evict keys." + fields);
+            deletion.sound(Check.CAPACITY, "The primary is set not to evict keys." + fields);
+            checkup.notExamined(
+                    Question.DELETION, "The replicas' settings, and who may run DEL or FLUSHALL, were not examined.");
             examineLimit(limit, fields);
         }
     }
@@ -275,7 +291,10 @@ public final class RedisExaminer {
                     Guarantee.PROGRESS,
                     "Raise maxmemory, or delete other data.");
         } else {
-            checkup.sound(Check.CAPACITY, "Redis has room below its memory limit." + fields);
+            checkup.sound(
+                    Check.CAPACITY,
+                    "The primary has room below its memory limit." + fields + " used_memory=" + fact("used_memory"));
+            checkup.notExamined(Question.SPACE, "The disk and the machine's free memory were not examined.");
         }
     }
 
@@ -338,7 +357,7 @@ public final class RedisExaminer {
 
     /** Returns a number from INFO; -1 if there is none. */
     private long number(String name) {
-        return fact(name).matches("[0-9]{1,16}") ? Long.parseLong(fact(name)) : -1;
+        return RedisMembers.number(fact(name));
     }
 
     /** Returns a setting; empty if the server does not reveal it. */

@@ -10,13 +10,19 @@ import io.locker.redis.topology.RedisPrimaryFinder;
 import io.locker.spi.HostPort;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads which servers a Sentinel or a cluster cannot reach. The primary itself forgets a replica that is gone. */
+/** Reads which servers are down or confirm no writes. The primary itself forgets a replica that is gone. */
 final class RedisMembers {
     private static final Set<String> DOWN = Set.of("s_down", "disconnected", "fail", "fail?");
-    private static final int LINK_STATE = 7;
+    private static final Pattern REPLICA =
+            Pattern.compile("ip=([^,]*),port=([0-9]+),state=([^,]*),.*\\blag=([0-9]{1,18})");
+
+    /** A replica reports to its primary once a second. */
+    private static final int MAX_LAG_SECONDS = 3;
 
     private RedisMembers() {}
 
@@ -39,16 +45,29 @@ final class RedisMembers {
         return down;
     }
 
-    /** Returns the nodes that are down, given the reply to {@code CLUSTER NODES}. */
-    static List<String> downInCluster(String nodes) {
-        return nodes.lines()
-                .map(line -> line.split(" ", -1))
-                .filter(node -> node.length > LINK_STATE && (isDown(node[2]) || isDown(node[LINK_STATE])))
-                .map(node -> node[1].replaceFirst("@.*", ""))
+    /** Returns the connected replicas that are still synchronizing or have gone silent, given the primary's INFO. */
+    static List<String> notConfirming(Map<String, String> facts) {
+        return facts.entrySet().stream()
+                .filter(fact -> fact.getKey().matches("slave[0-9]+"))
+                .flatMap(fact -> REPLICA.matcher(fact.getValue()).results())
+                .filter(replica ->
+                        !replica.group(3).equals("online") || Long.parseLong(replica.group(4)) > MAX_LAG_SECONDS)
+                .map(replica -> replica.group(1) + ":" + replica.group(2) + " state=" + replica.group(3))
+                .sorted()
                 .toList();
     }
 
-    private static boolean isDown(String flags) {
+    /** Returns the elements of a reply; none if it is not a list. */
+    static Stream<RedisReply> elements(RedisReply reply) {
+        return reply.isList() ? reply.list().stream().map(RedisReply::new) : Stream.empty();
+    }
+
+    /** Returns an announced address; nothing if it is invalid. */
+    static Stream<HostPort> address(String host, String port) {
+        return HostPort.parse((host.contains(":") ? "[" + host + "]" : host) + ":" + port, 0).stream();
+    }
+
+    static boolean isDown(String flags) {
         return Stream.of(flags.split(",", -1)).anyMatch(DOWN::contains);
     }
 
@@ -60,5 +79,10 @@ final class RedisMembers {
             }
         }
         return "";
+    }
+
+    /** Returns -1 if the text is not a number. */
+    static long number(String text) {
+        return text.matches("[0-9]{1,16}") ? Long.parseLong(text) : -1;
     }
 }
