@@ -64,7 +64,10 @@ final class KafkaExaminer {
                     Question.RESTART, "Kafka does not sync writes to disk, so durability depends on the replicas.");
             checkup.leaveOpen(
                     Question.MEMBER_LOSS,
-                    "The replicas are in sync, but the controllers are not checked; run kafka-metadata-quorum.sh.");
+                    "The replicas are in sync, but the controllers are not checked; run kafka-metadata-quorum.sh."
+                            + (named(address).distinct().count() == 1
+                                    ? " A new client also needs the address's only host."
+                                    : ""));
         }
     }
 
@@ -93,6 +96,7 @@ final class KafkaExaminer {
     }
 
     private static void examineDisks(KafkaClientFactory clients, List<Node> brokers, Checkup checkup) {
+        checkup.notExamined(Question.SPACE, "The controllers' disks and the clients' quotas were not examined.");
         try {
             clients.answer(clients.admin()
                             .describeLogDirs(brokers.stream().map(Node::id).toList())
@@ -112,11 +116,7 @@ final class KafkaExaminer {
 
         try {
             rules.check(topic, config);
-            if (config.get("retention.ms") == null) {
-                checkup.leaveOpen(Question.DELETION, "The broker hides the topic's retention. topic=" + topic.name());
-            }
-            checkup.about(Question.DELETION)
-                    .sound(Check.DURABILITY, "The topic is configured to retain its entries. topic=" + topic.name());
+            reportRetention(topic, config, checkup.about(Question.DELETION));
         } catch (BackendUnavailableException unsafe) {
             checkup.about(rules.discardsEntries(config) ? Question.DELETION : Question.LOCK_NOW)
                     .finding(
@@ -126,6 +126,20 @@ final class KafkaExaminer {
                             "Apply the change shown in the finding. Until then, clients will refuse to open the"
                                     + " topic.");
         }
+    }
+
+    private static void reportRetention(TopicDescription topic, Config config, Checkup checkup) {
+        StringBuilder fields = new StringBuilder(" topic=" + topic.name());
+        for (String setting : List.of("cleanup.policy", "retention.ms", "retention.bytes")) {
+            ConfigEntry entry = config.get(setting);
+            if (entry == null || entry.value() == null) {
+                checkup.notChecked(Check.DURABILITY, "The broker hides the topic's retention. topic=" + topic.name());
+                return;
+            }
+            fields.append(' ').append(setting).append('=').append(entry.value());
+        }
+        checkup.sound(Check.DURABILITY, "The topic is configured to retain its entries." + fields);
+        checkup.notExamined(Question.DELETION, "Who may delete records or topics was not examined.");
     }
 
     private static void examineReplicas(TopicDescription topic, Config config, Checkup checkup) {
@@ -157,7 +171,11 @@ final class KafkaExaminer {
                     Guarantee.PROGRESS,
                     "Give the topic three replicas, and set min.insync.replicas=2.");
         } else {
-            checkup.sound(Check.REPLICATION, "All replicas are in sync." + field);
+            int fewest = topic.partitions().stream()
+                    .mapToInt(partition -> partition.isr().size())
+                    .min()
+                    .orElse(0);
+            checkup.sound(Check.REPLICATION, "Kafka lists all replicas as in sync." + field + " replicas=" + fewest);
         }
     }
 

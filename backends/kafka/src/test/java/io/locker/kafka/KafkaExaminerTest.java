@@ -40,6 +40,9 @@ final class KafkaExaminerTest extends HealthContract {
         assertThat(single.isSetUp()).isTrue();
         assertThat(single.findings()).hasSize(2).allMatch(finding -> finding.startsWith("REPLICATION DURABLE"));
 
+        assertThat(awaitAnswer(topic.address(), Question.DELETION, Status.SOUND))
+                .contains("retention.ms=-1", "retention.bytes=-1", "not examined");
+
         String stricter = topic.address().replace("replication=1", "replication=3");
         assertThat(examine(stricter).findings())
                 .anyMatch(finding -> finding.matches("DURABILITY LINEARIZABLE .*min.insync.replicas.*"));
