@@ -24,6 +24,8 @@ final class FileExaminer {
     static void examine(BackendUri uri, Checkup checkup) {
         checkup.claim(Question.RESTART, Question.SPACE);
         checkup.leaveOpen(Question.MEMBER_LOSS, "The store is on one machine, so there is no failover to check.");
+        checkup.notExamined(Question.RESTART, "The device and the mount options were not examined.");
+        checkup.notExamined(Question.SPACE, "Users' quotas and free inodes were not examined.");
         if (FileBackendProvider.wouldCreateStore(uri)) {
             checkup.reportNotSetUp();
         }

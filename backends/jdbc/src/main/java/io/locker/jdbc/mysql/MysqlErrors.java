@@ -215,6 +215,11 @@ final class MysqlErrors implements RequestRunner.Errors {
         return code(e) == LOCK_WAIT;
     }
 
+    /** Returns whether a request failed for a limit of the user's account. */
+    static boolean isOverUserLimit(LockException e) {
+        return USER_LIMIT.equals(SENTENCES.get(code(e)));
+    }
+
     /** Returns the server's error code, or zero. */
     static int code(LockException e) {
         return e.getCause() instanceof SQLException cause ? cause.getErrorCode() : 0;

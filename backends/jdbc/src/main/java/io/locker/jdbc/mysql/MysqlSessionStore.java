@@ -72,7 +72,8 @@ final class MysqlSessionStore implements StoreSessions {
             return alive;
         } catch (LockException e) {
             // Warn now, because a holder may stop its work before the lost lease would report the cause.
-            if (MysqlErrors.isBlocked(e) && warnings.tryAcquire(System.nanoTime())) {
+            if ((MysqlErrors.isBlocked(e) || MysqlErrors.isOverUserLimit(e))
+                    && warnings.tryAcquire(System.nanoTime())) {
                 LOG.log(Level.WARNING, "The client cannot renew its lease. " + e.getMessage());
             }
             throw e;

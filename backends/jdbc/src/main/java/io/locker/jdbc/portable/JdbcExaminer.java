@@ -85,6 +85,8 @@ final class JdbcExaminer {
     private static boolean examinePostgres(PostgresServerChecks server) {
         boolean isWritable = server.examineWritable();
         server.examineDurability();
+        server.examinePassword();
+        server.examineConnections();
         if (isWritable) {
             server.examineReplication();
             server.examineOldSnapshots();
@@ -134,7 +136,8 @@ final class JdbcExaminer {
                     Guarantee.DURABLE,
                     "Use another database if grants must survive a power failure.");
         } else {
-            checkup.sound(Check.DURABILITY, "The database writes each commit before it responds.");
+            checkup.sound(Check.DURABILITY, "The database reports that it does not delay commits.");
+            checkup.notExamined(Question.RESTART, "The disk was not examined.");
         }
     }
 
@@ -151,7 +154,7 @@ final class JdbcExaminer {
             version.ifPresent(written -> store.delete(key, written, timeout));
         }
         if (listed.equals(List.of(new Item(key, value, version.orElse(""))))) {
-            checkup.sound(Check.CAPACITY, "The table keeps the longest key and the largest value unchanged.");
+            checkup.sound(Check.CAPACITY, "The longest key and the largest value were read back unchanged.");
         } else {
             checkup.finding(
                     Check.CAPACITY,

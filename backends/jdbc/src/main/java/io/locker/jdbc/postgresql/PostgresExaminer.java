@@ -31,8 +31,8 @@ final class PostgresExaminer {
     private static final int PORT = 5432;
     private static final int SSL_REQUEST = 80_877_103;
 
-    /** The oldest version with {@code hashtextextended}, which the functions call. */
-    private static final String OLDEST = "11";
+    /** The oldest supported version. */
+    private static final String OLDEST = "14";
 
     private static final String MISSING_RIGHTS = """
             select needed || ' on ' || relname
@@ -127,6 +127,13 @@ final class PostgresExaminer {
         checkup.version("PostgreSQL", server.setting("server_version"), OLDEST);
         examineRights(isReadOnly);
         server.examineDurability();
+        server.examinePassword();
+        if (calls.arePooled()) {
+            // A pooler may use all the connections that it is allowed, and still accept further clients.
+            checkup.leaveOpen(Question.SPACE, "The checks do not show the free disk space, or a pooler's limits.");
+        } else {
+            server.examineConnections();
+        }
         checkup.clock(this::serverTime, Guarantee.LINEARIZABLE);
         if (!isReadOnly) {
             server.examineReplication();

@@ -13,7 +13,8 @@ import java.util.Map;
 public final class MysqlServerChecks {
     private static final String VARIABLES = """
             show global variables where variable_name in ('version', 'innodb_flush_log_at_trx_commit', 'log_bin',
-              'sync_binlog', 'binlog_format', 'group_replication_group_name', 'group_replication_consistency')""";
+              'sync_binlog', 'binlog_format', 'group_replication_group_name', 'group_replication_consistency',
+              'innodb_doublewrite')""";
 
     private final ServerQueries queries;
     private final Checkup checkup;
@@ -41,6 +42,7 @@ public final class MysqlServerChecks {
         examineDurability();
         examineReplication(needsRowFormat);
         examineNeighbours(prefix);
+        new MysqlLimits(queries, checkup).examine();
     }
 
     /** The server does not know how it is backed up, so a shared database is not a finding. */
@@ -65,7 +67,14 @@ public final class MysqlServerChecks {
         if (flush.isEmpty() || sync.isEmpty()) {
             checkup.notChecked(Check.DURABILITY, "The server does not report whether it syncs commits to disk.");
         } else if (List.of("1", "3").contains(flush) && sync.equals("1")) {
-            checkup.sound(Check.DURABILITY, "The server writes each commit to disk before it responds." + fields);
+            checkup.sound(Check.DURABILITY, "The server is set to sync each commit before it responds." + fields);
+            checkup.notExamined(Question.RESTART, "The disk and the configuration files were not examined.");
+            if (List.of("OFF", "DETECT_ONLY").contains(variable("innodb_doublewrite"))) {
+                checkup.notChecked(
+                        Check.DURABILITY,
+                        "The tables survive a power failure only if the storage writes each page atomically."
+                                + " innodb_doublewrite=" + variable("innodb_doublewrite"));
+            }
         } else {
             checkup.finding(
                     Check.DURABILITY,
@@ -77,7 +86,7 @@ public final class MysqlServerChecks {
 
     private void examineReplication(boolean needsRowFormat) {
         if (variable("log_bin").equals("OFF")) {
-            checkup.sound(Check.REPLICATION, "The server has no binary log and therefore no replicas.");
+            checkup.sound(Check.REPLICATION, "The server has no binary log that a replica could read. log_bin=OFF");
         } else if (needsRowFormat && variable("binlog_format").equals("STATEMENT")) {
             checkup.finding(
                     Check.REPLICATION,
@@ -107,7 +116,7 @@ public final class MysqlServerChecks {
             return;
         }
         if (replicas == 0) {
-            checkup.sound(Check.REPLICATION, "No replica reads the binary log.");
+            checkup.sound(Check.REPLICATION, "The server lists no connected replica.");
         } else {
             checkup.finding(
                     Check.REPLICATION,

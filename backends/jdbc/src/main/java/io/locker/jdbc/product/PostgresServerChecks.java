@@ -5,23 +5,37 @@ import io.locker.api.NotPermittedException;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
+import io.locker.spi.Question;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The checks of {@code locker doctor} that concern a PostgreSQL server, whichever kind of store it has. */
 public final class PostgresServerChecks {
     /**
-     * The state of each standby, which is null for a user outside {@code pg_read_all_stats}. Logical replication has a
-     * database; neither it nor a backup can be promoted.
+     * The name, use and size of each limit on connections. Other users' types of process are hidden, so a process with
+     * a user and a database counts as a client. Only the server's limit applies to a superuser.
      */
-    private static final String STANDBYS = """
-            select r.sync_state from pg_stat_replication r join pg_stat_activity a using (pid)
-            where a.datid is null and r.application_name not in ('pg_basebackup', 'pg_receivewal')""";
+    private static final String CONNECTION_LIMITS = """
+            with clients as (select datid, usesysid from pg_stat_activity
+                    where datid is not null and usesysid is not null
+                        and coalesce(backend_type, 'client backend') = 'client backend'),
+                me as (select oid, rolconnlimit from pg_roles where rolname = session_user and not rolsuper)
+            select 'max_connections', (select count(*) from clients), current_setting('max_connections')::int
+                - current_setting('superuser_reserved_connections')::int
+                - coalesce(current_setting('reserved_connections', true)::int, 0)
+            union all
+            select '"CONNECTION LIMIT of the role"', (select count(*) from clients where usesysid = me.oid),
+                rolconnlimit from me
+            union all
+            select '"CONNECTION LIMIT of the database"', (select count(*) from clients where datid = d.oid),
+                datconnlimit from pg_database d, me where datname = current_database()""";
 
-    /** The number in {@code synchronous_standby_names}. A list without a number asks for one standby. */
-    private static final Pattern REQUIRED_STANDBYS =
-            Pattern.compile("(?i)\\s*(?:(?:any|first)\\s+)?([0-9]{1,9})\\s*\\(");
+    /** A user who has logged in after the date does not use the password. */
+    private static final String EXPIRING_PASSWORD = """
+            select 'user=' || rolname || ' expires='
+                || to_char(rolvaliduntil at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"')
+            from pg_roles
+            where rolname = session_user and rolvaliduntil between now() and now() + interval '14 days'
+            """;
 
     /**
      * Describes what has kept dead rows through 1,000 transactions and five seconds, once Locker's tables have 1,000 of
@@ -82,6 +96,15 @@ public final class PostgresServerChecks {
                     Guarantee.DURABLE,
                     "Set fsync = on in the server's configuration.");
         }
+        boolean repairsPages = setting("full_page_writes").equals("on");
+        if (!repairsPages) {
+            checkup.finding(
+                    Check.DURABILITY,
+                    "The server cannot repair a half-written page, so a power failure can corrupt the locks."
+                            + " full_page_writes=off",
+                    Guarantee.DURABLE,
+                    "Set full_page_writes = on, unless the storage writes each page atomically, as ZFS does.");
+        }
         List<String> unlogged = queries.column("select relname from pg_class where " + tables
                 + " and relpersistence = 'u' and relkind in ('r', 'S') order by 1");
         if (!unlogged.isEmpty()) {
@@ -90,55 +113,41 @@ public final class PostgresServerChecks {
                     "A crash or a failover empties unlogged tables. unlogged=" + unlogged,
                     Guarantee.DURABLE,
                     "Run ALTER TABLE ... SET LOGGED for each table.");
-        } else if (flushes) {
-            checkup.sound(Check.DURABILITY, "The server writes each grant to disk before it responds. fsync=on");
+        } else if (flushes && repairsPages) {
+            checkup.sound(Check.DURABILITY, "fsync and full_page_writes are on, and no table of Locker is unlogged.");
+            checkup.notExamined(Question.RESTART, "The disk was not examined.");
         }
     }
 
     public void examineReplication() {
-        List<String> standbys;
+        new PostgresStandbys(setting("synchronous_standby_names"), setting("synchronous_commit"), checkup)
+                .examine(queries);
+    }
+
+    public void examineConnections() {
         try {
-            standbys = queries.column(STANDBYS);
+            queries.rows(CONNECTION_LIMITS).stream()
+                    .map(row -> new ConnectionLimit(row.get(0), Long.parseLong(row.get(1)), Long.parseLong(row.get(2))))
+                    .filter(each -> each.limit() > 0)
+                    .forEach(each -> each.examine(checkup));
         } catch (NotPermittedException | BackendUnavailableException e) {
-            checkup.notChecked(Check.REPLICATION, "The server did not report its standbys. detail=" + e.getMessage());
-            return;
-        }
-        String names = setting("synchronous_standby_names");
-        String commit = setting("synchronous_commit");
-        String fields = " standbys=" + standbys.size() + " synchronous_standby_names='" + names
-                + "' synchronous_commit=" + commit;
-        if (!names.isEmpty() && !commit.equals("local")) {
-            Matcher number = REQUIRED_STANDBYS.matcher(names);
-            examineSynchronousStandbys(standbys, number.lookingAt() ? Integer.parseInt(number.group(1)) : 1, fields);
-        } else if (standbys.isEmpty()) {
-            checkup.sound(Check.REPLICATION, "No standby is connected.");
-        } else {
-            checkup.finding(
-                    Check.REPLICATION,
-                    "A grant does not wait for a standby, so a failover can give a lock two holders." + fields,
-                    Guarantee.LINEARIZABLE,
-                    "Set synchronous_standby_names and synchronous_commit = on, or protect the resource with a guard.");
+            checkup.notChecked(Check.CAPACITY, "The server did not count its connections. detail=" + e.getMessage());
         }
     }
 
-    private void examineSynchronousStandbys(List<String> states, int required, String fields) {
-        long candidates =
-                states.stream().filter(List.of("sync", "quorum", "")::contains).count();
-        if (candidates < required) {
-            checkup.finding(
-                    Check.REPLICATION,
-                    "A grant waits for more synchronous standbys than are connected." + fields,
-                    Guarantee.PROGRESS,
-                    "Start the missing standbys, or correct synchronous_standby_names.");
-        } else if (states.contains("")) {
+    /** Like a certificate, a password that expires soon does not yet prevent an acquire. */
+    public void examinePassword() {
+        try {
+            for (String fields : queries.column(EXPIRING_PASSWORD)) {
+                checkup.finding(
+                        Check.CERTIFICATE,
+                        "The user's password expires soon. " + fields,
+                        Guarantee.PROGRESS,
+                        "Renew the login before then, for example with ALTER ROLE ... VALID UNTIL.");
+            }
+        } catch (NotPermittedException | BackendUnavailableException e) {
             checkup.notChecked(
-                    Check.REPLICATION,
-                    "Only a member of pg_read_all_stats can see which standbys are synchronous." + fields);
-        } else {
-            checkup.sound(
-                    Check.REPLICATION,
-                    "A grant waits for a synchronous standby; do not promote any other standby." + fields + " states="
-                            + states);
+                    Check.CERTIFICATE, "The server did not say when the password expires. detail=" + e.getMessage());
         }
     }
 

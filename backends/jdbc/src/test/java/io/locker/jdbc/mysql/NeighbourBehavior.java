@@ -35,6 +35,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,27 @@ abstract class NeighbourBehavior {
     private List<String> threads(String condition) {
         return schema.run("select id from information_schema.processlist where db = database()"
                 + " and id <> connection_id() and " + condition);
+    }
+
+    @Test
+    void theDoctorFindsLowLimitsOfTheAccount() {
+        String user = schema.database() + "_l";
+        schema.run(
+                "create user " + user
+                        + " identified by 'secret' with max_queries_per_hour 9000000 max_user_connections 50",
+                "grant all on " + schema.database() + ".* to " + user);
+        String address = schema.address(user + ":secret");
+        assertThat(Examination.of(new MysqlBackendProvider(), address).findings())
+                .noneMatch(finding -> finding.startsWith("CAPACITY"));
+
+        schema.run("alter user " + user + " with max_queries_per_hour 3600 max_updates_per_hour 1000"
+                + " max_connections_per_hour 100 max_user_connections 4");
+
+        assertThat(String.join(
+                        " ", Examination.of(new MysqlBackendProvider(), address).findings()))
+                .contains("MAX_QUERIES_PER_HOUR=3600", "MAX_UPDATES_PER_HOUR=1000", "MAX_CONNECTIONS_PER_HOUR=100")
+                .containsPattern("MAX_USER_CONNECTIONS used=[1-4] limit=4");
+        schema.run("drop user " + user);
     }
 
     @Test
@@ -220,8 +242,41 @@ abstract class NeighbourBehavior {
     @Test
     void anInstallationInAnEmptyDatabaseWarnsAboutMigrations() {
         String database = "app_" + schema.database();
+        List<String> warnings = logged(MysqlSchema.class, () -> {
+            String address = schema.address().replace(schema.database(), database) + "?createDatabaseIfNotExist=true";
+            takeOnce(address);
+            takeOnce(address);
+        });
+
+        assertThat(warnings)
+                .filteredOn(text -> text.contains(database))
+                .singleElement()
+                .asString()
+                .contains("Flyway");
+    }
+
+    @Test
+    void aHeartbeatOverTheHourlyLimitWarnsOfItsCause() {
+        takeOnce(schema.address());
+        String user = schema.database() + "_h";
+        schema.run(
+                "create user " + user + " identified by 'secret' with max_queries_per_hour 200",
+                "grant all on " + schema.database() + ".* to " + user);
+        try (StoreBackend store = MysqlTestSchema.open(schema.address(user + ":secret"), Await.SOON)) {
+            List<String> warnings = logged(
+                    MysqlSessionStore.class,
+                    () -> assertThatThrownBy(() -> IntStream.range(0, 200)
+                                    .forEach(beat -> store.sessions().beat("absent")))
+                            .hasMessageContaining("limits of its account"));
+
+            assertThat(warnings).anyMatch(text -> text.contains("cannot renew its lease") && text.contains(user));
+        }
+        schema.run("drop user " + user);
+    }
+
+    private static List<String> logged(Class<?> source, Runnable action) {
         List<String> warnings = new CopyOnWriteArrayList<>();
-        Logger logger = Logger.getLogger(MysqlSchema.class.getName());
+        Logger logger = Logger.getLogger(source.getName());
         Handler recorder = new Handler() {
             @Override
             public void publish(LogRecord record) {
@@ -236,18 +291,11 @@ abstract class NeighbourBehavior {
         };
         logger.addHandler(recorder);
         try {
-            String address = schema.address().replace(schema.database(), database) + "?createDatabaseIfNotExist=true";
-            takeOnce(address);
-            takeOnce(address);
+            action.run();
         } finally {
             logger.removeHandler(recorder);
         }
-
-        assertThat(warnings)
-                .filteredOn(text -> text.contains(database))
-                .singleElement()
-                .asString()
-                .contains("Flyway");
+        return warnings;
     }
 
     @ParameterizedTest

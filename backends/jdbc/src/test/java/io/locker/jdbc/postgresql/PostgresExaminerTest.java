@@ -9,10 +9,12 @@ import io.locker.spi.Checkup.Status;
 import io.locker.spi.Question;
 import io.locker.testkit.Await;
 import io.locker.testkit.Examination;
+import io.locker.testkit.TestProcess;
 import io.locker.testsupport.health.HealthContract;
 import io.locker.testsupport.health.Plants;
 import io.locker.testsupport.server.PgBouncerLaunchConfig;
 import io.locker.testsupport.server.PostgresLaunchConfig;
+import io.locker.testsupport.server.Programs;
 import io.locker.testsupport.server.TestCertificate;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -66,6 +69,12 @@ final class PostgresExaminerTest extends HealthContract {
             assertThat(findings(schema)).isEmpty();
             assertThat(examine(schema.address("listen=false")).isSetUp()).isFalse();
             assertThat(schema.queryColumn("select nspname from pg_namespace")).doesNotContain(schema.schema());
+
+            assertThat(awaitAnswer(schema.address("listen=false"), Question.RESTART, Status.SOUND))
+                    .contains("fsync and full_page_writes are on", "The disk was not examined.");
+            set(schema, "full_page_writes", "off");
+            assertThat(findings(schema)).singleElement().asString().endsWith("full_page_writes=off");
+            set(schema, "full_page_writes", "on");
 
             set(schema, "fsync", "off");
             schema.open().close();
@@ -237,5 +246,90 @@ final class PostgresExaminerTest extends HealthContract {
                 assertThat(examine(address).results()).noneMatch(result -> result.check() == Check.CAPACITY);
             }
         }
+    }
+
+    @Test
+    void aPasswordThatExpiresSoonAndALowLimitOfTheRoleAreFound() {
+        try (PostgresTestSchema schema = PostgresTestSchema.shared()) {
+            schema.run("create role SCHEMA login connection limit 20 valid until 'infinity'");
+            String address = schema.address("listen=false").replaceFirst("//[^/]*@", "//" + schema.schema() + "@");
+            assertThat(examine(address).checks(Status.FINDING)).doesNotContain(Check.CERTIFICATE, Check.CAPACITY);
+
+            String tomorrow =
+                    schema.queryColumn("select now() + interval '1 day'").get(0);
+            schema.run("alter role SCHEMA connection limit 4 valid until '" + tomorrow + "'");
+
+            assertThat(examine(address).findings())
+                    .anyMatch(finding -> finding.matches(".*password expires soon.* expires=.*Z"))
+                    .anyMatch(finding -> finding.matches("CAPACITY .*of the role.* limit=4"));
+            schema.run("drop role SCHEMA");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    @Plants(Question.SPACE)
+    void connectionsOfOtherUsersCountTowardsTheLimits() throws SQLException {
+        try (TestServer server = TestServers.own(SOUND.with("max_connections=100"))) {
+            PostgresTestSchema schema = PostgresTestSchema.on(server);
+            schema.run("create role app login");
+            String address = server.url().replace("postgres@", "app@");
+            assertThat(examine(address).checks(Status.FINDING)).doesNotContain(Check.CAPACITY);
+            schema.run("alter database postgres connection limit 95");
+            List<Connection> others = new ArrayList<>();
+            while (others.size() < 88) {
+                others.add(schema.connect());
+            }
+
+            for (String store : List.of("?listen=false", "?store=portable")) {
+                assertThat(examine(address + store).findings())
+                        .anyMatch(finding -> finding.matches("CAPACITY .*max_connections.* limit=97"))
+                        .anyMatch(finding -> finding.matches("CAPACITY .*of the database.* limit=95"));
+            }
+            for (Connection other : others) {
+                other.close();
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void anArchiverOfTheLogIsNotAStandby(@TempDir Path first, @TempDir Path second) {
+        try (TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN.with("wal_keep_size=256MB"));
+                TestProcess barman = archive(primary, "barman_receive_wal", first)) {
+            PostgresTestSchema schema = PostgresTestSchema.on(primary);
+            schema.run("create role app login");
+            String asApp = schema.address("listen=false").replace("postgres@", "app@");
+            awaitStandbys(schema, List.of("async"));
+            assertThat(examine(asApp).checks(Status.SOUND)).contains(Check.REPLICATION);
+            barman.kill();
+
+            try (TestProcess other = archive(primary, "nightly", second)) {
+                set(schema, "synchronous_standby_names", "ANY 1 (*)");
+                awaitStandbys(schema, List.of("quorum"));
+                assertThat(findings(schema)).noneMatch(finding -> finding.startsWith("REPLICATION"));
+
+                try (TestServer standby = TestServers.own(PostgresLaunchConfig.PLAIN.standbyOf(primary))) {
+                    awaitStandbys(schema, List.of("quorum", "quorum"));
+                    assertThat(findings(schema))
+                            .as("the archiver can confirm a grant that %s lacks", standby)
+                            .anyMatch(finding -> finding.matches("REPLICATION LINEARIZABLE .*notPromotable=.nightly."));
+
+                    other.kill();
+                    awaitStandbys(schema, List.of("quorum"));
+                    assertThat(findings(schema)).noneMatch(finding -> finding.startsWith("REPLICATION"));
+                }
+            }
+        }
+    }
+
+    private static TestProcess archive(TestServer primary, String name, Path folder) {
+        Path program = Programs.need("postgresql", "/usr/lib/postgresql/*/bin/pg_receivewal", "pg_receivewal");
+        return TestProcess.command(
+                        program.toString(),
+                        "--synchronous",
+                        "--directory=" + folder,
+                        "--dbname=" + primary.url() + "?application_name=" + name)
+                .start();
     }
 }
