@@ -188,7 +188,7 @@ public final class RedisExaminer {
                 Question.MEMBER_LOSS,
                 settings.replicas() == 0
                         ? "No grant waits for a replica, so there is no safe failover to check."
-                        : "A grant waits for every replica, so acquires fail while one is missing; no failover was tried.");
+                        : "A grant waits for every replica, so acquires fail without one; no failover was tried.");
     }
 
     private void examineDurability() {
