@@ -11,7 +11,7 @@
 
   <artifactId>locker-benchmarks</artifactId>
   <name>Locker benchmarks</name>
-  <description>What the lock state machine and the backends cost.</description>
+  <description>What the backends cost, beside other locks.</description>
 
   <properties>
     <test.secondRuns>1</test.secondRuns>
@@ -255,10 +255,6 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
-    </dependency>
-    <dependency>
       <!-- For the page about moving from it. Later free editions have no FencedLock. -->
       <groupId>com.hazelcast</groupId>
       <artifactId>hazelcast</artifactId>
@@ -294,29 +290,6 @@
     <!-- Runs as "java -jar benchmarks/target/locker-benchmarks.jar", with its libraries beside it. -->
     <finalName>${project.artifactId}</finalName>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>org.openjdk.jmh</groupId>
-              <artifactId>jmh-generator-annprocess</artifactId>
-              <version>${jmh.version}</version>
-            </path>
-          </annotationProcessorPaths>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- Its lock is one for the whole machine, and a test measures nothing that others could disturb. -->
-            <jmh.ignoreLock>true</jmh.ignoreLock>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

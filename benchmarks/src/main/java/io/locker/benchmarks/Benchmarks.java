@@ -8,7 +8,6 @@ import io.locker.benchmarks.lab.Settings;
 import io.locker.benchmarks.lab.SystemDescription;
 import io.locker.benchmarks.lab.Trial;
 import io.locker.benchmarks.merged.MergeTrial;
-import io.locker.benchmarks.peers.KeptLockTrial;
 import io.locker.benchmarks.peers.LibrariesTrial;
 import io.locker.benchmarks.peers.ManyCallersTrial;
 import io.locker.benchmarks.server.ServerComparisonTrial;
@@ -36,18 +35,10 @@ public final class Benchmarks {
 
     private static Map<String, Kind> kinds() {
         Map<String, Kind> kinds = new LinkedHashMap<>();
-        kinds.put(
-                "commits",
-                new Kind("file: uncontended, compared with bare SQLite commits", UncontendedFileStoreTrial::new));
-        kinds.put("handover", new Kind("file: one lock, several processes and threads", FileContentionTrial::new));
-        kinds.put("crash", new Kind("file: time from killing a holder to the next grant", FileKilledHolderTrial::new));
         kinds.put("peers", new Kind("new names and contention, compared with other libraries", LibrariesTrial::new));
         kinds.put("callers", new Kind("few and many virtual threads in one client", ManyCallersTrial::new));
-        kinds.put("kept", new Kind("kept locks per backend, compared with other libraries", KeptLockTrial::new));
         kinds.put("queue", new Kind("redis: and postgresql: network traffic of a long queue", QueueTrafficTrial::new));
         kinds.put("merge", new Kind("many callers on one row: locking compared with merging", MergeTrial::new));
-        kinds.put("stream", new Kind("rabbitmq: compared with a bare stream message", LogOverheadTrial::ofStream));
-        kinds.put("topic", new Kind("kafka: compared with a bare topic record", LogOverheadTrial::ofTopic));
         kinds.put("server", new Kind("locker: server compared with etcd and ZooKeeper", ServerComparisonTrial::new));
         kinds.put(
                 "crowd",
@@ -58,7 +49,6 @@ public final class Benchmarks {
         kinds.put("start", new Kind("./locker run compared with bare JVM startup", CommandStartupTrial::new));
         kinds.put("memory", new Kind("heap for each hold and each waiting claim", HeapUsageTrial::new));
         kinds.put("names", new Kind("a store: many awaited and held names in one client", ManyNamesTrial::new));
-        kinds.put("idle", new Kind("processor time of clients that only hold a lock", IdleClientTrial::new));
         kinds.put("faults", new Kind("fault tolerance, compared with Redisson and Curator", FaultMatrixTrial::new));
         return kinds;
     }
@@ -81,10 +71,6 @@ public final class Benchmarks {
         String name = args.isEmpty() ? "" : args.get(0);
         List<String> rest = args.subList(Math.min(1, args.size()), args.size());
         Kind kind = KINDS.get(name);
-        if (name.equals("machine")) {
-            JmhRunner.run(rest);
-            return 0;
-        }
         if (kind == null) {
             boolean asked = HELP.contains(name);
             (asked ? out : err).println(usage());
@@ -128,7 +114,6 @@ public final class Benchmarks {
 
     private static String usage() {
         StringBuilder text = new StringBuilder("Specify a benchmark:\n");
-        text.append("  machine   the lock state machine, its documents and the client alone (JMH and its options)\n");
         KINDS.forEach((name, kind) -> text.append("  ")
                 .append(String.format("%-9s ", name))
                 .append(kind.shows())

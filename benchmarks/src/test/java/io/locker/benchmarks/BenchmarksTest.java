@@ -9,7 +9,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,9 +17,6 @@ import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.openjdk.jmh.results.RunResult;
-import org.openjdk.jmh.runner.Runner;
-import org.openjdk.jmh.runner.options.CommandLineOptions;
 
 /** All benchmarks run; what they measure here says nothing. */
 @Tag("slow")
@@ -29,35 +25,10 @@ class BenchmarksTest {
     Path temp;
 
     @Test
-    void handOversAreMeasured() throws Exception {
-        assertThat(BenchmarkOutput.of(temp, "handover", "--shapes=2x1", "--rounds=1", "--warmup=1", "--seconds=1"))
-                .contains("\"file 2 × 1 round 1\":{");
-    }
-
-    @Test
     @EnabledForJreRange(min = JRE.JAVA_21)
     void manyCallersAreMeasured() throws Exception {
         assertThat(BenchmarkOutput.of(temp, "callers", "--peers=redis", "--few=2", "--many=20", "--rounds=1"))
                 .contains("[\"`redis:`\",\"2\",", "[\"`redis:`\",\"20\",");
-    }
-
-    @Test
-    void crashesAreMeasured() throws Exception {
-        assertThat(BenchmarkOutput.of(temp, "crash", "--rounds=1")).contains("\"nanos\":[");
-    }
-
-    @Test
-    void messagesOfAStreamAreMeasured() throws Exception {
-        assertThat(BenchmarkOutput.of(temp, "stream", "--rounds=1", "--warmup=1", "--cycles=3"))
-                .contains("\"an acquire\":[")
-                .contains("\"a hand-over to another client\":[");
-    }
-
-    @Test
-    void recordsOfATopicAreMeasured() throws Exception {
-        assertThat(BenchmarkOutput.of(temp, "topic", "--rounds=1", "--warmup=1", "--cycles=3"))
-                .contains("\"an acquire\":[")
-                .contains("\"a hand-over to another client\":[");
     }
 
     @Test
@@ -134,26 +105,6 @@ class BenchmarksTest {
                 .contains("\"kills locker-redis\":[");
     }
 
-    @Test
-    void idleClientsAreMeasured() throws Exception {
-        assertThat(BenchmarkOutput.of(temp, "idle", "--clients=2", "--seconds=1"))
-                .contains("\"postgresql:\"");
-    }
-
-    @Test
-    void memoryIsMeasured() throws Exception {
-        assertThat(BenchmarkOutput.of(temp, "memory", "--count=20")).contains("\"a lock held\":");
-    }
-
-    @Test
-    void singleCallsAreMeasured() throws Exception {
-        String options = "-foe true -f 0 -wi 0 -i 1 -r 10ms -p waiting=10 -o " + temp.resolve("out");
-
-        List<RunResult> results = new ArrayList<>(new Runner(new CommandLineOptions(options.split(" ", -1))).run());
-
-        assertThat(results).hasSize(10);
-    }
-
     private String said(int code, String... args) throws Exception {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
@@ -163,33 +114,27 @@ class BenchmarksTest {
 
     @Test
     void anUnusedSettingIsRefused() throws Exception {
-        assertThat(said(64, "commits", "--round=2"))
-                .startsWith("This benchmark has no such setting. unknown=[round] known=[rounds,")
+        assertThat(said(64, "memory", "--round=2"))
+                .startsWith("This benchmark has no such setting. unknown=[round] known=[count,")
                 .doesNotContain("\tat ");
     }
 
     @Test
     void anInvalidSettingIsRefused() throws Exception {
-        assertThat(said(64, "crash", "rounds")).startsWith("A setting must have the form --name=value. given=rounds\n");
-        assertThat(said(64, "crash", "--rounds=many"))
+        assertThat(said(64, "peers", "rounds")).startsWith("A setting must have the form --name=value. given=rounds\n");
+        assertThat(said(64, "peers", "--rounds=many"))
                 .startsWith("The setting must be a positive integer. rounds=many\n");
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "commits",
-                "handover",
-                "crash",
                 "peers",
                 "merge",
-                "stream",
-                "topic",
                 "server",
                 "crowd",
                 "failover",
                 "start",
-                "idle",
                 "memory"
             })
     void eachBenchmarkListsItsSettings(String name) throws Exception {

@@ -26,9 +26,8 @@ class ServerBenchmarksTest {
                         "--warmup=1",
                         "--millis=300",
                         "--handovers=2"))
-                .contains("\"one node 8 outstanding locker-line round 1\":{")
                 .contains("\"one node 8 outstanding locker-api round 1\":{")
-                .contains("\"one node 8 outstanding zookeeper-node round 1\":{")
+                .contains("\"one node 8 outstanding curator round 1\":{")
                 .contains("\"one node hand-over locker-api\":[")
                 .contains("\"one node hand-over curator\":[");
     }

@@ -31,10 +31,8 @@ public enum Competitor {
     LOCKER_ZOOKEEPER(Backend.ZOOKEEPER, "`zookeeper:`"),
     KEPT_ON_ZOOKEEPER(Backend.ZOOKEEPER, "`zookeeper:` with kept locks"),
     CURATOR(Backend.ZOOKEEPER, "Curator"),
-    ZOOKEEPER_NODE(Backend.ZOOKEEPER, "a bare node of ZooKeeper"),
     LOCKER_SERVER(Backend.LOCKER, "`locker:`"),
     LOCKER_FUTURES(Backend.LOCKER, "`locker:` with futures"),
-    LOCKER_LINE(Backend.LOCKER, "bare calls to Locker's server"),
     LOCKER_FILE(Backend.FILE, "`file:`"),
     LOCKER_KAFKA(Backend.KAFKA, "`kafka:`"),
     LOCKER_RABBITMQ(Backend.RABBITMQ, "`rabbitmq:`"),
@@ -85,7 +83,7 @@ public enum Competitor {
 
     /** Returns whether the benchmarks can let its clients wait for each other. */
     public boolean queues() {
-        return this != ETCD_KEY && this != ZOOKEEPER_NODE && this != LOCKER_FUTURES && this != LOCKER_LINE;
+        return this != ETCD_KEY && this != LOCKER_FUTURES;
     }
 
     /** Opens a client. The address has the form that Locker takes for the backend. */
@@ -94,7 +92,6 @@ public enum Competitor {
         return switch (this) {
             case KEPT_ON_ETCD, KEPT_ON_ZOOKEEPER -> LockerLocks.open(address, lease, true);
             case LOCKER_FUTURES -> LockerAsyncLocks.open(address);
-            case LOCKER_LINE -> RawGrpcLocks.open(address);
             case REDISSON_RLOCK -> RedissonLocks.plain(address, lease);
             case REDISSON_FAIR -> RedissonLocks.fair(address, lease);
             case REDISSON_FENCED -> RedissonLocks.fenced(address, lease);
@@ -107,7 +104,6 @@ public enum Competitor {
             case JETCD -> new EtcdLocks(EtcdClientWithLease.open(hosts(address), lease));
             case ETCD_KEY -> new EtcdKeyLocks(EtcdClientWithLease.open(hosts(address), lease));
             case CURATOR -> CuratorLocks.open(hosts(address), options);
-            case ZOOKEEPER_NODE -> ZooKeeperNodeLocks.open(hosts(address));
             default -> LockerLocks.open(address, lease, options.keepsLocks());
         };
     }

@@ -214,10 +214,8 @@ public final class ServerComparisonTrial implements Trial {
     }
 
     private void failover(Report report, ServiceField field) throws Exception {
-        List<Competitor> reconnecting = new ArrayList<>(field.competitors());
-        reconnecting.remove(Competitor.LOCKER_LINE);
         List<List<String>> rows = new ArrayList<>();
-        Rounds.alternate(reconnecting, 0, kills, competitor -> killLeader(field, competitor))
+        Rounds.alternate(field.competitors(), 0, kills, competitor -> killLeader(field, competitor))
                 .forEach((competitor, nanos) -> {
                     Samples all = Samples.of(nanos);
                     report.keep(field.title() + " failover " + competitor.serviceTitle(), nanos);
