@@ -8,6 +8,7 @@ import io.locker.benchmarks.lab.Settings;
 import io.locker.benchmarks.lab.SystemDescription;
 import io.locker.benchmarks.lab.Trial;
 import io.locker.benchmarks.merged.MergeTrial;
+import io.locker.benchmarks.peers.FirstLockTrial;
 import io.locker.benchmarks.peers.LibrariesTrial;
 import io.locker.benchmarks.peers.ManyCallersTrial;
 import io.locker.benchmarks.server.ServerComparisonTrial;
@@ -36,6 +37,7 @@ public final class Benchmarks {
     private static Map<String, Kind> kinds() {
         Map<String, Kind> kinds = new LinkedHashMap<>();
         kinds.put("peers", new Kind("new names and contention, compared with other libraries", LibrariesTrial::new));
+        kinds.put("first-lock", new Kind("processor time of a new JVM until its first lock", FirstLockTrial::new));
         kinds.put("callers", new Kind("few and many virtual threads in one client", ManyCallersTrial::new));
         kinds.put("queue", new Kind("redis: and postgresql: network traffic of a long queue", QueueTrafficTrial::new));
         kinds.put("merge", new Kind("many callers on one row: locking compared with merging", MergeTrial::new));
@@ -115,7 +117,7 @@ public final class Benchmarks {
     private static String usage() {
         StringBuilder text = new StringBuilder("Specify a benchmark:\n");
         KINDS.forEach((name, kind) -> text.append("  ")
-                .append(String.format("%-9s ", name))
+                .append(String.format("%-10s ", name))
                 .append(kind.shows())
                 .append('\n'));
         return text.append("Settings have the form --seconds=10. Add --help to a benchmark's name to list them.")

@@ -89,6 +89,12 @@ class BenchmarksTest {
     }
 
     @Test
+    void eachLibraryGetsItsFirstLockWithOnlyItsOwnJars() throws Exception {
+        assertThat(BenchmarkOutput.of(temp, "first-lock", "--rounds=1"))
+                .containsPattern("locker-server.tCOLD.tFIRST_LOCK_MILLIS.t[1-9]");
+    }
+
+    @Test
     void mergingIsMeasured() throws Exception {
         String small = "--places=redis";
         assertThat(BenchmarkOutput.of(temp, "merge", small, "--callers=2", "--rounds=1", "--warmup=1", "--seconds=1"))
@@ -130,6 +136,7 @@ class BenchmarksTest {
     @ValueSource(
             strings = {
                 "peers",
+                "first-lock",
                 "merge",
                 "server",
                 "crowd",

@@ -98,8 +98,8 @@ public enum Competitor {
             case SPRING_REDIS -> SpringRedisLocks.polling(address, lease);
             case SPRING_REDIS_PUBSUB -> SpringRedisLocks.listening(address, lease);
             case SPRING_JDBC, SPRING_MYSQL, SPRING_H2 -> SpringJdbcLocks.open(address, lease);
-            case SHEDLOCK_MONGODB -> ShedLockLocks.onMongo(address, lease);
-            case SHEDLOCK_DYNAMODB -> ShedLockLocks.onDynalite(address, lease);
+            case SHEDLOCK_MONGODB -> ShedLockLocks.OnMongo.open(address, lease);
+            case SHEDLOCK_DYNAMODB -> ShedLockLocks.OnDynalite.open(address, lease);
             case PG_ADVISORY -> new PostgresAdvisoryLocks(address);
             case JETCD -> new EtcdLocks(EtcdClientWithLease.open(hosts(address), lease));
             case ETCD_KEY -> new EtcdKeyLocks(EtcdClientWithLease.open(hosts(address), lease));

@@ -2,7 +2,6 @@ package io.locker.benchmarks.clients;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import io.locker.spi.BackendUri;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
@@ -31,34 +30,44 @@ public record ShedLockLocks(LockProvider provider, Optional<Duration> lease, Run
     private static final String TABLE = "shedlock";
     private static final long RETRY_MILLIS = 100;
 
-    static ShedLockLocks onMongo(String address, Optional<Duration> lease) {
-        MongoClient client = MongoClients.create(address);
-        return new ShedLockLocks(new MongoLockProvider(client.getDatabase(TABLE)), lease, client::close);
-    }
+    /** Each store has its own class, so that a JVM needs only the libraries of that store. */
+    static final class OnMongo {
+        private OnMongo() {}
 
-    static ShedLockLocks onDynalite(String address, Optional<Duration> lease) {
-        DynamoDbClient client = dynalite(address);
-        return new ShedLockLocks(new DynamoDBLockProvider(client, TABLE), lease, client::close);
-    }
-
-    /** Creates the table in dynalite. */
-    public static void prepareDynalite(String address) {
-        try (DynamoDbClient client = dynalite(address)) {
-            ProvisionedThroughput ignoredByDynalite = ProvisionedThroughput.builder()
-                    .readCapacityUnits(1L)
-                    .writeCapacityUnits(1L)
-                    .build();
-            DynamoDBUtils.createLockTable(client, TABLE, ignoredByDynalite);
+        static ShedLockLocks open(String address, Optional<Duration> lease) {
+            MongoClient client = MongoClients.create(address);
+            return new ShedLockLocks(new MongoLockProvider(client.getDatabase(TABLE)), lease, client::close);
         }
     }
 
-    private static DynamoDbClient dynalite(String address) {
-        return DynamoDbClient.builder()
-                .endpointOverride(
-                        URI.create(BackendUri.parse(address).parameters().get("endpoint")))
-                .region(Region.US_EAST_1)
-                .credentialsProvider(() -> AwsBasicCredentials.create("dummy", "dummy"))
-                .build();
+    /** The provider for DynamoDB. */
+    public static final class OnDynalite {
+        private OnDynalite() {}
+
+        static ShedLockLocks open(String address, Optional<Duration> lease) {
+            DynamoDbClient client = dynalite(address);
+            return new ShedLockLocks(new DynamoDBLockProvider(client, TABLE), lease, client::close);
+        }
+
+        /** Creates the table in dynalite. */
+        public static void prepare(String address) {
+            try (DynamoDbClient client = dynalite(address)) {
+                ProvisionedThroughput ignoredByDynalite = ProvisionedThroughput.builder()
+                        .readCapacityUnits(1L)
+                        .writeCapacityUnits(1L)
+                        .build();
+                DynamoDBUtils.createLockTable(client, TABLE, ignoredByDynalite);
+            }
+        }
+
+        private static DynamoDbClient dynalite(String address) {
+            return DynamoDbClient.builder()
+                    .endpointOverride(
+                            URI.create(URI.create(address).getQuery().replaceFirst(".*endpoint=([^&]*).*", "$1")))
+                    .region(Region.US_EAST_1)
+                    .credentialsProvider(() -> AwsBasicCredentials.create("dummy", "dummy"))
+                    .build();
+        }
     }
 
     @Override

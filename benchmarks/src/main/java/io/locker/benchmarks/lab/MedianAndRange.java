@@ -35,6 +35,11 @@ public record MedianAndRange(double least, double median, double most, int round
         return Math.min(rounds, other.rounds) >= ROUNDS_FOR_A_WINNER && least > other.most;
     }
 
+    /** Returns the reciprocal values, which turn a time into a speed. */
+    public MedianAndRange inverse() {
+        return new MedianAndRange(1 / most, 1 / median, 1 / least, rounds);
+    }
+
     /** Formats a rate. */
     public String rate() {
         return format("%,.0f");

@@ -37,10 +37,10 @@ record Baseline(String libraries) {
     }
 
     /**
-     * Returns the JVM options of a client process, which sees the benchmarks' classes and none of today's Locker. The
-     * benchmarks' jar names today's libraries in its manifest, so its classes are copied to the scratch directory.
+     * Returns the benchmarks' classes without any library. Their jar names today's libraries in its manifest, so it is
+     * copied to the scratch directory.
      */
-    List<String> clientOptions(Path scratch) throws IOException {
+    static Path benchmarkClasses(Path scratch) throws IOException {
         Path classes = Path.of(URI.create(Baseline.class
                 .getProtectionDomain()
                 .getCodeSource()
@@ -52,6 +52,11 @@ record Baseline(String libraries) {
                 Files.delete(jar.getPath("META-INF", "MANIFEST.MF"));
             }
         }
-        return List.of("-cp", classes + File.pathSeparator + libraries);
+        return classes;
+    }
+
+    /** Returns the JVM options of a client process, which sees the benchmarks' classes and none of today's Locker. */
+    List<String> clientOptions(Path scratch) throws IOException {
+        return List.of("-cp", benchmarkClasses(scratch) + File.pathSeparator + libraries);
     }
 }

@@ -30,9 +30,9 @@ record Comparison(Entrant ours, Entrant peer) {
                     Entrant.of(each == Competitor.LOCKER_SERVER ? Competitor.CURATOR : each)))
             .toList();
 
-    static final List<Comparison> WITH_BASELINE = WITH_PEERS.stream()
-            .map(Comparison::ours)
-            .distinct()
+    static final List<Comparison> WITH_BASELINE = competitors().stream()
+            .map(Entrant::of)
+            .filter(Entrant::isLocker)
             .map(ours -> new Comparison(ours, new Entrant(ours.competitor(), true)))
             .toList();
 
@@ -78,10 +78,12 @@ record Comparison(Entrant ours, Entrant peer) {
                 / speed(results, peer, scenario).median();
     }
 
-    /** Names no winner between two runs, because the machine may have been faster in one. */
     Winner winner(EverydayResults results, Scenario scenario) {
-        MedianAndRange locker = speed(results, ours, scenario);
-        MedianAndRange other = speed(results, peer, scenario);
+        return winner(results, speed(results, ours, scenario), speed(results, peer, scenario));
+    }
+
+    /** Compares two speeds. It names no winner between two runs, because the machine may have been faster in one. */
+    Winner winner(EverydayResults results, MedianAndRange locker, MedianAndRange other) {
         if (!isOfOneRun(results)) {
             return Winner.NONE;
         }
@@ -92,8 +94,7 @@ record Comparison(Entrant ours, Entrant peer) {
         if (scenario != Scenario.TURNS) {
             return results.get(entrant, scenario, Figure.RATE);
         }
-        MedianAndRange gap = results.get(entrant, scenario, Figure.GAP_MILLIS);
-        return new MedianAndRange(1 / gap.most(), 1 / gap.median(), 1 / gap.least(), gap.rounds());
+        return results.get(entrant, scenario, Figure.GAP_MILLIS).inverse();
     }
 
     static String format(double speedup) {

@@ -28,6 +28,10 @@ record Entrant(Competitor competitor, boolean baseline) implements Comparable<En
         return competitor.backend();
     }
 
+    boolean isLocker() {
+        return competitor == Competitor.lockerOn(backend());
+    }
+
     String title() {
         return competitor.title() + (baseline ? BASELINE : "");
     }

@@ -1,6 +1,7 @@
 package io.locker.benchmarks.peers;
 
 import io.locker.benchmarks.clients.Competitor;
+import io.locker.benchmarks.lab.MedianAndRange;
 import io.locker.benchmarks.lab.Report;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,6 +38,43 @@ final class EverydayTables {
         tables.put("costs", costs());
         tables.put("runs", runs());
         return tables;
+    }
+
+    /** Returns the tables of {@link FirstLockTrial} by the names that mark their places on the page. */
+    Map<String, String> ofFirstLock() {
+        Map<String, String> tables = new LinkedHashMap<>();
+        tables.put("speedups", firstLock("Peer", Comparison.WITH_PEERS));
+        tables.put("baseline", firstLock("Baseline", Comparison.WITH_BASELINE));
+        tables.put("runs", runs());
+        return tables;
+    }
+
+    private String firstLock(String other, List<Comparison> comparisons) {
+        List<Comparison> measured = Comparison.measured(comparisons, results);
+        List<List<String>> rows = new ArrayList<>();
+        for (Comparison comparison : measured) {
+            MedianAndRange ours = firstLock(comparison.ours());
+            MedianAndRange peer = firstLock(comparison.peer());
+            String speedup =
+                    speedup(peer.median() / ours.median(), comparison.winner(results, ours.inverse(), peer.inverse()));
+            rows.add(row(
+                    comparison.label() + (comparison.isOfOneRun(results) ? "" : TWO_RUNS),
+                    comparison.hasFailed(results),
+                    Stream.of(ours.format("%,.0f"), peer.format("%,.0f"), speedup)));
+        }
+        for (Entrant alone : results.entrants()) {
+            if (alone.isLocker()
+                    && !alone.baseline()
+                    && measured.stream().map(Comparison::ours).noneMatch(alone::equals)) {
+                Stream<String> cells = Stream.of(firstLock(alone).format("%,.0f"), Report.UNKNOWN, Report.UNKNOWN);
+                rows.add(row(alone.label(), results.hasFailed(alone), cells));
+            }
+        }
+        return table(List.of("Locks", "Locker, ms", other + ", ms", other + " / Locker"), rows);
+    }
+
+    private MedianAndRange firstLock(Entrant entrant) {
+        return results.get(entrant, Scenario.COLD, Figure.FIRST_LOCK_MILLIS);
     }
 
     private String summary() {
@@ -81,8 +119,12 @@ final class EverydayTables {
     }
 
     private String speedup(Comparison comparison, Scenario scenario) {
-        String text = Comparison.format(comparison.speedup(results, scenario));
-        return switch (comparison.winner(results, scenario)) {
+        return speedup(comparison.speedup(results, scenario), comparison.winner(results, scenario));
+    }
+
+    private static String speedup(double speedup, Comparison.Winner winner) {
+        String text = Comparison.format(speedup);
+        return switch (winner) {
             case LOCKER -> text;
             case PEER -> "**" + text + "**";
             case NONE -> text.equals(Report.UNKNOWN) ? text : "(" + text + ")";
@@ -91,10 +133,18 @@ final class EverydayTables {
 
     private String warm() {
         return tableOfEntrants(
-                List.of("Lock", "1 thread, cycles/s", "16 threads, cycles/s", "Gap, ms", "Hand-overs, %", "Fairness"),
+                List.of(
+                        "Lock",
+                        "1 thread, cycles/s",
+                        "16 threads, cycles/s",
+                        "Turns, holds/s",
+                        "Gap, ms",
+                        "Hand-overs, %",
+                        "Fairness"),
                 entrant -> Stream.of(
                         results.get(entrant, Scenario.NEW_NAMES_1, Figure.RATE).rate(),
                         results.get(entrant, Scenario.NEW_NAMES_16, Figure.RATE).rate(),
+                        results.get(entrant, Scenario.TURNS, Figure.RATE).rate(),
                         results.get(entrant, Scenario.TURNS, Figure.GAP_MILLIS).format("%.2f"),
                         median(entrant, Scenario.TURNS, Figure.HAND_OVER_PERCENT, "%.0f"),
                         median(entrant, Scenario.TURNS, Figure.FAIRNESS, "%.2f")));

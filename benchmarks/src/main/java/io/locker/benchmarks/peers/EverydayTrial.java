@@ -63,7 +63,7 @@ final class EverydayTrial implements Trial {
                     results,
                     report,
                     () -> save(results));
-            for (List<Entrant> group : groups()) {
+            for (List<Entrant> group : groups(entrants)) {
                 long now = System.nanoTime();
                 Duration share = schedule.share(Duration.ofNanos(now - begin), group, unmeasured);
                 Servers baselineServers = new Servers(
@@ -99,7 +99,7 @@ final class EverydayTrial implements Trial {
     }
 
     /** Locker's server is compared with Curator, which is measured once for both of its rows. */
-    private Collection<List<Entrant>> groups() {
+    static Collection<List<Entrant>> groups(List<Entrant> entrants) {
         Map<Backend, List<Entrant>> groups = new EnumMap<>(Backend.class);
         for (Entrant entrant : entrants) {
             Backend group = entrant.backend() == Backend.LOCKER ? Backend.ZOOKEEPER : entrant.backend();
@@ -115,7 +115,7 @@ final class EverydayTrial implements Trial {
         }
     }
 
-    private static String titles(List<Entrant> entrants) {
+    static String titles(List<Entrant> entrants) {
         return entrants.stream()
                 .map(entrant -> entrant.competitor().title())
                 .distinct()

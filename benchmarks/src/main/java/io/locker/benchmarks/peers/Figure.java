@@ -22,5 +22,7 @@ enum Figure {
     /** The length of the warm-up, which is recorded with the cold cycles that precede it. */
     WARM_UP_SECONDS,
     /** 1 if the warm-up was ended by its cap, and 0 if the compilers came to rest. */
-    CAP_HIT
+    CAP_HIT,
+    /** The processor time of all threads, from the start of a JVM until it holds its first lock. */
+    FIRST_LOCK_MILLIS
 }

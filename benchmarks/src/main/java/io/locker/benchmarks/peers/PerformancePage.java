@@ -10,11 +10,13 @@ import java.util.Map;
  * A Markdown page whose tables the everyday benchmark writes, with the plot and the figures in files beside it.
  *
  * <p>A table goes between {@code <!-- generated: NAME -->} and {@code <!-- end -->}. All other text stays as it is.
- * Runs with a delay have tables and files of their own, whose names end in {@code -network}.
+ * Runs with a delay have tables and files of their own, whose names end in {@code -network}. Those of the first lock
+ * end in {@code -first-lock}, and have no plot.
  */
 final class PerformancePage {
     private static final String END = "<!-- end -->";
     private static final String BEGIN = "<!-- generated: ";
+    private static final String FIRST_LOCK = "-first-lock";
 
     private final Path page;
     private final String suffix;
@@ -41,13 +43,22 @@ final class PerformancePage {
      * @throws IllegalArgumentException if the page or its figures cannot be read, or the ratios have no place
      */
     static PerformancePage open(Path file, Duration delay) {
+        return open(file, delay.isZero() ? "" : "-network");
+    }
+
+    private static PerformancePage open(Path file, String suffix) {
         try {
-            PerformancePage page = new PerformancePage(file, delay.isZero() ? "" : "-network");
+            PerformancePage page = new PerformancePage(file, suffix);
             String unused = page.textWith(page.earlierResults);
             return page;
         } catch (IOException e) {
             throw new IllegalArgumentException("The page cannot be read. page=" + file + " why=" + e, e);
         }
+    }
+
+    /** Reads and checks a page for the figures of {@link FirstLockTrial}. */
+    static PerformancePage openForFirstLock(Path file) {
+        return open(file, FIRST_LOCK);
     }
 
     /** Returns the figures that the page had when it was opened. */
@@ -58,11 +69,16 @@ final class PerformancePage {
     /** Replaces the tables, the plot and the file of figures. */
     void write(EverydayResults results) throws IOException {
         Files.write(sibling(".tsv"), results.toLines());
-        Files.writeString(sibling(".svg"), SpeedupPlot.svg(results));
+        if (!suffix.equals(FIRST_LOCK)) {
+            Files.writeString(sibling(".svg"), SpeedupPlot.svg(results));
+        }
         Files.writeString(page, textWith(results));
     }
 
-    private String textWith(EverydayResults results) throws IOException {
+    private Map<String, String> parts(EverydayResults results) {
+        if (suffix.equals(FIRST_LOCK)) {
+            return new EverydayTables(results).ofFirstLock();
+        }
         Map<String, String> parts = new EverydayTables(results).all();
         parts.put(
                 "plot",
@@ -70,8 +86,12 @@ final class PerformancePage {
                         ? EverydayTables.NOT_MEASURED
                         : "![Bars for the ratios in the next table.]("
                                 + sibling(".svg").getFileName() + ")");
+        return parts;
+    }
+
+    private String textWith(EverydayResults results) throws IOException {
         StringBuilder text = new StringBuilder(Files.readString(page));
-        parts.forEach((name, part) -> {
+        parts(results).forEach((name, part) -> {
             String marker = BEGIN + name + suffix + " -->";
             int begin = text.indexOf(marker);
             if (begin < 0 && !name.equals("speedups")) {

@@ -73,7 +73,7 @@ final class Servers implements AutoCloseable {
                 throw new IllegalStateException("Failed to create a peer's table.", e);
             }
         } else if (backend == Backend.DYNAMODB) {
-            ShedLockLocks.prepareDynalite(address);
+            ShedLockLocks.OnDynalite.prepare(address);
         }
         return address;
     }

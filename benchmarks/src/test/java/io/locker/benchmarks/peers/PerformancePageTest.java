@@ -9,6 +9,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The tests write invented figures into a page of their own. */
 class PerformancePageTest {
     private static final Path REAL_PAGE = Path.of("..", "docs", "evidence", "performance.md");
-    private static final String PAGE = Stream.of("summary", "plot", "speedups", "warm", "runs", "speedups-network")
+    private static final String PAGE = Stream.of(
+                    "summary", "plot", "speedups", "warm", "runs", "speedups-network", "speedups-first-lock")
             .map(name -> "About " + name + ".\n<!-- generated: " + name + " -->\n<!-- end -->\n")
             .collect(Collectors.joining());
     private static final Entrant LOCKER_ETCD = Entrant.of(Competitor.LOCKER_ETCD);
@@ -44,7 +46,10 @@ class PerformancePageTest {
 
     /** Does to the page what one run of the benchmark does, and returns its text. */
     private String run(Consumer<EverydayResults> measurement) throws IOException {
-        PerformancePage page = PerformancePage.open(page(), delay);
+        return run(PerformancePage.open(page(), delay), measurement);
+    }
+
+    private String run(PerformancePage page, Consumer<EverydayResults> measurement) throws IOException {
         measurement.accept(page.earlierResults());
         page.write(page.earlierResults());
         return Files.readString(page());
@@ -76,7 +81,7 @@ class PerformancePageTest {
         assertThat(text)
                 .contains("| `etcd:` / jetcd | 2.00 | 2.00 | **0.25** | (2.00) |")
                 .contains("| new names, 1 thread | jetcd | - | - |", "| turns | - | jetcd | - |")
-                .contains("| `etcd:` | 3,000 (2,700 to 3,300) | 3,000 (2,700 to 3,300) | 4.00 (3.60 to 4.40) | - |");
+                .contains("| `etcd:` |" + " 3,000 (2,700 to 3,300) |".repeat(3) + " 4.00 (3.60 to 4.40) | - |");
         assertThat(prose(text)).isEqualTo(prose(PAGE));
     }
 
@@ -177,12 +182,45 @@ class PerformancePageTest {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(REAL_PAGE.resolveSibling(""), "performance*.tsv")) {
             for (Path figures : files) {
                 Files.copy(figures, temp.resolve(figures.getFileName()));
-                delay = Duration.ofMillis(figures.endsWith("performance.tsv") ? 0 : 1);
-
-                assertThat(run(results -> {})).isEqualTo(Files.readString(REAL_PAGE));
             }
         }
+
+        assertThat(run(results -> {})).isEqualTo(Files.readString(REAL_PAGE));
+        delay = Duration.ofMillis(1);
+        assertThat(run(results -> {})).isEqualTo(Files.readString(REAL_PAGE));
         assertThat(temp.resolve("performance.svg")).exists();
+        assertThat(run(PerformancePage.openForFirstLock(page()), results -> {})).isEqualTo(Files.readString(REAL_PAGE));
+    }
+
+    @Test
+    void theShorterTimeToTheFirstLockWins() throws IOException {
+        run(PerformancePageTest::putEtcd);
+        Map<Entrant, Integer> millis = Map.of(
+                LOCKER_ETCD,
+                500,
+                JETCD,
+                1_000,
+                LOCKER_MYSQL,
+                800,
+                SPRING_MYSQL,
+                200,
+                Entrant.of(Competitor.LOCKER_KUBERNETES),
+                700);
+
+        String text = run(
+                PerformancePage.openForFirstLock(page()),
+                results -> millis.forEach((entrant, median) -> {
+                    results.begin(entrant, "a run", "a server");
+                    Stream.of(-10, 0, 10)
+                            .forEach(noise ->
+                                    results.add(entrant, Scenario.COLD, Figure.FIRST_LOCK_MILLIS, median + noise));
+                }));
+
+        assertThat(text)
+                .contains("| `etcd:` / jetcd | 500 (490 to 510) | 1,000 (990 to 1,010) | 2.00 |")
+                .contains("| 800 (790 to 810) | 200 (190 to 210) | **0.25** |")
+                .contains("| `kubernetes:` | 700 (690 to 710) | - | - |")
+                .isEqualTo(run(results -> {}));
     }
 
     @Test
