@@ -60,8 +60,7 @@ final class StoreExaminer {
     private void checkConditions() {
         Optional<String> fault = ConditionProbe.findFault(store, request);
         if (fault.isEmpty()) {
-            checkup.about(Question.LOCK_NOW)
-                    .sound(Check.EXCLUSION, "The server enforces the conditions of writes and deletes.");
+            checkRaces(checkup.about(Question.LOCK_NOW));
         } else {
             checkup.about(Question.LOCK_NOW)
                     .finding(
@@ -70,6 +69,28 @@ final class StoreExaminer {
                                     + fault.get() + "\"",
                             Guarantee.LINEARIZABLE,
                             "Upgrade or replace the server.");
+        }
+    }
+
+    private void checkRaces(Checkup lockNow) {
+        WriteRace.Outcome races = WriteRace.run(store, request);
+        if (races.fault().isPresent()) {
+            lockNow.finding(
+                    Check.EXCLUSION,
+                    "The server's conditional writes are not atomic, so a lock can have several holders. fault=\""
+                            + races.fault().get() + "\"",
+                    Guarantee.LINEARIZABLE,
+                    "Stop using this server for locks until it is upgraded or replaced; clients do not detect this.");
+        } else if (races.decided() == 0) {
+            lockNow.notChecked(
+                    Check.EXCLUSION,
+                    "The server refused outdated writes and deletes, but requests failed in each race of concurrent"
+                            + " writes.");
+        } else {
+            lockNow.sound(
+                    Check.EXCLUSION,
+                    "The server refused outdated writes and deletes, and accepted one write in each race. races="
+                            + races.decided() + " writers=" + WriteRace.WRITERS);
         }
     }
 
@@ -112,7 +133,7 @@ final class StoreExaminer {
             subscription.close();
         }
         if (notified.future.isDone()) {
-            checkup.sound(Check.WAKE_UPS, "The change feed reports writes.");
+            checkup.sound(Check.WAKE_UPS, "The change feed reported a write.");
         } else {
             checkup.finding(
                     Check.WAKE_UPS,

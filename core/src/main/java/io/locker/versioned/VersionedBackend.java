@@ -61,7 +61,8 @@ public final class VersionedBackend {
 
     /**
      * Runs the checks of {@code locker doctor} that all versioned stores share: the conditions of writes, the rights to
-     * all four operations, the clock and the change feed. It writes a temporary key, and deletes it again.
+     * all four operations, the clock and the change feed. It writes temporary keys, also from several threads at once,
+     * and deletes them again.
      *
      * @param store the store, which stays open
      * @param request as for {@link #open}
