@@ -24,6 +24,8 @@ final class MongoExaminer {
 
     static void examine(OpenRequest request, Checkup checkup) {
         checkup.claim(Question.RESTART, Question.MEMBER_LOSS, Question.SPACE, Question.DELETION);
+        checkup.notExamined(Question.RESTART, "The disk was not examined.");
+        checkup.notExamined(Question.DELETION, "The rights of other users were not examined.");
         MongoAddress address = MongoAddress.of(request);
         try (MongoConnection connection = MongoConnection.to(address, request)) {
             BsonDocument hello;
@@ -38,15 +40,16 @@ final class MongoExaminer {
                     connection.readAdmin("buildInfo").getString("version").getValue();
             checkup.version("MongoDB", version, OLDEST_VERSION);
             if (hello.containsKey("setName")) {
-                new MongoMembers(connection, hello).examine(request, checkup);
+                new MongoMembers(address, connection, hello).examine(request, checkup);
                 examineJournal(connection, checkup);
+                checkup.notExamined(Question.SPACE, "The disks of the secondaries were not examined.");
             } else if (hello.containsKey("msg")) {
                 checkup.notChecked(Check.REPLICATION, "A router does not show the members of its shards.");
                 checkup.notChecked(Check.DURABILITY, "A router does not show the settings of its shards.");
             } else {
                 checkup.sound(Check.REPLICATION, "The server is standalone, so there is no failover.");
                 checkup.leaveOpen(Question.MEMBER_LOSS, "The server is standalone, so there is no failover to check.");
-                checkup.sound(Check.DURABILITY, "Each write waits for the journal.");
+                checkup.sound(Check.DURABILITY, "Locker asks the server to journal each write before it responds.");
             }
             if (exists) {
                 examineDisk(connection, hello, checkup);
@@ -131,7 +134,7 @@ final class MongoExaminer {
         }
         if (config.getBoolean("writeConcernMajorityJournalDefault", BsonBoolean.TRUE)
                 .getValue()) {
-            checkup.sound(Check.DURABILITY, "A write is confirmed and visible once a majority has journaled it.");
+            checkup.sound(Check.DURABILITY, "writeConcernMajorityJournalDefault is true.");
         } else {
             checkup.finding(
                     Check.DURABILITY,

@@ -3,11 +3,15 @@ package io.locker.mongodb;
 import com.mongodb.ServerAddress;
 import com.mongodb.connection.ServerDescription;
 import io.locker.api.LockException;
+import io.locker.internal.hosts.HostAddress;
+import io.locker.internal.hosts.Voters;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
+import io.locker.spi.HostPort;
 import io.locker.spi.Question;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
-import org.bson.BsonNumber;
 import org.bson.BsonValue;
 
 /** Examines the members of a replica set, as the driver sees them and, if the user may ask, as the primary does. */
@@ -25,18 +28,22 @@ final class MongoMembers {
     private static final Duration POLL = Duration.ofMillis(20);
     private static final Set<String> WORKING = Set.of("PRIMARY", "SECONDARY", "ARBITER");
 
+    private final MongoAddress address;
     private final MongoConnection connection;
     private final BsonDocument hello;
 
-    MongoMembers(MongoConnection connection, BsonDocument hello) {
+    MongoMembers(MongoAddress address, MongoConnection connection, BsonDocument hello) {
+        this.address = address;
         this.connection = connection;
         this.hello = hello;
     }
 
     void examine(OpenRequest request, Checkup checkup) {
         Set<String> down = new TreeSet<>(downForDriver(request));
-        Optional<BsonDocument> status = status();
+        Optional<BsonDocument> status = read("replSetGetStatus");
         status.ifPresent(known -> down.addAll(downForPrimary(known)));
+        Optional<Voters> voters = status.flatMap(known -> read("replSetGetConfig")
+                .map(response -> new MongoVoters(response.getDocument("config"), known).count(addressed())));
         int members = count("hosts") + count("passives");
         int arbiters = count("arbiters");
         String name = hello.getString("setName").getValue();
@@ -48,25 +55,48 @@ final class MongoMembers {
                     "The client uses only the member in the address, and will not follow a failover." + fields,
                     Guarantee.PROGRESS,
                     "Name several members in the address, or add replicaSet=" + name + ".");
-        } else if (arbiters > 0 && members - 1 <= (members + arbiters) / 2) {
+        } else if (voters.isEmpty() && arbiters > 0 && members - 1 <= (members + arbiters) / 2) {
             checkup.finding(
                     Check.REPLICATION,
                     "An arbiter confirms no write, so the loss of one other member stops all locks." + fields,
                     Guarantee.PROGRESS,
                     "Replace the arbiter with a member that stores data.");
+        } else if (count("hosts") == 1
+                && (members > 1 || voters.map(Voters::count).orElse(1) > 1 + arbiters)) {
+            checkup.finding(
+                    Check.REPLICATION,
+                    "Only one member can become primary, so no failover is possible." + fields,
+                    Guarantee.PROGRESS,
+                    "Give a secondary a vote and a priority above 0.");
+        } else if (down.isEmpty() && voters.isPresent()) {
+            voters.get().examine(checkup);
         } else if (down.isEmpty()) {
-            if (status.isPresent() && status.get().get("votingMembersCount") instanceof BsonNumber voters) {
-                checkup.majority(voters.intValue(), List.of());
-            } else {
-                checkup.sound(Check.REPLICATION, "The members that clients can see are running." + fields);
-                checkup.leaveOpen(
-                        Question.MEMBER_LOSS,
-                        "The primary did not report its votes and hidden members. privilege=replSetGetStatus");
-            }
-            if (count("hosts") == 1) {
-                checkup.leaveOpen(Question.MEMBER_LOSS, "Only one member can become primary.");
-            }
+            checkup.sound(Check.REPLICATION, "The members that clients can see are running." + fields);
+            checkup.leaveOpen(
+                    Question.MEMBER_LOSS,
+                    "The primary did not report its votes, delays and hidden members. privilege="
+                            + (status.isEmpty() ? "replSetGetStatus" : "replSetGetConfig"));
         }
+    }
+
+    /** Counts the members that the driver has reached, and to which a host of the address leads. */
+    private int addressed() {
+        if (address.uri().scheme().equals("mongodb+srv")) {
+            return Voters.BY_SRV;
+        }
+        List<InetSocketAddress> seeds = address.authority().hosts(ServerAddress.defaultPort()).stream()
+                .flatMap(MongoMembers::resolve)
+                .toList();
+        return (int) connection.servers().stream()
+                .filter(ServerDescription::isOk)
+                .map(ServerDescription::getAddress)
+                .filter(member -> resolve(new HostPort(member.getHost(), member.getPort()))
+                        .anyMatch(seeds::contains))
+                .count();
+    }
+
+    private static Stream<InetSocketAddress> resolve(HostPort host) {
+        return HostAddress.lookUp(host).stream().map(HostAddress::socketAddress);
     }
 
     private int count(String role) {
@@ -93,9 +123,9 @@ final class MongoMembers {
         return connection.servers().stream().filter(server -> !arbiters.contains(server.getAddress()));
     }
 
-    private Optional<BsonDocument> status() {
+    private Optional<BsonDocument> read(String command) {
         try {
-            return Optional.of(connection.readAdmin("replSetGetStatus"));
+            return Optional.of(connection.readAdmin(command));
         } catch (LockException e) {
             return Optional.empty();
         }

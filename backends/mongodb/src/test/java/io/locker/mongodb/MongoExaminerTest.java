@@ -70,6 +70,41 @@ final class MongoExaminerTest extends HealthContract {
 
     @Test
     @Tag("slow")
+    @Plants(Question.MEMBER_LOSS)
+    void membersThatCannotTakeOverDoNotCount() {
+        try (TestCluster cluster = MongoLaunchConfig.startCluster(3, MongoLaunchConfig.DEFAULT_ELECTION_TIMEOUT);
+                MongoTestStore store = new MongoTestStore(cluster.url())) {
+            assertThat(awaitAnswer(store.address(), Question.MEMBER_LOSS, Status.SOUND))
+                    .contains("3 of 3 voters answered, and the address names all");
+            Document config =
+                    store.administer(new Document("replSetGetConfig", 1)).get("config", Document.class);
+            String primary = "127.0.0.1:" + cluster.leader().port();
+            String oneSeed = "mongodb://" + primary + "/?replicaSet=" + config.getString("_id");
+            assertThat(awaitAnswer(oneSeed, Question.MEMBER_LOSS, Status.NOT_CHECKED))
+                    .contains("list all members");
+
+            List<Document> secondaries = config.getList("members", Document.class).stream()
+                    .filter(member -> !member.getString("host").equals(primary))
+                    .toList();
+            secondaries.get(0).append("priority", 0).append("hidden", true).append("secondaryDelaySecs", 3600);
+            reconfigureAndAwait(store, config, "is delayed by 3600s");
+
+            secondaries.forEach(member -> member.append("priority", 0).append("secondaryDelaySecs", 0));
+            reconfigureAndAwait(store, config, "no failover is possible");
+        }
+    }
+
+    private void reconfigureAndAwait(MongoTestStore store, Document config, String finding) {
+        store.administer(new Document("replSetReconfig", config).append("force", true));
+        Await.until(
+                Await.EVENTUALLY,
+                finding,
+                () -> awaitAnswer(store.address(), Question.MEMBER_LOSS, Status.FINDING)
+                        .contains(finding));
+    }
+
+    @Test
+    @Tag("slow")
     @Plants(Question.SPACE)
     void aDiskThatIsNearlyFullIsFound(@TempDir Path folder) throws IOException {
         try (SmallDisk disk = new SmallDisk(folder, 64);

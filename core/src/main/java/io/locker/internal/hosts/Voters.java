@@ -14,9 +14,12 @@ import java.util.List;
  * @param down the members that did not answer; the caller must have observed that all others did
  * @param notConfirming the voters that run but cannot confirm a write in time, each with the reason
  * @param addressed the number of different running members to which the address itself leads; members that a client
- *     discovers do not count, because a client that starts after the loss cannot discover them
+ *     discovers do not count, because a client that starts after the loss cannot discover them; or {@link #BY_SRV}
  */
 public record Voters(int count, List<String> down, List<String> notConfirming, int addressed) {
+    /** Stands for the addressed members if SRV records list them, which only the store's driver reads. */
+    public static final int BY_SRV = -1;
+
     /**
      * Records whether the store survives the loss of any one member.
      *
@@ -38,10 +41,13 @@ public record Voters(int count, List<String> down, List<String> notConfirming, i
                     "Repair these voters, or replace them with members that store each write at once.");
             return;
         }
-        checkup.sound(
-                Check.REPLICATION,
-                count + " of " + count + " voters answered, and the address names "
-                        + (addressed >= count ? "all" : Integer.toString(addressed)) + "." + fields);
+        String answered = count + " of " + count + " voters answered";
+        if (addressed == BY_SRV) {
+            checkup.sound(Check.REPLICATION, answered + "; the address's SRV records were not examined." + fields);
+            return;
+        }
+        String named = addressed >= count ? "all" : Integer.toString(addressed);
+        checkup.sound(Check.REPLICATION, answered + ", and the address names " + named + "." + fields);
         if (addressed < 2) {
             checkup.leaveOpen(
                     Question.MEMBER_LOSS,

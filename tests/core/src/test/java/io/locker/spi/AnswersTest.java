@@ -2,10 +2,12 @@ package io.locker.spi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.internal.hosts.Voters;
 import io.locker.spi.Checkup.Answer;
 import io.locker.spi.Checkup.Status;
 import java.time.Clock;
 import java.util.Collections;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +59,35 @@ final class AnswersTest {
     void onlyACompleteClusterOfThreeOrMoreIsReportedHealthy(int voters, int down, Status expected) {
         checkup.claim(Question.MEMBER_LOSS);
         checkup.majority(voters, Collections.nCopies(down, "a"));
+        assertThat(status(Question.MEMBER_LOSS)).isEqualTo(expected);
+    }
+
+    @Test
+    void nothingIsSoundWithoutAnObservation() {
+        checkup.claim(Question.RESTART);
+        checkup.notExamined(Question.RESTART, "The disk was not examined.");
+        checkup.sound(Check.DURABILITY, " ");
+
+        assertThat(checkup.results()).extracting(Checkup.Result::status).containsExactly(Status.NOT_CHECKED);
+        assertThat(checkup.observations(Question.RESTART)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1,0,1,NOT_CHECKED",
+        "2,0,2,FINDING",
+        "3,0,3,SOUND",
+        "3,0,2,SOUND",
+        "3,0,-1,SOUND",
+        "3,0,1,NOT_CHECKED",
+        "3,1,1,FINDING",
+        "4,1,4,FINDING",
+        "5,1,5,SOUND",
+        "5,2,5,FINDING"
+    })
+    void votersMustConfirmWritesAndBeReachable(int count, int notConfirming, int addressed, Status expected) {
+        checkup.claim(Question.MEMBER_LOSS);
+        new Voters(count, List.of(), Collections.nCopies(notConfirming, "a"), addressed).examine(checkup);
         assertThat(status(Question.MEMBER_LOSS)).isEqualTo(expected);
     }
 }
