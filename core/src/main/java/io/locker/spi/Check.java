@@ -18,7 +18,7 @@ public enum Check {
     WAKE_UPS,
     /** Whether the server's clock agrees with the client's. */
     CLOCK,
-    /** Whether the certificates stay valid. */
+    /** Whether the certificates, and other credentials that expire, stay valid. */
     CERTIFICATE,
     /** Whether a client can take a free lock. */
     ACQUIRE,

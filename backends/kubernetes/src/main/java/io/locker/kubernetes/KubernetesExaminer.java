@@ -9,6 +9,8 @@ import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
 import io.locker.spi.Question;
+import io.locker.spi.ServerClock;
+import io.locker.versioned.StorePassword;
 import io.locker.versioned.StoreTls;
 import io.locker.versioned.VersionedBackend;
 import java.time.Duration;
@@ -27,6 +29,7 @@ final class KubernetesExaminer {
 
     static void examine(OpenRequest request, Checkup checkup) {
         checkup.claim(Question.SPACE);
+        checkup.notExamined(Question.SPACE, "The space of the cluster's etcd was not examined.");
         Duration timeout = request.requestTimeout();
         try (LeaseStore store = LeaseStore.of(request)) {
             examineCertificates(store.cluster(), request, checkup);
@@ -41,6 +44,7 @@ final class KubernetesExaminer {
             if (canLock) {
                 VersionedBackend.examine(store, request, checkup);
             }
+            examineToken(store, request, checkup);
             if (!missing.isEmpty()) {
                 checkup.finding(
                         Check.RIGHTS,
@@ -62,6 +66,17 @@ final class KubernetesExaminer {
         String own = cluster.logins().read().identity().certificate();
         if (!own.isEmpty() && !request.uri().parameters().containsKey("cert")) {
             checkup.certificates("setting=client-certificate", LoginSource.certificates(own));
+        }
+    }
+
+    /** The server's clock decides when a token expires. A plugin, or the program's supplier, renews its own. */
+    private static void examineToken(LeaseStore store, OpenRequest request, Checkup checkup) {
+        LoginSource.Login login = store.cluster().logins().read();
+        if (!login.isFromPlugin() && StorePassword.of(request).isEmpty()) {
+            boolean isInFile = login.identity().tokenFile() != null;
+            store.clock()
+                    .flatMap(ServerClock::lastReading)
+                    .ifPresent(now -> TokenExpiry.examine(login.token(), isInFile, now.serverTime(), checkup));
         }
     }
 

@@ -70,6 +70,10 @@ final class LoginSource implements AutoCloseable {
             return identity;
         }
 
+        boolean isFromPlugin() {
+            return plugin != null;
+        }
+
         SSLContext tls() {
             return tls;
         }

@@ -121,6 +121,20 @@ final class KubernetesServerTest extends HealthContract {
     }
 
     @Test
+    void theDoctorFindsATokenThatExpiresInTenMinutes() throws IOException {
+        KubernetesLaunchConfig.createNamespace(store.port(), namespace, KubernetesLaunchConfig.shippedRole());
+        String tokens = "/api/v1/namespaces/" + namespace + "/serviceaccounts/locker-client/token";
+        String token = store.administer("POST", tokens, "spec: {expirationSeconds: 600}")
+                .text("status", "token");
+        Path file = Files.writeString(folder.resolve("token"), token);
+
+        assertThat(examine(addressInOwnNamespace().replaceFirst("tokenFile=[^&]*", "tokenFile=" + file))
+                        .findings())
+                .anyMatch(finding -> finding.contains("The token expires soon"))
+                .noneMatch(finding -> finding.contains(token));
+    }
+
+    @Test
     void aKubeconfigLogsInWithItsClientCertificate() throws Exception {
         grant(KubernetesLaunchConfig.shippedRole().replace(ACCOUNT, "kind: User\n    name: test"));
         String pem = LoginSource.base64(certificate.certificate());

@@ -10,12 +10,16 @@ import io.locker.internal.proxy.ProcessProxy;
 import io.locker.internal.proxy.Route;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
+import io.locker.spi.Checkup;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -127,5 +131,17 @@ class KubernetesFuzzTest {
         assertThat(response.pause().toSeconds()).isBetween(0L, 10L);
         assertThat(new ApiErrors("", TimeSource.system()).of(layout.get("f"), response))
                 .hasMessageContaining("status=" + response.status());
+    }
+
+    static Stream<byte[]> claims() {
+        return bytes("{\"exp\":999999999999}", "{\"exp\":1e999,\"kubernetes.io\":[]}", "{\"exp\":-1}", "");
+    }
+
+    @MethodSource("claims")
+    @FuzzTest
+    void aTokensExpiryIsReadOrIgnored(byte[] bytes) {
+        Checkup checkup = new Checkup(Clock.systemUTC());
+        TokenExpiry.examine("a." + Base64.getUrlEncoder().encodeToString(bytes) + ".c", true, Instant.EPOCH, checkup);
+        assertThat(checkup.results()).hasSizeLessThan(2);
     }
 }
