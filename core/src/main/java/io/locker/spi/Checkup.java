@@ -499,8 +499,8 @@ public final class Checkup {
      * Returns the evidence for a sound answer.
      *
      * @param question the question
-     * @return the details of the question's sound results, followed by what was {@linkplain #notExamined not
-     *     examined}; empty if and only if the answer is not sound
+     * @return the details of the question's sound results, followed by what was {@linkplain #notExamined not examined};
+     *     empty if and only if the answer is not sound
      */
     public List<String> observations(Question question) {
         if (answer(question).status() != Status.SOUND) {

@@ -2,6 +2,7 @@ package io.locker.server;
 
 import io.locker.server.engine.TableObserver;
 import io.locker.server.engine.TableStatistics;
+import io.locker.server.grpc.GrpcEndpoint.Disk;
 import io.locker.server.grpc.GrpcEndpoint.Space;
 import io.locker.server.http.PrometheusText;
 import io.locker.server.raft.FsyncListener;
@@ -10,8 +11,11 @@ import io.locker.statemachine.Command;
 import io.locker.statemachine.Event;
 import io.locker.statemachine.LockTable;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 /** The metrics of queues, disk and memory. A scrape only reads what was measured before, so it never blocks. */
@@ -30,6 +34,7 @@ final class NodeMetrics implements FsyncListener, TableObserver {
             new DurationHistogram(0.001, 0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 5);
     private volatile OptionalLong fsyncSince = OptionalLong.empty();
     private volatile Sample latest;
+    private volatile String fileSystem = "";
 
     private record Sample(TableStatistics table, int unreachable, long diskFree, long diskSize) {}
 
@@ -43,7 +48,18 @@ final class NodeMetrics implements FsyncListener, TableObserver {
 
     /** Records the given statistics and the current disk space; may block. */
     void sample(TableStatistics table, int unreachable) {
+        if (fileSystem.isEmpty()) {
+            fileSystem = readFileSystem();
+        }
         latest = new Sample(table, unreachable, data.getUsableSpace(), data.getTotalSpace());
+    }
+
+    private String readFileSystem() {
+        try {
+            return Files.getFileStore(data.toPath()).type();
+        } catch (IOException e) {
+            return "unknown";
+        }
     }
 
     @Override
@@ -57,7 +73,8 @@ final class NodeMetrics implements FsyncListener, TableObserver {
 
     Space space() {
         Sample sample = latest;
-        return new Space(sample.diskFree(), sample.diskSize(), sample.table().bytes(), tableLimit);
+        Disk disk = new Disk(fileSystem, TimeUnit.NANOSECONDS.toMillis(runningFsyncNanos()));
+        return new Space(sample.diskFree(), sample.diskSize(), sample.table().bytes(), tableLimit, disk);
     }
 
     void waitEnded(long nanos) {

@@ -24,10 +24,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,17 +96,48 @@ public final class ClusterAdminClient implements AutoCloseable {
      * @param diskSize the size of that file system
      * @param table the memory of the lock table, which only the leader measures
      * @param tableLimit the memory above which the leader refuses new sessions and claims
+     * @param disk the type and the state of the disk
      */
-    public record Space(long diskFree, long diskSize, long table, long tableLimit) {
+    public record Space(long diskFree, long diskSize, long table, long tableLimit, Disk disk) {
         /**
-         * Describes a disk that {@linkplain Checkup#isNearlyFull is nearly full}.
+         * Creates the space of a node that reports only the size of its disk.
          *
-         * @return the description; empty if the disk has room, or if that is unknown
+         * @param diskFree the usable space on the data directory's file system
+         * @param diskSize the size of that file system
+         * @param table the memory of the lock table
+         * @param tableLimit the limit of that memory
+         */
+        public Space(long diskFree, long diskSize, long table, long tableLimit) {
+            this(diskFree, diskSize, table, tableLimit, new Disk("", 0));
+        }
+
+        /**
+         * Describes a disk that hangs or {@linkplain Checkup#isNearlyFull is nearly full}.
+         *
+         * @return the description; empty if the disk works and has room, or if that is unknown
          */
         public String diskFault() {
+            if (disk.hangs()) {
+                return "The disk hangs, so the node confirms no write. fsyncRunningMillis=" + disk.fsyncRunningMillis();
+            }
             return Checkup.isNearlyFull(diskFree, diskSize)
                     ? "The disk is full or nearly full; delete other files, or enlarge it. freeBytes=" + diskFree
                     : "";
+        }
+    }
+
+    /**
+     * The disk that has a node's data directory.
+     *
+     * @param fileSystem the type of its file system; empty if the node does not report its disk
+     * @param fsyncRunningMillis the age of the write in progress; zero if there is none
+     */
+    public record Disk(String fileSystem, long fsyncRunningMillis) {
+        /** A write that takes a client's default request timeout is of no use to it. */
+        private static final long HANGS_MILLIS = 5_000;
+
+        boolean hangs() {
+            return fsyncRunningMillis >= HANGS_MILLIS;
         }
     }
 
@@ -207,7 +241,7 @@ public final class ClusterAdminClient implements AutoCloseable {
     public record Node(String name, NodeStatus status, Role role, boolean member, OptionalLong lag) {
         /**
          * Returns whether the node is a member that serves, or follows without lag, and has its data directory on a
-         * disk with room.
+         * working disk with room.
          *
          * @return true if the node is healthy
          */
@@ -305,16 +339,46 @@ public final class ClusterAdminClient implements AutoCloseable {
 
     /**
      * Queries the nodes of the address and all other members, and determines the role of each. A follower gets about
-     * half a second to apply what the leader had applied when it responded.
+     * half a second to apply what the leader had applied when it responded, and a write to disk gets five seconds.
      *
      * @return the roles
      */
     public Health health() {
-        ClusterSurvey survey = new ClusterSurvey(location.nodes(), this::status);
+        ClusterSurvey survey = new ClusterSurvey(location.nodes(), node -> afterFsync(() -> status(node)));
         for (int poll = 0; poll < CATCH_UP_POLLS && survey.askLaggingAgain(); poll++) {
             LockSupport.parkNanos(PAUSE_NANOS);
         }
         return survey.health();
+    }
+
+    /** Asks a node until its write in progress has ended or hangs, because a young write may do either. */
+    static NodeStatus afterFsync(Supplier<NodeStatus> ask) {
+        long earlier = 0;
+        while (true) {
+            NodeStatus status = ask.get();
+            Disk disk = status.space().disk();
+            if (disk.hangs() || disk.fsyncRunningMillis() <= earlier) {
+                return status;
+            }
+            earlier = disk.fsyncRunningMillis();
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+    }
+
+    /** Returns the names of the nodes that respond at any IP address of the address's own hosts. */
+    Set<String> addressedNodes() {
+        return location.nodes().stream()
+                .flatMap(node -> HostAddress.lookUp(node).stream())
+                .flatMap(address -> nameAt(address).stream())
+                .collect(Collectors.toSet());
+    }
+
+    private Optional<String> nameAt(HostAddress address) {
+        try {
+            return Optional.of(ask(address, this::probe).getNode());
+        } catch (StatusRuntimeException e) {
+            return Optional.empty();
+        }
     }
 
     /** Returns the version of a node; empty if the node does not respond, or is too old to report it. */
@@ -342,7 +406,11 @@ public final class ClusterAdminClient implements AutoCloseable {
                     new TableStatus(said.getApplied(), said.getLines(), said.getSessions(), said.getLocks()),
                     said.getWaitsFor());
             Space space = new Space(
-                    said.getDiskFreeBytes(), said.getDiskSizeBytes(), said.getTableBytes(), said.getTableLimitBytes());
+                    said.getDiskFreeBytes(),
+                    said.getDiskSizeBytes(),
+                    said.getTableBytes(),
+                    said.getTableLimitBytes(),
+                    new Disk(said.getFileSystem(), said.getFsyncRunningMillis()));
             return new NodeStatus(node.toString(), Optional.of(view), said.getFailure(), said.getDataFault(), space);
         } catch (StatusRuntimeException e) {
             String why = String.valueOf(failure(node, e).getMessage());
@@ -511,7 +579,10 @@ public final class ClusterAdminClient implements AutoCloseable {
     }
 
     private <T> T ask(HostPort node, Function<ClusterBlockingStub, T> call) {
-        HostAddress address = respondingAddress(node);
+        return ask(respondingAddress(node), call);
+    }
+
+    private <T> T ask(HostAddress address, Function<ClusterBlockingStub, T> call) {
         try {
             return askAt(address, call);
         } catch (StatusRuntimeException e) {

@@ -3,6 +3,8 @@ package io.locker.remote;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.hosts.SeparateServers;
 import io.locker.internal.hosts.SilentHosts;
+import io.locker.internal.hosts.Voters;
+import io.locker.internal.store.FileSystemKind;
 import io.locker.internal.tls.CertificateExaminer;
 import io.locker.remote.ClusterAdminClient.Health;
 import io.locker.remote.ClusterAdminClient.Node;
@@ -14,9 +16,13 @@ import io.locker.spi.Guarantee;
 import io.locker.spi.HostPort;
 import io.locker.spi.Question;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Examines the nodes of a lock server for {@code locker doctor}. */
@@ -34,7 +40,7 @@ final class RemoteExaminer {
             members = responding(health.nodes().stream());
             // If no node responds, opening a client will give the reason.
             if (!members.isEmpty()) {
-                examineMembers(health, checkup);
+                examineMembers(health, cluster::addressedNodes, checkup);
                 responding(health.nodes().stream().filter(node -> node.role() == Role.SERVES))
                         .forEach(leader -> checkup.version("Locker", cluster.version(leader), ""));
                 examineData(health, checkup);
@@ -87,15 +93,15 @@ final class RemoteExaminer {
                 .toList();
     }
 
-    private static void examineData(Health health, Checkup checkup) {
+    static void examineData(Health health, Checkup checkup) {
         List<String> faults = health.nodes().stream()
                 .filter(node -> !node.status().dataFault().isEmpty())
                 .map(node -> node.status().dataFault() + " node=" + node.name())
                 .distinct()
                 .toList();
         if (faults.isEmpty()) {
-            checkup.sound(
-                    Check.DURABILITY, "A lock server always syncs each write to disk on a majority of the nodes.");
+            members(health).forEach(node -> examineFileSystem(node, checkup));
+            checkup.notExamined(Question.RESTART, "The devices below the file systems were not examined.");
         }
         for (String fault : faults) {
             checkup.finding(
@@ -107,9 +113,44 @@ final class RemoteExaminer {
         }
     }
 
+    private static void examineFileSystem(Node node, Checkup checkup) {
+        String type = node.status().space().disk().fileSystem();
+        String fields = " node=" + name(node) + (type.isEmpty() ? "" : " fileSystem=" + type);
+        switch (FileSystemKind.of(type)) {
+            case LOCAL -> checkup.sound(Check.DURABILITY, "The node syncs each write to a local file system." + fields);
+            case IN_MEMORY ->
+                checkup.finding(
+                        Check.DURABILITY,
+                        "The node keeps its data in memory, and loses it when the machine restarts." + fields,
+                        Guarantee.DURABLE,
+                        "Run locker cluster backup. Restore a single node on a local disk; in a larger cluster, restart"
+                                + " one node at a time with an empty directory there.");
+            case SHARED, UNKNOWN ->
+                checkup.notChecked(
+                        Check.DURABILITY,
+                        (type.isEmpty()
+                                        ? "The node did not report its file system; it may be older, or down."
+                                        : "Locker cannot determine whether this file system keeps a synced write.")
+                                + fields);
+        }
+    }
+
+    /** Returns each member once, or all nodes if no leader has named the members. */
+    private static List<Node> members(Health health) {
+        Map<String, Node> members = new LinkedHashMap<>();
+        health.nodes().stream()
+                .filter(node -> node.member() || !health.serves())
+                .forEach(node -> members.putIfAbsent(name(node), node));
+        return List.copyOf(members.values());
+    }
+
+    private static String name(Node node) {
+        return node.name().isEmpty() ? node.status().address() : node.name();
+    }
+
     static void examineSpace(Node node, Checkup checkup) {
         ClusterAdminClient.Space space = node.status().space();
-        String field = "node=" + (node.name().isEmpty() ? node.status().address() : node.name());
+        String field = "node=" + name(node);
         if (node.role() == Role.SERVES && space.tableLimit() > 0) {
             checkup.quota(
                     "quota=tableBytes " + field,
@@ -120,19 +161,14 @@ final class RemoteExaminer {
         checkup.disk(field, space.diskFree(), space.diskSize());
     }
 
-    /** Lag is not reported: under load, a healthy follower is often a few entries behind. */
-    private static void examineMembers(Health health, Checkup checkup) {
+    static void examineMembers(Health health, Supplier<Set<String>> addressed, Checkup checkup) {
+        List<Node> members = members(health);
+        members.forEach(node -> examineWrites(node, checkup));
         List<String> failed = health.nodes().stream()
                 .filter(node -> node.member() || !health.serves())
                 .filter(node -> node.role() != Role.SERVES && node.role() != Role.FOLLOWS)
-                .map(node -> (node.name().isEmpty() ? node.status().address() : node.name()) + " "
-                        + node.role().word())
+                .map(node -> name(node) + " " + node.role().word())
                 .toList();
-        long members = health.nodes().stream()
-                .filter(Node::member)
-                .map(Node::name)
-                .distinct()
-                .count();
         if (!health.serves() || !failed.isEmpty()) {
             checkup.finding(
                     Check.REPLICATION,
@@ -140,21 +176,39 @@ final class RemoteExaminer {
                             + failed,
                     Guarantee.PROGRESS,
                     "Start or replace these nodes; locker cluster status shows the details.");
-        } else if (members == 2) {
+        } else if (members.size() == 2) {
             checkup.finding(
                     Check.REPLICATION,
                     "A cluster of two members becomes unavailable if either member fails.",
                     Guarantee.PROGRESS,
                     "Add a third node with locker cluster add.");
-        } else {
-            checkup.sound(
+        } else if (members.stream()
+                .noneMatch(node -> node.status().space().disk().hangs())) {
+            long named = members.stream()
+                    .map(Node::name)
+                    .filter(addressed.get()::contains)
+                    .count();
+            new Voters(members.size(), List.of(), List.of(), (int) named).examine(checkup);
+        }
+    }
+
+    /** Lag is no finding: under load, a healthy follower can be a few entries behind. */
+    private static void examineWrites(Node node, Checkup checkup) {
+        ClusterAdminClient.Space space = node.status().space();
+        String field = " node=" + name(node);
+        if (space.disk().hangs()) {
+            checkup.finding(
                     Check.REPLICATION,
-                    "All members are serving or following the leader. members=" + members + " failuresTolerated="
-                            + (members - 1) / 2);
-            if (members == 1) {
-                checkup.leaveOpen(
-                        Question.MEMBER_LOSS, "The cluster has one member, so there is no failover to check.");
-            }
+                    space.diskFault() + field,
+                    Guarantee.PROGRESS,
+                    "Repair the disk, or replace the node, before you stop another.");
+        } else if (node.lag().orElse(0) > 0) {
+            checkup.leaveOpen(
+                    Question.MEMBER_LOSS,
+                    "A member is behind the leader, and may not confirm writes." + field + " lag="
+                            + node.lag().orElse(0));
+        } else if (space.disk().fileSystem().isEmpty()) {
+            checkup.notExamined(Question.MEMBER_LOSS, "An older node does not report whether its disk hangs." + field);
         }
     }
 

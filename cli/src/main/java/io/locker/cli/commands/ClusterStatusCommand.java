@@ -40,7 +40,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
 
     @Option(
             names = "--check",
-            description = "Exit with status 69 unless all members are up to date and have disk space.")
+            description = "Exit with status 69 unless all members are up to date, and no disk is full or hangs.")
     boolean check;
 
     @Override

@@ -66,6 +66,8 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
                 .setDataFault(node.log().dataFault().orElse(""))
                 .setDiskFreeBytes(space.diskFree())
                 .setDiskSizeBytes(space.diskSize())
+                .setFileSystem(space.disk().fileSystem())
+                .setFsyncRunningMillis(space.disk().fsyncRunningMillis())
                 .setTableBytes(space.table())
                 .setTableLimitBytes(space.tableLimit())
                 .putAllMemberAddresses(endpoint.addresses(log.members()))

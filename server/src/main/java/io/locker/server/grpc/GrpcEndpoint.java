@@ -99,7 +99,7 @@ public final class GrpcEndpoint implements AutoCloseable {
          * @param node the node
          */
         public ServedNode(ClientAuthenticator admission, NodeAdministration node) {
-            this(admission, node, () -> new Space(0, 0, 0, 0));
+            this(admission, node, () -> new Space(0, 0, 0, 0, new Disk("", 0)));
         }
     }
 
@@ -110,8 +110,17 @@ public final class GrpcEndpoint implements AutoCloseable {
      * @param diskSize the size of that file system
      * @param table the memory of the lock table, which only the leader measures
      * @param tableLimit the memory above which the leader refuses new sessions and claims
+     * @param disk the type and the state of the disk
      */
-    public record Space(long diskFree, long diskSize, long table, long tableLimit) {}
+    public record Space(long diskFree, long diskSize, long table, long tableLimit, Disk disk) {}
+
+    /**
+     * The disk that has a node's data directory.
+     *
+     * @param fileSystem the type of its file system; empty if the node does not report its disk
+     * @param fsyncRunningMillis the age of the write in progress; zero if there is none
+     */
+    public record Disk(String fileSystem, long fsyncRunningMillis) {}
 
     private GrpcEndpoint(ServedNode behind, Settings settings) {
         this.settings = settings;

@@ -1,7 +1,9 @@
 package io.locker.server.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.locker.internal.store.FileSystemKind;
 import io.locker.remote.ClusterAdminClient;
 import io.locker.remote.RemoteBackendProvider;
 import io.locker.spi.Check;
@@ -34,12 +36,21 @@ final class RemoteExaminerTest extends HealthContract {
             int other = (asked + 1) % 3;
             Await.until(Await.EVENTUALLY, "all members are sound and the leader reports its version", () -> {
                 Examination examination = examine(cluster, asked);
-                return examination.findings().isEmpty()
+                return !examination.checks(Status.FINDING).contains(Check.REPLICATION)
                         && examination.results().stream()
                                 .anyMatch(result -> result.detail().endsWith("members=3 failuresTolerated=1"))
                         && examination.results().stream()
                                 .anyMatch(result -> result.detail().matches(".* version=.+"));
             });
+
+            assertThat(awaitAnswer(cluster.uri(), Question.MEMBER_LOSS, Status.SOUND))
+                    .contains("3 of 3 voters answered, and the address names all");
+            String oneNodeTwice = "locker://" + cluster.address(asked).grpc() + ","
+                    + cluster.address(asked).http();
+            Await.until(
+                    "one node is not enough",
+                    () -> awaitAnswer(oneNodeTwice, Question.MEMBER_LOSS, Status.NOT_CHECKED)
+                            .contains("list all"));
 
             cluster.stop(other);
 
@@ -55,11 +66,13 @@ final class RemoteExaminerTest extends HealthContract {
     @Test
     @Plants(Question.RESTART)
     void aDataDirectoryThatIsGoneOrReplacedIsFound(@TempDir Path root) throws IOException {
+        assumeTrue(kindOf(root) == FileSystemKind.LOCAL, "The temporary directory is not on a local disk.");
         Path data = root.resolve("node-0");
         try (TestCluster cluster = TestCluster.start(root, 1);
                 ClusterAdminClient admin = ClusterAdminClient.open(cluster.uri(), Await.SOON)) {
             Await.until("the node is healthy", () -> admin.health().isHealthy());
-            assertThat(examine(cluster, 0).checks(Status.SOUND)).contains(Check.DURABILITY);
+            assertThat(awaitAnswer(cluster.uri(), Question.RESTART, Status.SOUND))
+                    .contains("fileSystem=");
 
             Files.move(data, root.resolve("aside"));
             awaitDataFault(cluster, "is gone");
@@ -78,6 +91,10 @@ final class RemoteExaminerTest extends HealthContract {
         }
     }
 
+    private static FileSystemKind kindOf(Path directory) throws IOException {
+        return FileSystemKind.of(Files.getFileStore(directory).type());
+    }
+
     private void awaitDataFault(TestCluster cluster, String words) {
         Await.until(
                 "the finding says that the directory " + words,
@@ -86,7 +103,8 @@ final class RemoteExaminerTest extends HealthContract {
     }
 
     @Test
-    void twoServersInOneAddressAreFound(@TempDir Path root) {
+    void twoServersInOneAddressAreFound(@TempDir Path root) throws IOException {
+        assumeTrue(kindOf(root) != FileSystemKind.IN_MEMORY, "The temporary directory is a finding itself.");
         try (TestCluster first = TestCluster.start(root.resolve("first"), 1);
                 TestCluster second = TestCluster.start(root.resolve("second"), 1)) {
             String both = first.uri() + "," + second.address(0).grpc();
@@ -108,6 +126,8 @@ final class RemoteExaminerTest extends HealthContract {
                 TestCluster cluster = TestCluster.start(root, 1);
                 ClusterAdminClient admin = ClusterAdminClient.open(cluster.uri(), Await.SOON)) {
             assertThat(awaitAnswer(cluster.uri(), Question.SPACE, Status.SOUND)).contains("freeBytes=");
+            assertThat(awaitAnswer(cluster.uri(), Question.RESTART, Status.FINDING))
+                    .contains("fileSystem=tmpfs");
             Await.until("the node is healthy", () -> admin.health().isHealthy());
 
             disk.fill();

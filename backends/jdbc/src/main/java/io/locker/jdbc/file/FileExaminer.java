@@ -1,5 +1,6 @@
 package io.locker.jdbc.file;
 
+import io.locker.internal.store.FileSystemKind;
 import io.locker.spi.BackendUri;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
@@ -10,15 +11,9 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 /** Examines the directory's file system for {@code locker doctor}. It opens no file. */
 final class FileExaminer {
-    private static final Pattern SHARED = Pattern.compile("nfs.*|cifs|smb.*|afs|afpfs|webdav|9p|virtiofs|vboxsf|ceph"
-            + "|lustre|gpfs|gfs2|ocfs2|fuse\\.(sshfs|glusterfs|s3fs|gcsfuse|rclone|juicefs|ceph-fuse|vmhgfs-fuse)");
-    private static final Pattern IN_MEMORY = Pattern.compile("(dev)?tmpfs|ramfs");
-    private static final Pattern LOCAL = Pattern.compile("ext[234]|xfs|btrfs|zfs|f2fs|bcachefs|apfs|hfs|ufs|ntfs|refs");
-
     private FileExaminer() {}
 
     static void examine(BackendUri uri, Checkup checkup) {
@@ -47,20 +42,21 @@ final class FileExaminer {
     /** Reports whether a type of file system is suitable. */
     static void judge(String type, Checkup checkup) {
         String field = " fileSystem=" + type;
-        if (SHARED.matcher(type).matches()) {
+        FileSystemKind kind = FileSystemKind.of(type);
+        if (kind == FileSystemKind.SHARED) {
             checkup.finding(
                     Check.DURABILITY,
                     "SQLite's locks do not work between the machines that share this file system." + field,
                     Guarantee.LINEARIZABLE,
                     "Use a directory on a local disk, or a network backend such as postgresql:.");
-        } else if (IN_MEMORY.matcher(type).matches()) {
+        } else if (kind == FileSystemKind.IN_MEMORY) {
             checkup.finding(
                     Check.DURABILITY,
                     "This file system is erased when the machine restarts, so attached values and job history will be"
                             + " lost." + field,
                     Guarantee.DURABLE,
                     "Use a directory on a local disk.");
-        } else if (LOCAL.matcher(type).matches()) {
+        } else if (kind == FileSystemKind.LOCAL) {
             checkup.sound(Check.DURABILITY, "The directory is on a local file system." + field);
         } else {
             checkup.notChecked(
