@@ -63,6 +63,9 @@ public final class Doctor {
         int failureCode = ExitCode.OK;
         try {
             Checkup unused = retry(this::examine);
+            if (showsMoreAfterAWrite(mayCreate)) {
+                writeAndExamineAgain(scratchName, mayCreate);
+            }
             if (checkup.isSetUp() || mayCreate) {
                 tryLockOnAnyHost(scratchName, mayCreate);
             } else {
@@ -89,6 +92,32 @@ public final class Doctor {
         checkup = new Checkup(Clock.systemUTC());
         CliLockerFactory.examine(at, checkup);
         return checkup;
+    }
+
+    /** Some checks need Locker's tables, and an idle lock server does not know that its disk hangs. */
+    private boolean showsMoreAfterAWrite(boolean mayCreate) {
+        if (!checkup.isSetUp()) {
+            return mayCreate && !exclusionFails();
+        }
+        return BackendUri.parse(CliLockerFactory.address(at)).scheme().matches("lockers?")
+                && checkup.results().stream().noneMatch(result -> result.status() == Checkup.Status.FINDING);
+    }
+
+    private void writeAndExamineAgain(String name, boolean mayCreate) throws InterruptedException {
+        running = has(Check.CONNECTION) ? Check.ACQUIRE : Check.CONNECTION;
+        try (Locker client = retry(() -> open(mayCreate))) {
+            reportOpened();
+            running = Check.ACQUIRE;
+            new LockTrial(name, checkup).measureAcquire(client);
+        }
+        running = Check.CONNECTION;
+        Checkup unused = retry(this::examine);
+    }
+
+    private void reportOpened() {
+        if (!has(Check.CONNECTION)) {
+            checkup.sound(Check.CONNECTION, "A client opened the backend.");
+        }
     }
 
     /** The backend's own checks may already have shown that the hosts are separate. */
@@ -132,9 +161,7 @@ public final class Doctor {
         running = has(Check.CONNECTION) ? Check.ACQUIRE : Check.CONNECTION;
         try (Locker first = retry(() -> open(mayCreate));
                 Locker second = retry(() -> open(mayCreate))) {
-            if (!has(Check.CONNECTION)) {
-                checkup.sound(Check.CONNECTION, "A client opened the backend.");
-            }
+            reportOpened();
             LockTrial trial = new LockTrial(name, checkup);
             running = Check.ACQUIRE;
             trial.measureAcquire(first);

@@ -11,18 +11,22 @@ import io.locker.spi.Guarantee;
 import io.locker.spi.Question;
 import io.locker.ui.text.JsonObject;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The results of {@code locker doctor}, as text, as JSON and as an exit code. */
 public final class DoctorReport {
     private static final String ROW = "%-11s  %-11s  %s";
+    private static final String ANSWER_ROW = "%-45s %s";
 
     private final String shownAddress;
     private final String secretAddress;
     private final List<Result> results;
     private final List<Answer> answers;
+    private final Map<Question, List<String>> observations = new EnumMap<>(Question.class);
     private final int failureCode;
 
     /**
@@ -37,6 +41,7 @@ public final class DoctorReport {
         this.secretAddress = secretAddress;
         results = checkup.results();
         answers = Stream.of(Question.values()).map(checkup::answer).toList();
+        Stream.of(Question.values()).forEach(question -> observations.put(question, checkup.observations(question)));
         this.failureCode = failureCode;
     }
 
@@ -67,17 +72,32 @@ public final class DoctorReport {
             });
         }
         lines.add("");
-        answers.forEach(answer -> lines.add(line(answer)));
+        answers.forEach(answer -> lines.addAll(answerLines(answer)));
         lines.add("");
         lines.add("findings=" + count(Status.FINDING) + " notChecked=" + count(Status.NOT_CHECKED) + " address="
                 + shownAddress);
         return lines.stream().map(SafeText::of).toList();
     }
 
-    /** The results above already give the details of the other outcomes. */
-    private String line(Answer answer) {
-        String line = "%-45s %s".formatted(wording(answer.question()), label(answer.status()));
-        return answer.status() == Status.NOT_CHECKED ? line + ": " + redacted(answer.detail()) : line;
+    /** The results above already give the details of a finding. */
+    private List<String> answerLines(Answer answer) {
+        String start = ANSWER_ROW.formatted(wording(answer.question()), label(answer.status()));
+        if (answer.status() == Status.FINDING) {
+            return List.of(start);
+        }
+        List<String> lines = new ArrayList<>();
+        for (String detail : details(answer)) {
+            lines.add((lines.isEmpty() ? start + ": " : " ".repeat(start.length() + 2)) + detail);
+        }
+        return lines;
+    }
+
+    /** Returns the observations of a sound answer, or the reason for another. */
+    private List<String> details(Answer answer) {
+        List<String> observed = observations.getOrDefault(answer.question(), List.of());
+        return (observed.isEmpty() ? Stream.of(answer.detail()) : observed.stream())
+                .map(this::redacted)
+                .toList();
     }
 
     private static String label(Status status) {
@@ -128,7 +148,7 @@ public final class DoctorReport {
         JsonObject json = new JsonObject()
                 .put("question", word(answer.question()))
                 .put("status", word(answer.status()))
-                .put("detail", redacted(answer.detail()));
+                .put("detail", String.join(" ", details(answer)));
         return answer.status() == Status.FINDING ? json.put("fix", answer.fix()) : json;
     }
 

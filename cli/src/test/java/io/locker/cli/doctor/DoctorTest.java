@@ -13,6 +13,8 @@ import io.locker.spi.Question;
 import io.locker.testkit.Await;
 import io.locker.testsupport.health.HealthContract;
 import io.locker.testsupport.health.Plants;
+import io.locker.testsupport.server.MongoLaunchConfig;
+import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
 import java.time.Clock;
 import java.util.List;
@@ -125,5 +127,36 @@ final class DoctorTest extends HealthContract {
         Doctor doctor = new Doctor("postgresql://127.0.0.1:" + TestServers.freePort() + "/db");
         assertThat(doctor.run("scratch", true).exitCode()).isEqualTo(69);
         observe(doctor.checkup());
+    }
+
+    @Test
+    void aSoundAnswerShowsAllItsObservationsAndItsLimits() {
+        String address = "redis://:secret@cache";
+        checkup.claim(Question.RESTART);
+        checkup.notExamined(Question.RESTART, "The disk was not examined.");
+        checkup.sound(Check.DURABILITY, "appendfsync is always.");
+        checkup.sound(Check.DURABILITY, "Seen at " + address);
+
+        DoctorReport report = new DoctorReport("redis://cache", address, checkup, 0);
+
+        assertThat(report.lines())
+                .containsSequence(
+                        "Does it survive a restart?                    sound: appendfsync is always.",
+                        "                                                     Seen at redis://***",
+                        "                                                     The disk was not examined.");
+        assertThat(report.json().replace('"', '\''))
+                .contains("{'question':'restart','status':'sound','detail':'appendfsync is always. Seen at redis://***"
+                        + " The disk was not examined.'}");
+    }
+
+    @Test
+    @Tag("slow")
+    void theRunThatCreatesAStoreAlsoExaminesIt() throws InterruptedException {
+        try (TestServer server = TestServers.own(MongoLaunchConfig.STANDALONE)) {
+            Doctor doctor = new Doctor(server.url());
+
+            assertThat(doctor.run("scratch", true).json()).contains("races=", "freeBytes=");
+            assertThat(doctor.checkup().answer(Question.DELETION).status()).isEqualTo(Status.SOUND);
+        }
     }
 }
