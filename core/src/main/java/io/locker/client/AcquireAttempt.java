@@ -358,9 +358,8 @@ final class AcquireAttempt {
     private void abandon() {
         ClaimHandle sent = handle.get();
         LockException cause = sent == null ? null : ClaimWaits.recentFailure(client, sent.driver());
-        String message = "The backend did not respond in time; the client will release the lock if it was granted."
-                + nameField()
-                + (cause == null ? "" : " detail=" + cause.getMessage());
+        String message = ClaimWaits.unconfirmed(
+                "the claim", "; the client will release the lock if it was granted." + nameField(), cause);
         if (waits) {
             withdraw();
             failWithoutRetry(new OutcomeUnknownException(message, cause));

@@ -73,10 +73,9 @@ final class HoldBreaker {
             throw LockFailureTranslator.about("name=" + name.value(), failed.why());
         }
         if (update == null) {
-            throw new OutcomeUnknownException(
-                    "The backend did not respond in time; the lock may have been broken, or may still be. name="
-                            + name.value(),
-                    null);
+            LockException cause = ClaimWaits.recentFailure(client, handle.driver());
+            String rest = "; the lock may have been broken, or may still be. name=" + name.value();
+            throw new OutcomeUnknownException(ClaimWaits.unconfirmed("the break", rest, cause), cause);
         }
         return !(update instanceof ClaimUpdate.Done result && result.heldBack());
     }

@@ -3,6 +3,7 @@ package io.locker.hold;
 import io.locker.api.LockException;
 import io.locker.api.LockInfo;
 import io.locker.api.LockTimeoutException;
+import io.locker.api.OutcomeUnknownException;
 import io.locker.driver.CallDeadline;
 import io.locker.driver.ClaimDriver;
 import io.locker.driver.ClientContext;
@@ -74,6 +75,20 @@ public final class ClaimWaits {
     public static @Nullable LockException recentFailure(ClientContext client, ClaimDriver claimDriver) {
         return claimDriver.failureSince(
                 client.time().nanos() - client.requestTimeout().toNanos());
+    }
+
+    /**
+     * Returns the message of a call whose time has run out. The backend may have refused each of its requests.
+     *
+     * @param call what the backend has not confirmed, such as "the release"
+     * @param rest the end of the sentence, and its fields
+     * @param cause the {@linkplain #recentFailure recent failure}
+     */
+    public static String unconfirmed(String call, String rest, @Nullable LockException cause) {
+        String start = cause == null || cause instanceof OutcomeUnknownException
+                ? "The backend did not respond to " + call + " in time"
+                : "The backend has not accepted " + call;
+        return start + rest + (cause == null ? "" : " detail=" + cause.getMessage());
     }
 
     /** Returns a future of the update, which completes with null after the request timeout. */

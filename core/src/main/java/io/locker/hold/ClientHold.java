@@ -533,10 +533,9 @@ public final class ClientHold implements Hold {
             outcome.complete(Optional.empty());
         }
         if (update == null) {
-            throw new OutcomeUnknownException(
-                    "The backend did not respond to the release in time; the client will retry in the background. "
-                            + fields(),
-                    ClaimWaits.recentFailure(client, handle.driver()));
+            LockException cause = ClaimWaits.recentFailure(client, handle.driver());
+            String rest = "; the client will retry in the background. " + fields();
+            throw new OutcomeUnknownException(ClaimWaits.unconfirmed("the release", rest, cause), cause);
         }
         return Release.RELEASED;
     }

@@ -2,6 +2,7 @@ package io.locker.hold;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.DurationText;
+import io.locker.api.LockException;
 import io.locker.api.Loss;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.driver.CallDeadline;
@@ -70,9 +71,8 @@ public final class HoldChangeSender {
     ClaimUpdate answerTo(LockOperation operation, CallDeadline deadline) {
         ClaimUpdate update = sendAndAwait(operation, deadline);
         if (update == null) {
-            throw new OutcomeUnknownException(
-                    "The backend did not respond in time. " + hold.fields(),
-                    ClaimWaits.recentFailure(client, hold.handle().driver()));
+            LockException cause = ClaimWaits.recentFailure(client, hold.handle().driver());
+            throw new OutcomeUnknownException(ClaimWaits.unconfirmed("the change", ". " + hold.fields(), cause), cause);
         }
         throwIfFailed(update);
         if (update instanceof ClaimUpdate.Lost || update instanceof ClaimUpdate.Released) {

@@ -8,8 +8,11 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.net.ConnectException;
 import java.net.URI;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
 import org.apache.hc.client5.http.classic.HttpClient;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.protocol.HttpClientContext;
@@ -19,6 +22,7 @@ import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.protocol.HttpContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One request, sent at most once, and its response. It has no time limit: any thread can end it with {@link #close}.
@@ -37,6 +41,7 @@ final class Exchange implements AutoCloseable {
 
     private InputStream content = InputStream.nullInputStream();
     private boolean isSent;
+    private @Nullable SSLException failedHandshake;
 
     /**
      * Creates an exchange that calls {@code beforeSending} once it has a connection, and sends nothing if that throws.
@@ -71,6 +76,8 @@ final class Exchange implements AutoCloseable {
             HttpHost server = new HttpHost(
                     "https", endpoint.server().host(), endpoint.server().port());
             return read(http.executeOpen(server, message, context));
+        } catch (ConnectException e) {
+            throw failedHandshake == null ? e : failedHandshake;
         } catch (IllegalStateException e) {
             throw new IOException("The connection was closed.", e);
         }
@@ -103,6 +110,16 @@ final class Exchange implements AutoCloseable {
     /** Returns the events of the watch that has started, one on each line. */
     BufferedReader events() {
         return new BufferedReader(new InputStreamReader(content, UTF_8));
+    }
+
+    /** Remembers a failure, because the library reports only the last address of a name, which may be closed. */
+    void shakeHands(SSLSocket tls) throws IOException {
+        try {
+            tls.startHandshake();
+        } catch (SSLException e) {
+            failedHandshake = e;
+            throw e;
+        }
     }
 
     Login login() {

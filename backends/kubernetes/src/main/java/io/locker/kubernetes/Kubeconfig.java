@@ -3,6 +3,7 @@ package io.locker.kubernetes;
 import com.grack.nanojson.JsonWriter;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.proxy.Route;
+import io.locker.internal.text.UnusableFileException;
 import io.locker.kubernetes.Cluster.Endpoint;
 import io.locker.kubernetes.LoginSource.Identity;
 import io.locker.spi.HostPort;
@@ -16,12 +17,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.resolver.ScalarResolver;
+import org.snakeyaml.engine.v2.schema.JsonSchema;
 
 /**
  * One context of a list of kubeconfig files, in which the first definition of each name counts. A setting that would
@@ -39,6 +44,17 @@ final class Kubeconfig {
 
     /** A part of a file. Its relative paths start at the file's directory. */
     private record Entry(Path file, Node node) {}
+
+    /** Knows each spelling of null. YAML's core schema does too, but would turn the token 007 into 7. */
+    private static final class SchemaWithAllNulls extends JsonSchema {
+        private static final Set<String> NULLS = Set.of("~", "Null", "NULL");
+
+        @Override
+        public ScalarResolver getScalarResolver() {
+            ScalarResolver json = super.getScalarResolver();
+            return (text, isUnquoted) -> isUnquoted && NULLS.contains(text) ? Tag.NULL : json.resolve(text, isUnquoted);
+        }
+    }
 
     private Kubeconfig(List<Path> files, String wanted) {
         this.files = files;
@@ -75,6 +91,7 @@ final class Kubeconfig {
         try {
             // StoreFiles limits the size. The last of two equal keys counts.
             LoadSettings settings = LoadSettings.builder()
+                    .setSchema(new SchemaWithAllNulls())
                     .setAllowDuplicateKeys(true)
                     .setCodePointLimit(Integer.MAX_VALUE)
                     .setMaxAliasesForCollections(MAX_ALIASES)
@@ -86,7 +103,7 @@ final class Kubeconfig {
             }
             return new Node(null);
         } catch (IOException e) {
-            throw BackendUnavailableException.lasting(
+            throw UnusableFileException.error(
                     "The kubeconfig cannot be read. kubeconfig=" + file + " detail=" + e.getMessage(), e);
         } catch (RuntimeException | StackOverflowError quotesTheFile) {
             String line = quotesTheFile instanceof MarkedYamlEngineException marked
@@ -94,7 +111,7 @@ final class Kubeconfig {
                             .map(mark -> " line=" + (mark.getLine() + 1))
                             .orElse("")
                     : "";
-            throw BackendUnavailableException.lasting(
+            throw UnusableFileException.error(
                     "The kubeconfig is not valid YAML or JSON. kubeconfig=" + file + line, null);
         }
     }
@@ -239,7 +256,7 @@ final class Kubeconfig {
     }
 
     private BackendUnavailableException unusable(String sentence, String fields) {
-        return BackendUnavailableException.lasting(
+        return UnusableFileException.error(
                 sentence + fields + " context=" + contextName + " kubeconfig=" + files, null);
     }
 }

@@ -1,6 +1,7 @@
 package io.locker.kubernetes;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.text.UnusableFileException;
 import io.locker.versioned.StoreFiles;
 import io.locker.versioned.StoreTls;
 import java.io.IOException;
@@ -176,7 +177,7 @@ final class LoginSource implements AutoCloseable {
             part = "client-key";
             return StoreTls.contextOf(decode(authority), decode(client.certificate()), decode(client.key()));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw BackendUnavailableException.lasting(
+            throw UnusableFileException.error(
                     "A certificate or key is unusable. part=" + part + " detail=" + e.getMessage(), e);
         }
     }
@@ -216,14 +217,14 @@ final class LoginSource implements AutoCloseable {
     private static String word(String text, String origin) {
         String word = text.strip();
         if (word.isEmpty() || word.chars().anyMatch(each -> each <= ' ' || each > '~')) {
-            throw BackendUnavailableException.lasting(
+            throw UnusableFileException.error(
                     "A token or namespace must be one word of ASCII characters. " + origin, null);
         }
         return word;
     }
 
     private static BackendUnavailableException unreadable(Path file, IOException e) {
-        return BackendUnavailableException.lasting(
+        return UnusableFileException.error(
                 "A credentials file cannot be read. file=" + file + " detail=" + e.getMessage(), e);
     }
 }

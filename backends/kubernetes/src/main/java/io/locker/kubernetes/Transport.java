@@ -129,7 +129,7 @@ final class Transport implements AutoCloseable {
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         tls.setSSLParameters(parameters);
         tls.setSoTimeout(addresses.areSeveral ? perAddress.toMillisecondsIntBound() : 0);
-        tls.startHandshake();
+        exchange.shakeHands(tls);
         tls.setSoTimeout(0);
         addresses.lastGood = plain.getInetAddress();
         return tls;

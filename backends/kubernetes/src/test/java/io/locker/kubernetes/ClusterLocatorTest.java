@@ -285,4 +285,18 @@ final class ClusterLocatorTest {
         write(".kube/config", "clusters: [");
         assertThat(token(cluster)).isEqualTo("renewed");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"~", "null", "Null", "NULL", ""})
+    void aNullIsAnAbsentSettingUnlessItIsQuoted(String none) throws IOException {
+        write(".kube/config", CONFIG.replace(":6443", ":6443\n    proxy-url: " + none)
+                .replace("shop", none)
+                .replace("token: secret", "token: '~'\n    as: " + none + "\n    tokenFile: " + none));
+
+        Cluster cluster = locate("kubernetes:");
+
+        assertThat(cluster.routes()).containsExactly(Route.DIRECT);
+        assertThat(cluster.namespace()).isEqualTo("default");
+        assertThat(token(cluster)).isEqualTo("~");
+    }
 }

@@ -161,6 +161,21 @@ final class RouteTest {
         }
     }
 
+    @Test
+    @Tag("slow")
+    @EnabledOnOs(OS.LINUX)
+    void aClosedAddressDoesNotHideTheWrongCertificateOfAnother() throws IOException {
+        Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 other.test\n127.0.0.2 other.test\n");
+        String address = server.address().replace("127.0.0.1", "other.test") + "&tokenFile="
+                + Files.writeString(folder.resolve("token"), "dummy");
+
+        TestProcess.Result result = TestProcess.java(List.of("-Djdk.net.hosts.file=" + hosts), OneWrite.class, address)
+                .environment(variables -> variables.keySet().removeIf("HTTPS_PROXY"::equalsIgnoreCase))
+                .run();
+
+        assertThat(result.output()).contains("certificate is not trusted");
+    }
+
     private void writeInAnotherProcess(String hosts, String... more) throws IOException {
         List<String> options = new ArrayList<>(List.of(more));
         options.add("-Djdk.net.hosts.file=" + Files.writeString(folder.resolve("hosts"), hosts));

@@ -41,7 +41,7 @@ final class MongoParameters {
 
     /** The driver also takes a semicolon for a separator. */
     private static final Pattern NEXT_OPTION =
-            Pattern.compile("(?i);(?=(" + String.join("|", FORWARDED) + "|" + String.join("|", IGNORED) + ")=)");
+            Pattern.compile("(?i);(?=(" + String.join("|", FORWARDED) + "|" + String.join("|", IGNORED) + "|3t\\.[\\w.]+)=)");
 
     private MongoParameters() {}
 
@@ -67,12 +67,26 @@ final class MongoParameters {
             throw new IllegalArgumentException("Locker reads no encrypted key; decrypt it with openssl pkey, and remove"
                     + " tlsCertificateKeyFilePassword. address=" + uri);
         }
+        removeSettingsOfTools(parameters, uri);
         // Locker's own names take precedence, so they can be appended to an application's connection string.
         TLS_FILES.forEach(
                 (name, own) -> own.forEach(each -> parameters.computeIfAbsent(each, absent -> parameters.get(name))));
         BackendUri normal = new BackendUri(uri.scheme(), uri.rest(), parameters);
         normal.allowOnly(KNOWN);
         return normal;
+    }
+
+    /** Compass spells out the default mechanism, and Studio 3T adds settings with a prefix of its own. */
+    private static void removeSettingsOfTools(Map<String, String> parameters, BackendUri uri) {
+        // Without the tunnel, a host such as localhost is another server, with other locks.
+        if (Boolean.parseBoolean(parameters.get("3t.ssh"))) {
+            throw new IllegalArgumentException("Locker opens no SSH tunnel; name a host that this machine can reach,"
+                    + " and remove 3t.ssh. address=" + uri);
+        }
+        parameters.keySet().removeIf(name -> name.startsWith("3t."));
+        if (parameters.getOrDefault("authMechanism", "").matches("(?i)(DEFAULT)?")) {
+            parameters.remove("authMechanism");
+        }
     }
 
     static boolean isForDriver(String name) {

@@ -76,6 +76,8 @@ final class MongoAddressTest {
             mongodb://127.0.0.1/shop.locks                              | valid name
             mongodb://127.0.0.1/?collection=system.locks                | collection=system.locks
             mongodb://127.0.0.1/?replicaSett=locks                      | parameter=replicaSett
+            mongodb://127.0.0.1/?3t.ssh=true&3t.sshPassword=secret      | no SSH tunnel
+            mongodb://ann@127.0.0.1/?authMechanism=DEFAULT              | user:password
             mongodb://127.0.0.1/?tls=ture                               | true or false
             mongodb://127.0.0.1/?tls=false&ca=ca.pem                    | true with ca
             mongodb://127.0.0.1/?passwordFile=file                      | must include a user
@@ -144,5 +146,14 @@ final class MongoAddressTest {
         assertThat(parse(address).namespace()).hasToString("locker.locker");
         assertThat(settings(address).getCredential())
                 .matches(login -> login.getSource().equals("admin"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"&authMechanism=DEFAULT", "&authmechanism=default", "&authMechanism=", ";3t.uriVersion=3",
+        "&3t.uriVersion=3&3t.connection.name=My+shop&3t.databases=admin,shop&3t.ssh=false"})
+    void whatCompassAndStudio3tAddIsIgnored(String added) {
+        String address = "mongodb://ann:secret@127.0.0.1/shop?authSource=admin";
+
+        assertThat(settings(address + added)).isEqualTo(settings(address));
     }
 }

@@ -10,13 +10,17 @@ import io.locker.spi.HostPort;
 import io.locker.spi.StoreBackend;
 import io.locker.testkit.Await;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the problems that a server can have when a client connects, and their error messages. */
 @Tag("ci")
@@ -176,6 +180,31 @@ final class RedisOpeningTest extends RedisFaultTestBase {
             return false;
         } catch (BackendUnavailableException e) {
             return String.valueOf(e.getMessage()).contains(text);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"redis://HOST", "redis://:secret@HOST", "redis://HOST/1"})
+    void aProxyThatLacksCommandsIsNotTakenForATlsServer(String address) throws IOException {
+        try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            new Thread(() -> serveOnlyLogins(proxy)).start();
+
+            nothingChanged(() -> RedisTestStore.open(address.replace("HOST", "127.0.0.1:" + proxy.getLocalPort()), LONG))
+                    .hasMessageContaining("twemproxy")
+                    .hasMessageNotContaining("rediss");
+        }
+    }
+
+    /** Like twemproxy, closes the connection as soon as it reads a command that it lacks. */
+    private static void serveOnlyLogins(ServerSocket proxy) {
+        try (Socket client = proxy.accept()) {
+            byte[] bytes = new byte[1_000];
+            while (client.getInputStream().read(bytes) > 0
+                    && !new String(bytes, StandardCharsets.US_ASCII).matches("(?s).*(CLIENT|SELECT).*")) {
+                client.getOutputStream().write("+OK\r\n".getBytes(StandardCharsets.US_ASCII));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

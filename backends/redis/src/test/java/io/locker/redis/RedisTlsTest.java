@@ -12,11 +12,14 @@ import io.locker.spi.HostPort;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
+import io.locker.testkit.TestProcess;
 import io.locker.testsupport.server.TestCertificate;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -37,9 +40,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** TLS with each source of settings, against a server that requires a client certificate. Sets system properties. */
@@ -206,5 +212,20 @@ final class RedisTlsTest {
         };
         trusting.init(null, new TrustManager[] {manager}, null);
         return trusting;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rediss, certific", "redis, try rediss://"})
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "The test needs several loopback addresses.")
+    void aClosedAddressDoesNotHideTheErrorOfAnother(String scheme, String error) throws IOException {
+        Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.2 redis.test\n127.0.0.1 redis.test\n");
+
+        TestProcess.Result result = TestProcess.java(
+                        List.of("-Djdk.net.hosts.file=" + hosts),
+                        LockTakingProgram.class,
+                        scheme + "://redis.test:" + server.port())
+                .run();
+
+        assertThat(result.output()).contains(error).doesNotContain("Connection refused");
     }
 }

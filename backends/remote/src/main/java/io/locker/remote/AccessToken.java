@@ -1,6 +1,6 @@
 package io.locker.remote;
 
-import io.locker.api.BackendUnavailableException;
+import io.locker.internal.text.UnusableFileException;
 import io.locker.internal.text.UserFile;
 import io.locker.spi.BackendUri;
 import java.io.IOException;
@@ -45,14 +45,14 @@ final class AccessToken {
         try {
             String read = UserFile.text(file).strip();
             if (!FORM.matcher(read).matches()) {
-                throw BackendUnavailableException.lasting(
+                throw UnusableFileException.error(
                         "The file must contain only a token of printable ASCII characters, without spaces. file="
                                 + file,
                         null);
             }
             return read;
         } catch (IOException e) {
-            throw BackendUnavailableException.lasting(
+            throw UnusableFileException.error(
                     "The token cannot be read. file=" + file + " detail=" + e.getMessage(), e);
         }
     }

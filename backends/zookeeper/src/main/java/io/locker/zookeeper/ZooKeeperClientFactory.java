@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.credentials.Credentials;
+import io.locker.internal.text.UnusableFileException;
 import io.locker.internal.text.UserFile;
 import io.locker.internal.tls.TlsOptions;
 import java.io.IOException;
@@ -97,11 +98,11 @@ final class ZooKeeperClientFactory {
         try {
             var unused = UserFile.check(file);
         } catch (IOException e) {
-            throw BackendUnavailableException.lasting(
+            throw UnusableFileException.error(
                     "A TLS file cannot be read. file=" + file + " detail=" + e.getMessage(), e);
         }
         if (!Files.isReadable(file)) {
-            throw BackendUnavailableException.lasting("A TLS file cannot be read. file=" + file, null);
+            throw UnusableFileException.error("A TLS file cannot be read. file=" + file, null);
         }
         config.setProperty(store + ".location", file.toString());
         config.setProperty(store + ".type", "PEM");

@@ -7,6 +7,7 @@ import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.FailureReporter;
 import io.locker.cli.support.WaitAndRetryPolicy;
 import io.locker.internal.setup.NotSetUp;
+import io.locker.internal.text.UnusableFileException;
 import io.locker.spi.BackendUri;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
@@ -189,6 +190,9 @@ public final class Doctor {
                                 + " user may take only certain locks, add --prefix."
                         : "Check the address, the login and the server. The backend's documentation explains its"
                                 + " errors.");
+        if (UnusableFileException.caused(failure)) {
+            return ExitCode.CONFIGURATION;
+        }
         return isRefusal ? ExitCode.NOT_PERMITTED : ExitCode.UNAVAILABLE;
     }
 

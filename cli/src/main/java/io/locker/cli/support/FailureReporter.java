@@ -5,6 +5,7 @@ import io.locker.api.LockException;
 import io.locker.api.LockLostException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.text.UnusableFileException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.concurrent.Callable;
@@ -52,9 +53,12 @@ public final class FailureReporter {
         return code;
     }
 
-    private static int exitCode(Throwable failure) {
+    static int exitCode(Throwable failure) {
         if (failure instanceof CommandException ended) {
             return ended.exitCode();
+        }
+        if (UnusableFileException.caused(failure)) {
+            return ExitCode.CONFIGURATION;
         }
         if (isNotPermitted(failure)) {
             return ExitCode.NOT_PERMITTED;

@@ -2,6 +2,7 @@ package io.locker.internal.credentials;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.text.UnusableFileException;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import java.io.IOException;
@@ -114,13 +115,13 @@ public final class PasswordSource {
         try {
             PasswordFile file = PasswordFile.read(path);
             if (file.password().isEmpty()) {
-                throw BackendUnavailableException.lasting(
+                throw UnusableFileException.error(
                         "The first line of the password file is empty. passwordFile=" + path, null);
             }
             lastFile = file;
             return file.password();
         } catch (IOException e) {
-            throw BackendUnavailableException.lasting(
+            throw UnusableFileException.error(
                     "The password file cannot be read. passwordFile=" + path + " detail=" + e.getMessage(), e);
         }
     }

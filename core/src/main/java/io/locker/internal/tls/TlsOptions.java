@@ -1,6 +1,7 @@
 package io.locker.internal.tls;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.text.UnusableFileException;
 import io.locker.internal.text.UserFile;
 import io.locker.spi.BackendUri;
 import java.io.IOException;
@@ -160,7 +161,7 @@ public final class TlsOptions {
     }
 
     private static BackendUnavailableException unusable(String fields, Exception cause) {
-        return BackendUnavailableException.lasting("A TLS file cannot be read. " + fields, cause);
+        return UnusableFileException.error("A TLS file cannot be read. " + fields, cause);
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 
 /** Maintains the current rules and tokens: the contents of the files, plus the group members from directories. */
 final class PolicyWatcher implements AutoCloseable {
@@ -28,10 +29,20 @@ final class PolicyWatcher implements AutoCloseable {
     /** A consistent pair of rules and tokens. */
     record Policy(AccessRules rules, AuthenticationTokens tokens) {
 
-        static Policy of(List<byte[]> contents) {
-            AccessRules rules = AccessRules.parse(UserFile.decode(contents.get(0)));
-            String tokens = contents.size() < 2 ? "" : UserFile.decode(contents.get(1));
-            return new Policy(rules, AuthenticationTokens.parse(tokens));
+        static Policy of(List<Path> paths, List<byte[]> contents) {
+            return new Policy(
+                    parse(paths.get(0), contents.get(0), AccessRules::parse),
+                    paths.size() < 2
+                            ? AuthenticationTokens.parse("")
+                            : parse(paths.get(1), contents.get(1), AuthenticationTokens::parse));
+        }
+
+        private static <T> T parse(Path file, byte[] contents, Function<String, T> parser) {
+            try {
+                return parser.apply(UserFile.decode(contents));
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(e.getMessage() + " file=" + file, e);
+            }
         }
     }
 
@@ -52,7 +63,7 @@ final class PolicyWatcher implements AutoCloseable {
     static WatchedFiles<Policy> open(AccessFiles access, Duration every) {
         List<Path> paths = new ArrayList<>(List.of(access.rules()));
         access.tokens().ifPresent(paths::add);
-        return WatchedFiles.open("access control", paths, Policy::of, every);
+        return WatchedFiles.open("access control", paths, contents -> Policy.of(paths, contents), every);
     }
 
     Policy value() {

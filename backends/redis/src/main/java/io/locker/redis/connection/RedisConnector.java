@@ -12,6 +12,7 @@ import io.locker.redis.transport.TlsTransport;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -44,6 +45,9 @@ public final class RedisConnector implements AutoCloseable {
 
     /** The servers that have ever responded. If one of them is silent, the reason is not a mismatch of TLS. */
     private final Set<InetSocketAddress> responsive = ConcurrentHashMap.newKeySet();
+
+    /** The servers that have ever completed a handshake, and so are not proxies that lack its commands. */
+    private final Set<InetSocketAddress> proven = ConcurrentHashMap.newKeySet();
 
     private volatile boolean closed;
 
@@ -94,7 +98,8 @@ public final class RedisConnector implements AutoCloseable {
                 }
                 unsuitable = result;
             } catch (IOException | BrokenConnectionException | TimeoutException e) {
-                round.failed(attempt.explain(e), HostRotation.Failure.UNREACHABLE);
+                BackendUnavailableException error = attempt.explain(e);
+                round.failed(error, rank(error));
             } catch (RedisErrorReplyException e) {
                 throw RedisErrors.refused(
                         e, node + (e.is("WRONGPASS") ? request.login().hint() : ""));
@@ -104,6 +109,14 @@ public final class RedisConnector implements AutoCloseable {
             throw round.error();
         }
         return unsuitable;
+    }
+
+    /** A closed port explains least, because a name often has an address on which no server listens. */
+    private static HostRotation.Failure rank(BackendUnavailableException error) {
+        if (error.getCause() instanceof ConnectException) {
+            return HostRotation.Failure.UNSUITABLE;
+        }
+        return error.mayPass() ? HostRotation.Failure.UNREACHABLE : HostRotation.Failure.REFUSED;
     }
 
     public boolean hasCredentialsProvider() {
@@ -190,6 +203,7 @@ public final class RedisConnector implements AutoCloseable {
         private final InetSocketAddress address;
         private final long deadline;
         private boolean accepted;
+        private boolean answeredFirstRequest;
 
         Attempt(HostPort node, InetSocketAddress address, long deadline) {
             this.node = node;
@@ -212,6 +226,7 @@ public final class RedisConnector implements AutoCloseable {
                 RedisConnection connection = new RedisConnection(
                         new RespStream(engine == null ? socket : new TlsTransport(socket, engine)), time);
                 logIn(connection, handshake);
+                proven.add(address);
                 ready = true;
                 return connection;
             } finally {
@@ -232,15 +247,23 @@ public final class RedisConnector implements AutoCloseable {
             }
         }
 
-        /** Takes one round trip. */
+        /**
+         * Takes one round trip, or two with a new server. A proxy that closes the connection at an unknown command
+         * drops the earlier replies too, and would look like a server that requires TLS.
+         */
         private void logIn(RedisConnection connection, List<RedisRequest> handshake)
                 throws BrokenConnectionException, RedisErrorReplyException {
             List<PendingRedisRequest> required = new ArrayList<>();
-            for (RedisRequest request : handshake) {
-                required.add(connection.send(request));
-            }
-            PendingRedisRequest name = connection.send(new RedisRequest("CLIENT", "SETNAME", CLIENT_NAME));
+            PendingRedisRequest name;
             try {
+                for (RedisRequest request : handshake) {
+                    required.add(connection.send(request));
+                    if (!answeredFirstRequest && !proven.contains(address)) {
+                        Object unused = connection.await(required.remove(0), deadline);
+                        answeredFirstRequest = true;
+                    }
+                }
+                name = connection.send(new RedisRequest("CLIENT", "SETNAME", CLIENT_NAME));
                 for (PendingRedisRequest request : required) {
                     Object unused = connection.await(request, deadline);
                 }
@@ -263,6 +286,11 @@ public final class RedisConnector implements AutoCloseable {
         }
 
         BackendUnavailableException explain(Exception failure) {
+            if (answeredFirstRequest
+                    && failure instanceof BrokenConnectionException broken
+                    && broken.kind() == BrokenConnectionException.DeliveryStatus.CUT_OFF) {
+                return RedisErrors.closedAfterLogin(failure, node);
+            }
             return RedisErrors.notConnected(failure, node, tls != null, accepted && !responsive.contains(address));
         }
     }

@@ -212,6 +212,15 @@ public final class RedisErrors {
         return unreachable(why, address);
     }
 
+    /** The failure may pass, because a server that stops at that moment looks the same. */
+    static BackendUnavailableException closedAfterLogin(Throwable why, Object address) {
+        return unreachable(
+                "Redis cannot be reached: the server answered one command and closed the connection at the next; if it"
+                        + " is a proxy such as twemproxy, which lacks commands that Locker needs, name Redis itself.",
+                why,
+                address);
+    }
+
     public static BackendUnavailableException unreachable(Throwable why, Object address) {
         return unreachable("Redis cannot be reached.", why, address);
     }
