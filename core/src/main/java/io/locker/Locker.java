@@ -22,6 +22,7 @@ import io.locker.api.SingleFlight;
 import io.locker.api.TextCodec;
 import io.locker.client.LockClient;
 import io.locker.driver.ClientSettings;
+import io.locker.internal.credentials.PasswordSupplier;
 import io.locker.internal.provider.BackendProviderLookup;
 import io.locker.merging.ClientMergePoint;
 import io.locker.merging.ClientSingleFlight;
@@ -122,8 +123,8 @@ public final class Locker implements AutoCloseable {
 
     /**
      * Opens a client whose password can change, such as a cloud provider's access token. The client calls the supplier
-     * for each new connection, on a thread of its own, and never concurrently. If a later call fails or takes more than
-     * half of the request timeout, the client logs a warning and uses the previous password.
+     * for each new connection, on a thread of its own, and never concurrently. This method waits for the first call for up to a minute, or the request timeout if that is longer. If a later call fails or takes more than
+     * half of the request timeout, the client logs a warning and uses the previous password. The result of a call that takes seconds serves several connections.
      *
      * @param uri the address, with a user if the backend needs one
      * @param options the client's options
@@ -143,8 +144,8 @@ public final class Locker implements AutoCloseable {
         if (!provider.acceptsPasswordSupplier()) {
             throw new IllegalArgumentException("This backend does not support a password supplier. address=" + parsed);
         }
-        return using(
-                provider.open(new OpenRequest(parsed, options.requestTimeout(), options.time(), password)), options);
+        OpenRequest request = new OpenRequest(parsed, options.requestTimeout(), options.time(), password);
+        return using(provider.open(PasswordSupplier.prefetch(request)), options);
     }
 
     /**

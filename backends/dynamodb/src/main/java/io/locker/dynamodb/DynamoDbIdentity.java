@@ -1,110 +1,136 @@
 package io.locker.dynamodb;
 
-import static software.amazon.awssdk.utils.StringUtils.isNotBlank;
-
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.dynamodb.request.DynamoDbErrors;
+import io.locker.dynamodb.request.RequestCredentials;
+import io.locker.internal.credentials.CredentialFetcher;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.TimeSource;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.SystemPropertyCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
-import software.amazon.awssdk.core.SdkSystemSetting;
-import software.amazon.awssdk.profiles.ProfileFile;
-import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 import software.amazon.awssdk.utils.SdkAutoCloseable;
 
 /**
- * The credentials of one source. The SDK's default chain tries the next source if one fails, and that one may belong to
- * another account, whose table has other locks. This class is thread-safe.
+ * The current credentials of one source. The SDK's provider decides when to renew them, and then blocks, so it is asked
+ * through a fetcher. This class is thread-safe.
  */
-final class DynamoDbIdentity implements AwsCredentialsProvider, AutoCloseable {
-    private static final String PROFILE_IDENTITY =
-            "aws_access_key_id|aws_secret_access_key|role_arn|web_identity_token_file"
-                    + "|credential_process|login_session|sso_.*";
+final class DynamoDbIdentity implements RequestCredentials, AutoCloseable {
+    /** The providers renew credentials many seconds before their expiry, so a busy client need not ask each time. */
+    private static final long ASK_EVERY = Duration.ofSeconds(1).toNanos();
 
-    private final String source;
-    private final Supplier<AwsCredentialsProvider> factory;
-    private final AtomicReference<@Nullable AwsCredentialsProvider> current = new AtomicReference<>();
+    private record Answer(AwsCredentials credentials, long at) {}
 
-    /** Whether a failure without a known cause may pass, because the source is a service or has worked before. */
-    private volatile boolean mayRecover;
+    private final CredentialSource source;
+    private final TimeSource time;
+    private final Duration requestTimeout;
+    private final CredentialFetcher<AwsCredentials> fetcher;
+    private final AtomicReference<@Nullable AwsCredentialsProvider> idle = new AtomicReference<>();
+    private volatile @Nullable Answer last;
+    private volatile boolean hasWorked;
+    private volatile boolean isAnswered;
+    private volatile boolean isClosed;
 
-    private DynamoDbIdentity(String source, boolean isService, Supplier<AwsCredentialsProvider> factory) {
+    DynamoDbIdentity(CredentialSource source, OpenRequest request) {
         this.source = source;
-        this.factory = factory;
-        mayRecover = isService;
+        time = request.time();
+        requestTimeout = request.requestTimeout();
+        fetcher = new CredentialFetcher<>(
+                this::fetch,
+                "The source of the AWS credentials did not respond in time. source=" + source.name(),
+                CredentialFetcher.IfHung.REPLACE,
+                time);
     }
 
-    static DynamoDbIdentity ofKey(String id, Supplier<String> secret) {
-        return new DynamoDbIdentity(
-                "address", false, () -> StaticCredentialsProvider.create(AwsBasicCredentials.create(id, secret.get())));
-    }
-
-    /** Chooses the first source that is configured, in the SDK's order, without using the network. */
-    static DynamoDbIdentity ofEnvironment() {
-        if (isNotBlank(System.getProperty(SdkSystemSetting.AWS_ACCESS_KEY_ID.property()))) {
-            return new DynamoDbIdentity("system-properties", false, SystemPropertyCredentialsProvider::create);
-        }
-        if (isNotBlank(System.getenv(SdkSystemSetting.AWS_ACCESS_KEY_ID.environmentVariable()))) {
-            return new DynamoDbIdentity("environment", false, EnvironmentVariableCredentialsProvider::create);
-        }
-        if (isSet(SdkSystemSetting.AWS_WEB_IDENTITY_TOKEN_FILE)) {
-            return new DynamoDbIdentity("web-identity", false, WebIdentityTokenFileCredentialsProvider::create);
-        }
-        String name = ProfileFileSystemSetting.AWS_PROFILE.getStringValueOrThrow();
-        if (ProfileFile.defaultProfileFile()
-                .profile(name)
-                .map(profile -> profile.properties().keySet().stream().anyMatch(key -> key.matches(PROFILE_IDENTITY)))
-                .orElse(isNotBlank(name) && !name.equals("default"))) {
-            return new DynamoDbIdentity("profile:" + name, false, () -> ProfileCredentialsProvider.create(name));
-        }
-        return isSet(SdkSystemSetting.AWS_CONTAINER_CREDENTIALS_RELATIVE_URI)
-                        || isSet(SdkSystemSetting.AWS_CONTAINER_CREDENTIALS_FULL_URI)
-                ? new DynamoDbIdentity(
-                        "container",
-                        true,
-                        () -> ContainerCredentialsProvider.builder().build())
-                : new DynamoDbIdentity("instance", true, InstanceProfileCredentialsProvider::create);
-    }
-
-    private static boolean isSet(SdkSystemSetting setting) {
-        return isNotBlank(setting.getStringValue().orElse(""));
+    /** Waits for the first credentials, within the limit of a fetch. */
+    void prefetch() {
+        fetcher.prefetch(requestTimeout);
     }
 
     @Override
-    public AwsCredentials resolveCredentials() {
-        try {
-            AwsCredentialsProvider provider = current.get();
-            if (provider == null) {
-                AwsCredentialsProvider created = factory.get();
-                AwsCredentialsProvider earlier = current.compareAndExchange(null, created);
-                provider = earlier == null ? created : earlier;
-                discard(earlier == null ? null : created);
+    public Optional<AwsCredentials> await(Duration timeout) {
+        Answer known = last;
+        if (known == null) {
+            return remember(fetcher.get(time.nanos() + timeout.toNanos()));
+        }
+        if (time.nanos() - known.at >= ASK_EVERY) {
+            try {
+                return remember(fetcher.renew(requestTimeout));
+            } catch (BackendUnavailableException e) {
+                // The known credentials serve during an outage of their source, until DynamoDB refuses them.
+                if (!e.mayPass()) {
+                    throw e;
+                }
             }
+        }
+        return Optional.of(known.credentials);
+    }
+
+    private Optional<AwsCredentials> remember(AwsCredentials credentials) {
+        last = new Answer(credentials, time.nanos());
+        return Optional.of(credentials);
+    }
+
+    /** A fetch takes the provider, so that one which hangs, or has read a half-written file, is not used again. */
+    private AwsCredentials fetch() {
+        AwsCredentialsProvider provider = idle.getAndSet(null);
+        try {
+            provider = provider == null ? source.factory().get() : provider;
             AwsCredentials credentials = provider.resolveCredentials();
-            mayRecover = true;
+            hasWorked = true;
+            provider = idle.getAndSet(provider);
             return credentials;
         } catch (LockException e) {
             throw e;
         } catch (RuntimeException e) {
-            close(); // a provider that has read a half-written file would fail for ever
-            throw DynamoDbErrors.noCredentials(e, source, mayRecover);
+            throw DynamoDbErrors.noCredentials(e, source.name(), source.isService() || hasWorked);
+        } catch (NoClassDefFoundError e) {
+            throw BackendUnavailableException.lasting(
+                    "The source of the AWS credentials needs another artifact of the SDK, such as sts for a role."
+                            + " source=" + source.name() + " missing=" + e.getMessage(), e);
+        } finally {
+            discard(provider);
+            if (isClosed) {
+                close();
+            }
         }
     }
 
-    /** Forgets the credentials. A later request reads the same source again. */
+    @Override
+    public boolean forget() {
+        Answer refused = last;
+        last = null;
+        if (fetcher.forget()) {
+            return true;
+        }
+        AwsCredentialsProvider provider = idle.getAndSet(null);
+        discard(provider);
+        return refused != null && provider == null; // the last renewal has failed
+    }
+
+    @Override
+    public void answered() {
+        isAnswered = true;
+    }
+
+    /** Returns whether there are credentials that have never reached DynamoDB. */
+    boolean isUntried() {
+        return hasWorked && !isAnswered;
+    }
+
+    @Override
+    public BackendUnavailableException late() {
+        return fetcher.late();
+    }
+
     @Override
     public void close() {
-        discard(current.getAndSet(null));
+        isClosed = true;
+        discard(idle.getAndSet(null));
     }
 
     private static void discard(@Nullable AwsCredentialsProvider provider) {

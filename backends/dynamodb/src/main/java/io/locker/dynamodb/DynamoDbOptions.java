@@ -77,7 +77,7 @@ public final class DynamoDbOptions {
 
     /**
      * Opens a backend on the application's client. The backend turns off the SDK's retries for its own requests, and
-     * neither changes nor closes the client. This method blocks for at most the timeout per request.
+     * neither changes nor closes the client. This method blocks for at most the timeout per request, after up to a minute for the client's credentials.
      *
      * @param client a client that reaches DynamoDB without a cache such as DAX
      * @param requestTimeout the timeout of each call; must be at least 1 ms
@@ -88,6 +88,7 @@ public final class DynamoDbOptions {
      */
     public StoreBackend open(DynamoDbClient client, Duration requestTimeout) {
         OpenRequest request = DynamoDbRequests.settings("dynamodb://" + table + "/" + namespace, requestTimeout);
+        DynamoDbConnection.prefetch(client, request);
         return VersionedBackend.open(new DynamoDbStore(DynamoDbConnection.borrow(client), this, request), request);
     }
 

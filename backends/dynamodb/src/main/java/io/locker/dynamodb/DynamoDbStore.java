@@ -46,7 +46,7 @@ final class DynamoDbStore extends AbstractVersionedStore {
                 connection,
                 options,
                 request,
-                new DynamoDbRequests(request, connection.forgetSecret(), connection.proxyField()));
+                new DynamoDbRequests(request, connection.credentials(), connection.proxyField()));
     }
 
     private DynamoDbStore(

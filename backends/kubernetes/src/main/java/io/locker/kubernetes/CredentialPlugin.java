@@ -2,6 +2,9 @@ package io.locker.kubernetes;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.credentials.CredentialsDelayed;
+import io.locker.internal.credentials.FetchLimit;
+import io.locker.internal.credentials.SpareCredentials;
 import io.locker.kubernetes.LoginSource.Identity;
 import io.locker.kubernetes.PluginRun.Command;
 import io.locker.kubernetes.PluginRun.Credential;
@@ -25,10 +28,10 @@ final class CredentialPlugin implements AutoCloseable {
     /** The pause between runs that bring no usable credential. Plugins often return their cached one to the end. */
     private static final long PAUSE = Duration.ofSeconds(10).toNanos();
 
-    private static final long MIN_RUN_LIMIT = Duration.ofMinutes(1).toNanos();
+    private static final SpareCredentials<PluginRun> SPARES = new SpareCredentials<>(PluginRun::abort);
 
     private final TimeSource time;
-    private final long patience;
+    private final Duration timeout;
 
     @GuardedBy("this")
     private @Nullable PluginRun run;
@@ -56,21 +59,32 @@ final class CredentialPlugin implements AutoCloseable {
 
     CredentialPlugin(OpenRequest request) {
         time = request.time();
-        patience = request.requestTimeout().toNanos();
+        timeout = request.requestTimeout();
         serverTimeAt = time.nanos();
     }
 
     /** Returns the credentials of a command. It waits for the plugin only if there are none, or they have expired. */
     Identity identity(Command wanted) {
+        long deadline = deadline();
         PluginRun needed = runFor(wanted);
         if (!isUsable()) {
-            time.await(time.nanos() + patience, needed.result());
+            time.await(deadline, needed.result());
         }
         Credential known = latest();
         return (known != null ? known : resultOf(needed)).identity();
     }
 
+    /** The first run precedes all requests, so their timeout does not apply to it. */
+    private synchronized long deadline() {
+        return run == null ? FetchLimit.openingDeadline(time, time.nanos(), timeout) : time.nanos() + timeout.toNanos();
+    }
+
     private synchronized PluginRun runFor(Command wanted) {
+        if (run == null) {
+            run = SPARES.take(wanted).orElse(null);
+            command = wanted;
+            startedAt = time.nanos();
+        }
         if (run == null || !wanted.equals(command)) {
             credential = null;
             return start(wanted);
@@ -88,12 +102,12 @@ final class CredentialPlugin implements AutoCloseable {
     void replace(Identity refused) {
         PluginRun needed = runAfterRefusal(refused);
         if (needed != null) {
-            time.await(time.nanos() + patience, needed.result());
+            time.await(deadline(), needed.result());
             try {
                 Credential unused = resultOf(needed);
             } catch (BackendUnavailableException e) {
                 // The plugin has worked before, so its identity provider may only be unreachable.
-                throw new BackendUnavailableException(String.valueOf(e.getMessage()), null);
+                throw CredentialsDelayed.error(String.valueOf(e.getMessage()), null);
             }
         }
     }
@@ -132,7 +146,7 @@ final class CredentialPlugin implements AutoCloseable {
         command = wanted;
         startedAt = time.nanos();
         TimeSource.Timer limit =
-                time.at(startedAt + Math.max(patience, MIN_RUN_LIMIT), () -> Daemons.start("plugin", next::abort));
+                time.at(startedAt + FetchLimit.nanos(timeout), () -> Daemons.start("plugin", next::abort));
         CompletableFuture<?> unused = next.result().whenComplete((result, failure) -> limit.cancel());
         Daemons.start("plugin", next::run);
         return next;
@@ -175,6 +189,10 @@ final class CredentialPlugin implements AutoCloseable {
     public void close() {
         PluginRun last;
         synchronized (this) {
+            boolean isUntried = !isClosed && !isRefused && serverTime.equals(Instant.EPOCH) && latest() != null;
+            if (isUntried && run != null && command != null) {
+                SPARES.leave(command, run, time);
+            }
             isClosed = true;
             last = run;
         }

@@ -3,6 +3,7 @@ package io.locker.kubernetes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.credentials.CredentialsDelayed;
 import io.locker.kubernetes.LoginSource.Identity;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -93,7 +94,11 @@ final class PluginRun {
         int exitCode = exitCode(process);
         if (exitCode != 0) {
             errorsRead.join();
-            throw failure("The credential plugin failed; check that kubectl can log in.", " exitCode=" + exitCode);
+            String message = "The credential plugin failed; check that kubectl can log in." + fields(" exitCode=" + exitCode);
+            // A shell has these codes for a program that it cannot start. Any other may be due to the identity provider.
+            throw exitCode == 126 || exitCode == 127
+                    ? BackendUnavailableException.lasting(message, null)
+                    : CredentialsDelayed.error(message, null);
         }
         return new String(output, UTF_8);
     }
@@ -142,8 +147,8 @@ final class PluginRun {
     }
 
     BackendUnavailableException unfinished() {
-        return new BackendUnavailableException(
-                "The credential plugin did not finish in time; log in with kubectl first, or raise the request timeout."
+        return CredentialsDelayed.error(
+                "The credential plugin did not finish in time; check that kubectl can log in."
                         + fields(""),
                 null);
     }

@@ -10,6 +10,8 @@ import io.locker.internal.failure.RetryPolicy;
 import io.locker.kubernetes.ScriptedApiServer.Reply;
 import io.locker.kubernetes.ScriptedApiServer.Request;
 import io.locker.memory.VirtualTime;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.BackendUri;
 import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore.Put;
 import io.locker.testkit.Await;
@@ -231,7 +233,7 @@ final class CredentialPluginTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            args: [secret]                            | echo secret; echo log in >&2; exit 3 | exitCode=3 stderr=log in
+            args: [secret]                            | echo secret; echo no >&2; exit 127   | exitCode=127 stderr=no
             ''                                        | echo secret; exit                    | no ExecCredential
             ''                                        | yes secret                           | too large
             interactiveMode: Always                   | ''                                   | needs input
@@ -255,11 +257,46 @@ final class CredentialPluginTest {
         Await.until("the plugin runs", () -> Files.exists(folder.resolve("started")));
         ProcessHandle plugin = ProcessHandle.of(Long.parseLong(runs().get(0))).orElseThrow();
 
-        time.advance(Await.EVENTUALLY);
+        time.advance(Await.EVENTUALLY.plusMinutes(1));
 
         assertThat(Await.get(opening))
                 .isInstanceOf(BackendUnavailableException.class)
                 .hasMessageContaining("did not finish in time");
         Await.until("the plugin has ended", () -> !plugin.isAlive());
+    }
+
+    @Test
+    void aPluginMayTakeLongerThanARequest() throws IOException {
+        configure("", "sleep 0.3");
+        BackendUri address = BackendUri.parse("kubernetes:?kubeconfig=" + folder.resolve("config"));
+
+        try (LeaseStore store = LeaseStore.of(new OpenRequest(address, ONE_ATTEMPT, TimeSource.system()))) {
+            assertThat(store.cluster().logins().read().token()).isEqualTo("t1");
+        }
+    }
+
+    @Test
+    void aPluginThatFailsAtFirstIsWorthAnotherAttempt() throws IOException {
+        configure("args: [secret]", "[ $run != 1 ] || { echo secret; echo status 503 >&2; exit 1; }");
+
+        assertThat(catchRuntimeException(() -> open(time)))
+                .matches(RetryPolicy::mayPass)
+                .hasMessageContaining("exitCode=1 stderr=status 503")
+                .hasMessageNotContaining("secret");
+        assertThat(tokenSentBy(open(time))).isEqualTo("t2");
+    }
+
+    @Test
+    void onlyAClientThatNeverReachedTheServerPassesItsTokenOn() throws IOException {
+        configure("", "");
+        open(time).close();
+
+        try (LeaseStore second = open(time)) {
+            assertThat(tokenSentBy(second)).isEqualTo("t1");
+        }
+        open(time).close();
+        time.advance(Duration.ofMinutes(1));
+
+        assertThat(tokenSentBy(open(time))).isEqualTo("t3");
     }
 }

@@ -87,7 +87,7 @@ public final class RedisOptions {
      */
     public RedisOptions withCredentials(RedisCredentialsProvider provider) {
         Objects.requireNonNull(provider, "provider");
-        return new RedisOptions(tls, new LettuceLoginProvider(provider), sentinelCredentials);
+        return new RedisOptions(tls, new LettuceLoginProvider(provider, TimeSource.system()), sentinelCredentials);
     }
 
     /**
@@ -98,14 +98,14 @@ public final class RedisOptions {
      */
     public RedisOptions withSentinelCredentials(RedisCredentialsProvider provider) {
         Objects.requireNonNull(provider, "provider");
-        return new RedisOptions(tls, credentials, new LettuceLoginProvider(provider));
+        return new RedisOptions(tls, credentials, new LettuceLoginProvider(provider, TimeSource.system()));
     }
 
     /**
-     * Connects to Redis.
+     * Connects to Redis. Before that, it waits for each credentials provider for up to a minute, or the request timeout if that is longer.
      *
      * @param address an address as described in {@link RedisBackendProvider}
-     * @param requestTimeout the maximum time for this call and for each later request
+     * @param requestTimeout the maximum time for connecting and for each later request
      * @return a backend for {@code Locker.using}
      * @throws IllegalArgumentException if the address is invalid
      * @throws io.locker.api.BackendUnavailableException if Redis cannot be reached or refuses the client
@@ -115,7 +115,14 @@ public final class RedisOptions {
         if (!new RedisBackendProvider().schemes().contains(uri.scheme())) {
             throw new IllegalArgumentException("The address must have a Redis scheme, such as redis:. address=" + uri);
         }
-        return RedisBackend.open(RedisAddress.of(uri), overrides(), requestTimeout, TimeSource.system());
+        RedisAddress location = RedisAddress.of(uri);
+        if (sentinelCredentials != null && location.primary() != null) {
+            sentinelCredentials.prefetch(requestTimeout);
+        }
+        if (credentials != null) {
+            credentials.prefetch(requestTimeout);
+        }
+        return RedisBackend.open(location, overrides(), requestTimeout, TimeSource.system());
     }
 
     ConnectionOverrides overrides() {

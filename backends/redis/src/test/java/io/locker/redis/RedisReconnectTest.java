@@ -7,12 +7,15 @@ import io.lettuce.core.RedisCredentials;
 import io.lettuce.core.RedisCredentialsProvider;
 import io.locker.api.LockException;
 import io.locker.internal.failure.RetryPolicy;
+import io.locker.redis.connection.LettuceLoginProvider;
+import io.locker.redis.connection.LoginProvider;
 import io.locker.redis.support.RedisConsole;
 import io.locker.redis.support.SkippingTime;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions.NewSession;
+import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.locker.testkit.WakeRecorder;
 import io.locker.testsupport.server.FaultProxy;
@@ -26,6 +29,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
 
 /** When a client opens a new connection, and when it does not. */
 @Tag("ci")
@@ -76,14 +80,14 @@ final class RedisReconnectTest extends RedisFaultTestBase {
     void aCredentialsProviderThatHangsTakesOneThread() {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         AtomicInteger calls = new AtomicInteger();
-        RedisOptions hanging = RedisOptions.defaults().withCredentials(RedisCredentialsProvider.from(() -> {
+        LoginProvider hanging = new LettuceLoginProvider(RedisCredentialsProvider.from(() -> {
             calls.incrementAndGet();
             done.join();
             return RedisCredentials.just("late", "secret");
-        }));
+        }), TimeSource.system());
         try {
             for (int attempt = 0; attempt < 3; attempt++) {
-                nothingChanged(() -> hanging.open(server().url(), Duration.ofMillis(50)))
+                nothingChanged(() -> hanging.get(System.nanoTime() + Duration.ofMillis(50).toNanos()))
                         .hasMessageStartingWith("The credentials provider did not respond in time.");
             }
 
@@ -91,6 +95,19 @@ final class RedisReconnectTest extends RedisFaultTestBase {
             assertThat(calls).hasValue(1);
         } finally {
             done.complete(true);
+        }
+    }
+
+    @Test
+    void aCredentialsProviderMayTakeLongerThanARequest() {
+        createUser("slow");
+        open().close();
+        RedisOptions slow = RedisOptions.defaults().withCredentials(() -> Mono.just(RedisCredentials.just("slow", "secret"))
+                .delayElement(SHORT.multipliedBy(2)));
+
+        try (StoreBackend store = slow.open(server().url(), SHORT)) {
+            openSession(store, "s");
+            assertThat(take(store).applied()).isTrue();
         }
     }
 

@@ -45,7 +45,7 @@ final class WaitCommand implements Callable<Integer> {
         Duration longest = timeout == null ? null : Durations.parse("--timeout", timeout);
         long start = System.nanoTime();
         WaitAndRetryPolicy retryDeadline = new WaitAndRetryPolicy(longest, false);
-        Optional<Locker> opened = retryDeadline.retryUntilDeadline(
+        Optional<Locker> opened = retryDeadline.openUntilDeadline(
                 () -> where.reportMissingStore() ? Optional.empty() : Optional.of(where.open()),
                 WaitCommand::pauseUntil);
         if (opened.isEmpty()) {

@@ -160,7 +160,7 @@ final class LockAcquirer {
                 isInLine
                         ? "The position in the queue was lost; rejoining at the end. name=" + options.name() + ": "
                                 + lost.getMessage()
-                        : "The backend is not responding; retrying. name=" + options.name() + ": " + lost.getMessage());
+                        : WaitAndRetryPolicy.retryNotice(lost) + "name=" + options.name() + ": " + lost.getMessage());
         isInLine = false;
     }
 

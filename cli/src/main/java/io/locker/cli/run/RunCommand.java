@@ -62,7 +62,7 @@ public final class RunCommand {
         SignalListener signals = SignalListener.startListening(events);
         WaitAndRetryPolicy retryDeadline = new WaitAndRetryPolicy(
                 options.claim().longestWait(), options.care().quiet());
-        try (Locker locker = retryDeadline.retryUntilDeadline(
+        try (Locker locker = retryDeadline.openUntilDeadline(
                 () -> CliLockerFactory.open(options.place(), options.claim().lease()),
                 end -> SignalListener.pauseUntil(end, events))) {
             return runWith(locker, preloader, retryDeadline, signals);

@@ -3,6 +3,8 @@ package io.locker.cli.support;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.credentials.CredentialsDelayed;
+import io.locker.internal.credentials.FetchLimit;
 import io.locker.internal.failure.Backoff;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -19,6 +21,9 @@ public final class WaitAndRetryPolicy {
 
     /** Longer than the request timeout, so that a timeout gets a second attempt. */
     private static final Duration RETRY_TIMEOUTS = Duration.ofSeconds(9);
+
+    /** A short wait is meant for the lock, and still leaves this much time for a login program. */
+    private static final Duration MIN_CREDENTIALS_WAIT = Duration.ofSeconds(15);
 
     /** An attempt that takes this long to fail has probably timed out. */
     private static final Duration SLOW_ATTEMPT = Duration.ofSeconds(1);
@@ -77,6 +82,38 @@ public final class WaitAndRetryPolicy {
     }
 
     /**
+     * Opens a client as {@link #retryUntilDeadline} would, and also stops waiting for its credentials at the deadline.
+     *
+     * @param open opens the client
+     * @param pause the pause between two attempts
+     * @param <T> the type of the result
+     * @return the result of the call
+     * @throws InterruptedException if interrupted
+     */
+    public <T> T openUntilDeadline(Supplier<T> open, Pause pause) throws InterruptedException {
+        if (longest != null) {
+            FetchLimit.setProcessDeadline(start + Math.max(longest.toNanos(), MIN_CREDENTIALS_WAIT.toNanos()));
+        }
+        try {
+            return retryUntilDeadline(open, pause);
+        } finally {
+            FetchLimit.setProcessDeadline(null);
+        }
+    }
+
+    /**
+     * Returns the sentence that announces a retry.
+     *
+     * @param failure the failure of the last attempt
+     * @return the sentence, followed by a space
+     */
+    public static String retryNotice(Throwable failure) {
+        return CredentialsDelayed.caused(failure)
+                ? "The credentials have not arrived; retrying. "
+                : "The backend is not responding; retrying. ";
+    }
+
+    /**
      * Calls the backend until it responds or the deadline passes.
      *
      * @param call the call to make; must leave nothing behind if it fails
@@ -108,7 +145,7 @@ public final class WaitAndRetryPolicy {
                     throw failure;
                 }
                 if (over != null && now - start >= SHORT.toNanos()) {
-                    tell("The backend is not responding; retrying. " + failure.getMessage());
+                    tell(retryNotice(failure) + failure.getMessage());
                 }
                 pause.until(now + Math.min(left, PAUSES.delay(attempt)));
             }

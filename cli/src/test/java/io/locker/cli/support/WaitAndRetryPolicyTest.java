@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.credentials.FetchLimit;
+import io.locker.memory.VirtualTime;
 import io.locker.testkit.Await;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -47,5 +49,15 @@ final class WaitAndRetryPolicyTest {
     void aTimeoutOnAnIdleMachineIsReported() {
         assertThatThrownBy(() -> connectAfterOneTimeout(Duration.ofMillis(20)))
                 .isInstanceOf(BackendUnavailableException.class);
+    }
+
+    @Test
+    void aWaitShortensTheLimitForCredentialsOnlyWhileTheClientOpens() throws InterruptedException {
+        Supplier<Duration> limit =
+                () -> Duration.ofNanos(FetchLimit.openingDeadline(new VirtualTime(), 0, Duration.ofSeconds(5)));
+
+        assertThat(new WaitAndRetryPolicy(Duration.ofSeconds(30), true).openUntilDeadline(limit, end -> {}))
+                .isBetween(Duration.ofSeconds(5), Duration.ofSeconds(30));
+        assertThat(limit.get()).isEqualTo(FetchLimit.USUAL);
     }
 }

@@ -1,16 +1,13 @@
 package io.locker.internal.credentials;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.text.UnusableFileException;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,13 +23,9 @@ public final class PasswordSource {
     public static final String PARAMETER = "passwordFile";
 
     private final Function<PasswordSource, String> reader;
-    private final AtomicReference<@Nullable CompletableFuture<Result>> runningCall = new AtomicReference<>();
     private final AtomicBoolean warned = new AtomicBoolean();
     private volatile @Nullable String last;
     private volatile @Nullable PasswordFile lastFile;
-
-    private record Result(
-            @Nullable String password, @Nullable Throwable failure) {}
 
     private PasswordSource(Function<PasswordSource, String> reader) {
         this.reader = reader;
@@ -46,7 +39,11 @@ public final class PasswordSource {
      */
     public static @Nullable PasswordSource of(OpenRequest request) {
         Supplier<String> supplier = request.password();
-        return supplier == null ? of(request.uri()) : new PasswordSource(source -> source.ask(supplier, request));
+        if (supplier == null) {
+            return of(request.uri());
+        }
+        PasswordSupplier shared = PasswordSupplier.of(supplier, request);
+        return new PasswordSource(source -> source.last == null ? shared.get() : shared.renew());
     }
 
     /**
@@ -124,45 +121,5 @@ public final class PasswordSource {
             throw UnusableFileException.error(
                     "The password file cannot be read. passwordFile=" + path + " detail=" + e.getMessage(), e);
         }
-    }
-
-    /** If the previous password is a fallback, half of the timeout remains to connect with it. */
-    private String ask(Supplier<String> supplier, OpenRequest request) {
-        long patience = request.requestTimeout().toNanos() / (last == null ? 1 : 2);
-        CompletableFuture<Result> call = joinOrStartCall(supplier);
-        if (!request.time().await(request.time().nanos() + patience, call)) {
-            throw new BackendUnavailableException("The password supplier did not return in time.", null);
-        }
-        Result result = call.join();
-        if (result.failure() != null) {
-            throw new BackendUnavailableException(
-                    "The password supplier failed. exception="
-                            + result.failure().getClass().getName(),
-                    result.failure());
-        }
-        if (result.password() == null || result.password().isEmpty()) {
-            throw BackendUnavailableException.lasting("The password supplier returned null or an empty string.", null);
-        }
-        return result.password();
-    }
-
-    /** The supplier gets a thread of its own, because the caller may be an I/O thread or hold a lock. */
-    private CompletableFuture<Result> joinOrStartCall(Supplier<String> supplier) {
-        CompletableFuture<Result> call = new CompletableFuture<>();
-        CompletableFuture<Result> running = runningCall.compareAndExchange(null, call);
-        if (running != null) {
-            return running;
-        }
-        DaemonThreads.start("locker-password", () -> {
-            Result result;
-            try {
-                result = new Result(supplier.get(), null);
-            } catch (Throwable e) {
-                result = new Result(null, e);
-            }
-            runningCall.set(null);
-            call.complete(result);
-        });
-        return call;
     }
 }

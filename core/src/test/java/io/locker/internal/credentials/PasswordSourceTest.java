@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -126,5 +127,18 @@ final class PasswordSourceTest {
         assertThatThrownBy(() -> Locker.open("memory:", LockerOptions.defaults(), () -> "secret"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("does not support a password supplier");
+    }
+
+    @Test
+    void theFirstCallOfASupplierMayTakeLongerThanARequest() {
+        AtomicInteger calls = new AtomicInteger();
+        Supplier<String> slow = () -> new CompletableFuture<String>()
+                .completeOnTimeout("token" + calls.incrementAndGet(), 100, TimeUnit.MILLISECONDS)
+                .join();
+
+        OpenRequest request = PasswordSupplier.prefetch(
+                new OpenRequest(BackendUri.parse("x://host"), Duration.ofMillis(10), TimeSource.system(), slow));
+
+        assertThat(Objects.requireNonNull(PasswordSource.of(request)).read()).isEqualTo("token1");
     }
 }

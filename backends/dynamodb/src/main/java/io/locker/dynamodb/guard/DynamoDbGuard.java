@@ -6,6 +6,7 @@ import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.dynamodb.request.DynamoDbRequests;
+import io.locker.dynamodb.request.RequestCredentials;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import io.locker.spi.TimeSource;
@@ -52,7 +53,7 @@ public final class DynamoDbGuard {
     private DynamoDbGuard(DynamoDbClient client, Duration timeout) {
         this.client = client;
         this.timeout = timeout;
-        requests = new DynamoDbRequests(DynamoDbRequests.settings("dynamodb:", timeout), () -> {}, () -> "");
+        requests = new DynamoDbRequests(DynamoDbRequests.settings("dynamodb:", timeout), RequestCredentials.OF_CLIENT, () -> "");
     }
 
     /**

@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.credentials.CredentialsDelayed;
 import io.locker.versioned.Attempt;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -29,6 +30,10 @@ public final class DynamoDbErrors {
             "IncompleteSignatureException",
             "MissingAuthenticationTokenException");
 
+    /** How the SDK's message begins if a {@code credential_process} has failed. Its error output follows. */
+    private static final String PROCESS_FAILED = "Command returned non-zero exit value";
+
+    private static final int MAX_DETAIL = 1_000;
     private static final int MAX_CAUSES = 20;
 
     private DynamoDbErrors() {}
@@ -104,8 +109,14 @@ public final class DynamoDbErrors {
 
     /** Translates the failure of a source of credentials; {@code mayRecover} decides unless the cause is known. */
     public static LockException noCredentials(RuntimeException failure, String source, boolean mayRecover) {
+        String ofProcess = causes(failure)
+                .map(cause -> String.valueOf(cause.getMessage()))
+                .filter(said -> said.startsWith(PROCESS_FAILED))
+                .map(said -> " " + said.substring(0, Math.min(said.length(), MAX_DETAIL)).replaceAll("[\\s\\p{Cntrl}]+", " ").strip())
+                .findFirst()
+                .orElse("");
         String message = "The AWS SDK got no credentials; set up or repair their source, or log in again. source="
-                + source + " detail=" + failure.getMessage();
+                + source + " detail=" + failure.getMessage() + ofProcess;
         // A status of 0 stands for a fault that the SDK has found itself, such as an expired SSO token.
         if (hasCause(
                 failure,
@@ -120,14 +131,18 @@ public final class DynamoDbErrors {
                 cause -> cause instanceof SdkServiceException
                         || cause instanceof AbortedException
                         || (cause instanceof IOException && !(cause instanceof FileSystemException)));
-        return mayRecover || outage
-                ? new BackendUnavailableException(message, failure)
+        // A shell has these codes for a program that it cannot start. Any other may be due to the identity provider.
+        boolean processMayRecover = !ofProcess.isEmpty() && !ofProcess.matches(" " + PROCESS_FAILED + " \\(12[67]\\).*");
+        return mayRecover || outage || processMayRecover
+                ? CredentialsDelayed.error(message, failure)
                 : BackendUnavailableException.lasting(message, failure);
     }
 
     private static boolean hasCause(Throwable failure, Predicate<Throwable> test) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
-                .anyMatch(test);
+        return causes(failure).anyMatch(test);
+    }
+
+    private static Stream<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
     }
 }

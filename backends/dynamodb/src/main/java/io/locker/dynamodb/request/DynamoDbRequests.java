@@ -16,6 +16,9 @@ import java.time.format.DateTimeParseException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.exception.NonRetryableException;
@@ -34,16 +37,16 @@ public final class DynamoDbRequests {
 
     private final BackendUri address;
     private final StoreRunner runner;
-    private final Runnable forgetCredentials;
+    private final RequestCredentials credentials;
     private final Supplier<String> proxyField;
     private final ServerClock clock;
 
     /** A call of the SDK, which must apply the given settings to its request. */
     public interface Call<T> extends Function<Consumer<AwsRequestOverrideConfiguration.Builder>, T> {}
 
-    public DynamoDbRequests(OpenRequest request, Runnable forgetCredentials, Supplier<String> proxyField) {
+    public DynamoDbRequests(OpenRequest request, RequestCredentials credentials, Supplier<String> proxyField) {
         this.proxyField = proxyField;
-        this.forgetCredentials = forgetCredentials;
+        this.credentials = credentials;
         address = request.uri();
         runner = new StoreRunner("dynamodb", request, MAX_REQUESTS, MAX_HEARTBEATS);
         // The header has whole seconds, and the second one allows for differences between the service's hosts.
@@ -81,36 +84,47 @@ public final class DynamoDbRequests {
     public <T> T send(Attempt attempt, String table, Call<T> call) {
         attempt.notSent();
         attempt.loggingIn(null);
-        attempt.describeTimeout(() -> new BackendUnavailableException(
-                "The store did not respond in time. address=" + address + proxyField.get(), null));
         for (boolean renewed = false; ; renewed = true) {
             try {
-                return call.apply(new Transmission(attempt)::configure);
+                attempt.notSent();
+                attempt.describeTimeout(credentials::late);
+                AwsCredentials signer = credentials.await(attempt.remaining()).orElse(null);
+                if (signer != null) {
+                    attempt.describeTimeout(this::silent);
+                }
+                return call.apply(new Transmission(attempt, signer)::configure);
             } catch (ConditionalCheckFailedException e) {
                 throw e;
             } catch (RuntimeException e) {
-                if (DynamoDbErrors.isRefusedLogin(e)) {
-                    forgetCredentials.run();
-                }
-                if (renewed || !DynamoDbErrors.isExpiredLogin(e)) {
+                boolean wasDue = DynamoDbErrors.isRefusedLogin(e) && credentials.forget();
+                if (renewed || !(wasDue || DynamoDbErrors.isExpiredLogin(e))) {
                     throw DynamoDbErrors.translate(e, attempt, "table=" + table + proxyField.get());
                 }
             }
         }
     }
 
+    private LockException silent() {
+        return new BackendUnavailableException("The store did not respond in time. address=" + address + proxyField.get(), null);
+    }
+
     /** Lets the SDK transmit a request at most once, and not after its caller has given up. */
     private final class Transmission implements ExecutionInterceptor {
         private final Attempt attempt;
+        private final @Nullable AwsCredentials signer;
         private long sentAt;
 
-        Transmission(Attempt attempt) {
+        Transmission(Attempt attempt, @Nullable AwsCredentials signer) {
+            this.signer = signer;
             this.attempt = attempt;
         }
 
         /** A plugin changes only the copy of the client's settings that the SDK makes for this request. */
         void configure(AwsRequestOverrideConfiguration.Builder request) {
             attempt.notSent();
+            if (signer != null) {
+                request.credentialsProvider(StaticCredentialsProvider.create(signer));
+            }
             request.apiCallTimeout(attempt.remaining())
                     .addPlugin(client -> client.overrideConfiguration(client.overrideConfiguration().toBuilder()
                             .retryStrategy(NO_RETRIES)
@@ -123,6 +137,7 @@ public final class DynamoDbRequests {
             if (attempt.isSent()) {
                 throw NonRetryableException.create("The request was already sent or abandoned.");
             }
+            attempt.describeTimeout(DynamoDbRequests.this::silent);
             attempt.sending();
             sentAt = clock.nanos();
         }
@@ -130,6 +145,9 @@ public final class DynamoDbRequests {
         @Override
         public void afterTransmission(Context.AfterTransmission context, ExecutionAttributes attributes) {
             int status = context.httpResponse().statusCode();
+            if (status < 500) {
+                credentials.answered();
+            }
             context.httpResponse()
                     .firstMatchingHeader("Retry-After")
                     .filter(seconds -> status >= 400 && seconds.matches("[0-9]{1,9}"))

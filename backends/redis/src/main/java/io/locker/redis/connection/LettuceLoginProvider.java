@@ -1,14 +1,14 @@
 package io.locker.redis.connection;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.lettuce.core.RedisCredentials;
 import io.lettuce.core.RedisCredentialsProvider;
-import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.api.BackendUnavailableException;
+import io.locker.internal.credentials.CredentialFetcher;
 import io.locker.internal.credentials.Credentials;
+import io.locker.spi.TimeSource;
+import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.ExecutionException;
 
 /**
  * Gets credentials from one of Lettuce's providers. Loaded only if a program passes such a provider.
@@ -17,31 +17,33 @@ import org.jspecify.annotations.Nullable;
  * provider that hangs takes only one thread.
  */
 public final class LettuceLoginProvider implements LoginProvider {
-    private final RedisCredentialsProvider provider;
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final CredentialFetcher<Credentials> fetcher;
 
-    @GuardedBy("mutex")
-    private @Nullable CompletableFuture<Subscription> call;
-
-    /** A call that has returned, although its credentials may come later. */
-    private record Subscription(CompletableFuture<RedisCredentials> credentials) {}
-
-    public LettuceLoginProvider(RedisCredentialsProvider provider) {
-        this.provider = provider;
+    public LettuceLoginProvider(RedisCredentialsProvider provider, TimeSource time) {
+        fetcher = new CredentialFetcher<>(
+                () -> ask(provider), "The credentials provider did not respond in time.", CredentialFetcher.IfHung.KEEP, time);
     }
 
     @Override
-    public CompletableFuture<Credentials> resolve() {
-        mutex.lock();
+    public void prefetch(Duration requestTimeout) {
+        fetcher.prefetch(requestTimeout);
+    }
+
+    @Override
+    public Credentials get(long deadline) {
+        return fetcher.get(deadline);
+    }
+
+    private static Credentials ask(RedisCredentialsProvider provider) {
         try {
-            if (call == null || call.isDone()) {
-                call = CompletableFuture.supplyAsync(
-                        () -> new Subscription(provider.resolveCredentials().toFuture()),
-                        task -> DaemonThreads.start("locker-redis-login", task));
-            }
-            return call.thenCompose(Subscription::credentials).thenApply(LettuceLoginProvider::convert);
-        } finally {
-            mutex.unlock();
+            return convert(provider.resolveCredentials().toFuture().get());
+        } catch (InterruptedException overdue) {
+            Thread.currentThread().interrupt();
+            throw new BackendUnavailableException("The credentials provider did not respond in time.", null);
+        } catch (ExecutionException | RuntimeException | LinkageError e) {
+            RedisErrors.rethrowBug(e);
+            Throwable cause = e instanceof ExecutionException ? e.getCause() : e;
+            throw new BackendUnavailableException("The credentials provider failed. detail=" + cause, cause);
         }
     }
 

@@ -22,8 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -85,7 +83,7 @@ public final class RedisConnector implements AutoCloseable {
             Function<RedisConnection, T> visit,
             Predicate<T> suitable) {
         T unsuitable = null;
-        List<RedisRequest> handshake = handshake(node, request, deadline);
+        List<RedisRequest> handshake = handshake(request, deadline);
         HostRotation.Round<InetAddress, BackendUnavailableException> round =
                 resolve(node).round(deadline);
         while (round.next()) {
@@ -124,10 +122,10 @@ public final class RedisConnector implements AutoCloseable {
     }
 
     /** Returns the requests that a new connection must get past. */
-    private List<RedisRequest> handshake(HostPort node, ConnectionRequest request, long deadline) {
+    private List<RedisRequest> handshake(ConnectionRequest request, long deadline) {
         LoginProvider provider =
                 request.purpose() == Purpose.SENTINEL ? overrides.sentinelCredentials() : overrides.credentials();
-        Credentials login = provider == null ? request.login() : await(provider.resolve(), node, deadline);
+        Credentials login = provider == null ? request.login() : provider.get(deadline);
         String password = login.password();
         List<RedisRequest> requests = new ArrayList<>();
         if (password != null && !login.user().isEmpty()) {
@@ -142,20 +140,6 @@ public final class RedisConnector implements AutoCloseable {
             requests.add(new RedisRequest("SELECT").add(request.database()));
         }
         return requests;
-    }
-
-    private Credentials await(CompletableFuture<Credentials> login, HostPort node, long deadline) {
-        if (!time.await(deadline, login)) {
-            throw new BackendUnavailableException(
-                    "The credentials provider did not respond in time. address=" + node, null);
-        }
-        try {
-            return login.join();
-        } catch (CompletionException e) {
-            RedisErrors.rethrowBug(e);
-            throw new BackendUnavailableException(
-                    "The credentials provider failed. address=" + node + " detail=" + e.getCause(), e.getCause());
-        }
     }
 
     /** Resolves a host name. The order of its IP addresses is kept for as long as they stay the same. */
