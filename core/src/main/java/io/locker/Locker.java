@@ -41,6 +41,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -144,8 +145,9 @@ public final class Locker implements AutoCloseable {
         if (!provider.acceptsPasswordSupplier()) {
             throw new IllegalArgumentException("This backend does not support a password supplier. address=" + parsed);
         }
-        OpenRequest request = new OpenRequest(parsed, options.requestTimeout(), options.time(), password);
-        return using(provider.open(PasswordSupplier.prefetch(request)), options);
+        PasswordSupplier supplier = PasswordSupplier.prefetch(password, options.requestTimeout(), options.time());
+        OpenRequest request = new OpenRequest(parsed, options.requestTimeout(), options.time(), supplier);
+        return using(provider.open(request), options, supplier::isRenewing);
     }
 
     /**
@@ -156,6 +158,10 @@ public final class Locker implements AutoCloseable {
      * @return a client, to be closed
      */
     public static Locker using(Backend backend, LockerOptions options) {
+        return using(backend, options, () -> false);
+    }
+
+    private static Locker using(Backend backend, LockerOptions options, BooleanSupplier renewsPassword) {
         Objects.requireNonNull(backend, "backend");
         Objects.requireNonNull(options, "options");
         boolean keepsLocks = options.keepsLocks() && options.time().followsRealTime();
@@ -167,7 +173,8 @@ public final class Locker implements AutoCloseable {
                 keepsLocks,
                 options.unrenewedLease(),
                 options.workers(),
-                options.maxClaims());
+                options.maxClaims(),
+                renewsPassword);
         if (backend instanceof StoreBackend store) {
             return new Locker(new LockClient(store, settings));
         }

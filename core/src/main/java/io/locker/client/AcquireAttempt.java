@@ -332,7 +332,7 @@ final class AcquireAttempt {
     }
 
     private void fail(RuntimeException failure, boolean mayRetry) {
-        RuntimeException cause = withName(failure);
+        RuntimeException cause = withName(waits ? client.allowForRenewal(failure) : failure);
         boolean reached = backend.wasReached();
         Action action = locked(() -> mayRetry ? lifecycle.onFailure(cause, reached) : lifecycle.abort(cause));
         if (action == Action.RETRY) {

@@ -1,6 +1,8 @@
 package io.locker.driver;
 
 import io.locker.api.AcquireOptions;
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
 import io.locker.api.WorkerOptions;
@@ -117,5 +119,17 @@ public final class ClientContext {
             throw new NotPermittedException(
                     what + ", because this backend " + lack + ". name=" + name.value() + " missing=" + needed, null);
         }
+    }
+
+    /** Turns the refusal of a password that its supplier is about to replace into an outage, which a waiter retries. */
+    public RuntimeException allowForRenewal(RuntimeException failure) {
+        if (failure instanceof LockException refusal
+                && refusal.isLoginRefused()
+                && refusal.retryIsSafe()
+                && settings.renewsPassword().getAsBoolean()) {
+            return new BackendUnavailableException(
+                    "The password supplier has not yet replaced a refused password. detail=" + failure.getMessage(), null);
+        }
+        return failure;
     }
 }

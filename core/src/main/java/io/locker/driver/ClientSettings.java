@@ -3,6 +3,7 @@ package io.locker.driver;
 import io.locker.api.WorkerOptions;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /**
  * The settings of one client.
@@ -15,6 +16,7 @@ import java.time.Duration;
  * @param unrenewedLease the lease of holds without renewal that do not specify one
  * @param workers how workers and computations run
  * @param maxClaims the maximum number of claims, waiting or granted, that the client may have on a store
+ * @param renewsPassword tells, without blocking, whether a newer password is on its way
  */
 public record ClientSettings(
         Duration lease,
@@ -24,13 +26,13 @@ public record ClientSettings(
         boolean keepsLocks,
         Duration unrenewedLease,
         WorkerOptions workers,
-        int maxClaims) {
+        int maxClaims, BooleanSupplier renewsPassword) {
 
     /** The default limit on the claims of one client of a store. */
     public static final int DEFAULT_MAX_CLAIMS = 150_000;
 
     /** Creates settings with one lease for all holds. */
     public ClientSettings(Duration lease, Duration requestTimeout, String holder, TimeSource time, boolean keepsLocks) {
-        this(lease, requestTimeout, holder, time, keepsLocks, lease, WorkerOptions.defaults(), DEFAULT_MAX_CLAIMS);
+        this(lease, requestTimeout, holder, time, keepsLocks, lease, WorkerOptions.defaults(), DEFAULT_MAX_CLAIMS, () -> false);
     }
 }

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lettuce.core.RedisCredentials;
 import io.lettuce.core.RedisCredentialsProvider;
+import io.locker.Locker;
+import io.locker.LockerOptions;
+import io.locker.api.AcquireOptions;
+import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.internal.failure.RetryPolicy;
 import io.locker.redis.connection.LettuceLoginProvider;
@@ -24,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -225,6 +230,27 @@ final class RedisReconnectTest extends RedisFaultTestBase {
             Await.until(
                     "only the console is connected",
                     () -> console.fact("clients", "connected_clients").equals("1"));
+        }
+    }
+
+    @Test
+    void aWaiterOutlastsTheSlowRenewalOfARefusedPassword() {
+        createUser("app");
+        open().close();
+        CompletableFuture<String> renewed = new CompletableFuture<>();
+        AtomicBoolean hasExpired = new AtomicBoolean();
+        LockerOptions options = LockerOptions.defaults().withRequestTimeout(SHORT);
+        try (Locker locker = Locker.open("redis://app@127.0.0.1:" + server().port(), options, () -> hasExpired.get() ? renewed.join() : "secret")) {
+            hasExpired.set(true);
+            configure("ACL", "SETUSER", "app", "resetpass", ">second");
+            configure("CLIENT", "KILL", "USER", "app");
+
+            CompletableFuture<Hold> turn = locker.lock("a").acquireAsync(AcquireOptions.defaults().waitAtMost(Await.EVENTUALLY));
+            assertThatThrownBy(() -> locker.lock("b").acquire(AcquireOptions.defaults().waitAtMost(SHORT)))
+                    .hasMessageContaining("The password supplier has not yet replaced");
+            renewed.complete("second");
+
+            Await.get(turn).close();
         }
     }
 }

@@ -128,7 +128,12 @@ public final class CredentialFetcher<T> {
         if (succeeded != null && succeeded.isUsed) {
             succeeded = null;
         }
-        return running != null || succeeded != null;
+        return isRenewing();
+    }
+
+    /** Returns whether a fetch is in progress, or has a result that no caller has taken. */
+    synchronized boolean isRenewing() {
+        return running != null || (succeeded != null && !succeeded.isUsed);
     }
 
     private synchronized Fetch choose() {

@@ -4,7 +4,6 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.function.Supplier;
 
 /** The application's supplier of passwords, which all parts of one client call through the same fetcher. */
@@ -13,22 +12,30 @@ public final class PasswordSupplier implements Supplier<String> {
     private final Duration timeout;
     private final TimeSource time;
 
-    private PasswordSupplier(Supplier<String> supplier, OpenRequest request) {
-        timeout = request.requestTimeout();
-        time = request.time();
+    /** Whether the latest connection had to do without the newest password. */
+    private volatile boolean wasLate;
+
+    private PasswordSupplier(Supplier<String> supplier, Duration timeout, TimeSource time) {
+        this.timeout = timeout;
+        this.time = time;
         fetcher = new CredentialFetcher<>(
                 () -> call(supplier), "The password supplier did not return in time.", CredentialFetcher.IfHung.KEEP, time);
     }
 
     static PasswordSupplier of(Supplier<String> supplier, OpenRequest request) {
-        return supplier instanceof PasswordSupplier shared ? shared : new PasswordSupplier(supplier, request);
+        return supplier instanceof PasswordSupplier shared ? shared : new PasswordSupplier(supplier, request.requestTimeout(), request.time());
     }
 
-    /** Waits for the first password of a request's supplier, and returns a request whose supplier has it ready. */
-    public static OpenRequest prefetch(OpenRequest request) {
-        PasswordSupplier shared = of(Objects.requireNonNull(request.password()), request);
-        shared.fetcher.prefetch(request.requestTimeout());
-        return new OpenRequest(request.uri(), request.requestTimeout(), request.time(), shared);
+    /** Waits for the first password, and returns a supplier that has it ready. */
+    public static PasswordSupplier prefetch(Supplier<String> supplier, Duration requestTimeout, TimeSource time) {
+        PasswordSupplier shared = new PasswordSupplier(supplier, requestTimeout, time);
+        shared.fetcher.prefetch(requestTimeout);
+        return shared;
+    }
+
+    /** Returns whether connections may be using the previous password, although a newer one is on its way. */
+    public boolean isRenewing() {
+        return wasLate && fetcher.isRenewing();
     }
 
     @Override
@@ -37,7 +44,11 @@ public final class PasswordSupplier implements Supplier<String> {
     }
 
     String renew() {
-        return fetcher.renew(timeout);
+        try {
+            return fetcher.renew(timeout);
+        } finally {
+            wasLate = fetcher.isRenewing();
+        }
     }
 
     private static String call(Supplier<String> supplier) {

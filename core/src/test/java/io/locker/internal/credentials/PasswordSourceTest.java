@@ -136,9 +136,8 @@ final class PasswordSourceTest {
                 .completeOnTimeout("token" + calls.incrementAndGet(), 100, TimeUnit.MILLISECONDS)
                 .join();
 
-        OpenRequest request = PasswordSupplier.prefetch(
-                new OpenRequest(BackendUri.parse("x://host"), Duration.ofMillis(10), TimeSource.system(), slow));
+        Duration timeout = Duration.ofMillis(10);
 
-        assertThat(Objects.requireNonNull(PasswordSource.of(request)).read()).isEqualTo("token1");
+        assertThat(from(PasswordSupplier.prefetch(slow, timeout, TimeSource.system()), timeout).read()).isEqualTo("token1");
     }
 }
