@@ -124,8 +124,10 @@ public final class Locker implements AutoCloseable {
 
     /**
      * Opens a client whose password can change, such as a cloud provider's access token. The client calls the supplier
-     * for each new connection, on a thread of its own, and never concurrently. This method waits for the first call for up to a minute, or the request timeout if that is longer. If a later call fails or takes more than
-     * half of the request timeout, the client logs a warning and uses the previous password. The result of a call that takes seconds serves several connections.
+     * for each new connection, on a thread of its own, and never concurrently. This method waits for the first call for
+     * up to a minute, or the request timeout if that is longer. If a later call fails or takes more than half of the
+     * request timeout, the client logs a warning and uses the previous password. The result of a call that takes
+     * seconds serves several connections.
      *
      * @param uri the address, with a user if the backend needs one
      * @param options the client's options

@@ -36,7 +36,8 @@ final class DeniedCallTest {
 
     @Test
     void aDeniedReleaseGivesTheReason() throws InterruptedException {
-        try (Locker locker = Locker.using(store(), new LockerOptions(Duration.ofHours(1), Duration.ofSeconds(5), "me", time))) {
+        try (Locker locker =
+                Locker.using(store(), new LockerOptions(Duration.ofHours(1), Duration.ofSeconds(5), "me", time))) {
             Hold hold = locker.lock("a").acquire();
             denies = true;
 

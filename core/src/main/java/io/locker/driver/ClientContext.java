@@ -128,7 +128,8 @@ public final class ClientContext {
                 && refusal.retryIsSafe()
                 && settings.renewsPassword().getAsBoolean()) {
             return new BackendUnavailableException(
-                    "The password supplier has not yet replaced a refused password. detail=" + failure.getMessage(), null);
+                    "The password supplier has not yet replaced a refused password. detail=" + failure.getMessage(),
+                    null);
         }
         return failure;
     }

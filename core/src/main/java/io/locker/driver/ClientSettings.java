@@ -26,13 +26,23 @@ public record ClientSettings(
         boolean keepsLocks,
         Duration unrenewedLease,
         WorkerOptions workers,
-        int maxClaims, BooleanSupplier renewsPassword) {
+        int maxClaims,
+        BooleanSupplier renewsPassword) {
 
     /** The default limit on the claims of one client of a store. */
     public static final int DEFAULT_MAX_CLAIMS = 150_000;
 
     /** Creates settings with one lease for all holds. */
     public ClientSettings(Duration lease, Duration requestTimeout, String holder, TimeSource time, boolean keepsLocks) {
-        this(lease, requestTimeout, holder, time, keepsLocks, lease, WorkerOptions.defaults(), DEFAULT_MAX_CLAIMS, () -> false);
+        this(
+                lease,
+                requestTimeout,
+                holder,
+                time,
+                keepsLocks,
+                lease,
+                WorkerOptions.defaults(),
+                DEFAULT_MAX_CLAIMS,
+                () -> false);
     }
 }

@@ -13,15 +13,19 @@ import software.amazon.awssdk.profiles.Profile;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.profiles.ProfileFileLocation;
 
-/** Reads the two files of AWS profiles. The SDK's own reader refuses a byte order mark, and names no file in its errors. */
+/**
+ * Reads the two files of AWS profiles. The SDK's own reader refuses a byte order mark, and names no file in its errors.
+ */
 final class AwsProfiles {
     private AwsProfiles() {}
 
     /** Returns the profiles of both files. Like the SDK, it skips a file that is missing or unreadable. */
     static ProfileFile read() {
         ProfileFile.Aggregator all = ProfileFile.aggregator();
-        ProfileFileLocation.credentialsFileLocation().ifPresent(file -> all.addFile(parse(file, ProfileFile.Type.CREDENTIALS)));
-        ProfileFileLocation.configurationFileLocation().ifPresent(file -> all.addFile(parse(file, ProfileFile.Type.CONFIGURATION)));
+        ProfileFileLocation.credentialsFileLocation()
+                .ifPresent(file -> all.addFile(parse(file, ProfileFile.Type.CREDENTIALS)));
+        ProfileFileLocation.configurationFileLocation()
+                .ifPresent(file -> all.addFile(parse(file, ProfileFile.Type.CONFIGURATION)));
         return all.build();
     }
 
@@ -29,10 +33,16 @@ final class AwsProfiles {
         try {
             byte[] bytes = UserFile.bytes(file);
             // Without a mark, the SDK tolerates other encodings, as in a comment.
-            byte[] plain = UserFile.markedCharset(bytes).isEmpty() ? bytes : UserFile.decode(bytes).getBytes(UTF_8);
-            return ProfileFile.builder().type(type).content(new ByteArrayInputStream(plain)).build();
+            byte[] plain = UserFile.markedCharset(bytes).isEmpty()
+                    ? bytes
+                    : UserFile.decode(bytes).getBytes(UTF_8);
+            return ProfileFile.builder()
+                    .type(type)
+                    .content(new ByteArrayInputStream(plain))
+                    .build();
         } catch (IOException | IllegalArgumentException e) {
-            throw UnusableFileException.error("A file of AWS profiles cannot be read. file=" + file + " detail=" + e.getMessage(), e);
+            throw UnusableFileException.error(
+                    "A file of AWS profiles cannot be read. file=" + file + " detail=" + e.getMessage(), e);
         }
     }
 
@@ -45,7 +55,8 @@ final class AwsProfiles {
                 .ifPresent(file -> {
                     throw UnusableFileException.error(
                             "For SSO and aws login, the AWS SDK needs UTF-8 without a byte order mark; save the file so."
-                                    + " file=" + file, null);
+                                    + " file=" + file,
+                            null);
                 });
     }
 

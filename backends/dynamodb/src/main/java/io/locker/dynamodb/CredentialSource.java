@@ -25,8 +25,8 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
 
 /**
- * The one source of a client's credentials. The SDK's default chain tries the next source if one fails, and that one may
- * belong to another account, whose table has other locks.
+ * The one source of a client's credentials. The SDK's default chain tries the next source if one fails, and that one
+ * may belong to another account, whose table has other locks.
  *
  * @param name names the source in messages
  * @param isService whether a failure without a known cause may pass
@@ -53,7 +53,9 @@ record CredentialSource(String name, boolean isService, Supplier<AwsCredentialsP
         }
         if (isSet(SdkSystemSetting.AWS_WEB_IDENTITY_TOKEN_FILE)) {
             return new CredentialSource(
-                    "web-identity", false, () -> StsRole.ofWebIdentity(Map.of(), profiles, stsRegion(profiles, region)));
+                    "web-identity",
+                    false,
+                    () -> StsRole.ofWebIdentity(Map.of(), profiles, stsRegion(profiles, region)));
         }
         String name = ProfileFileSystemSetting.AWS_PROFILE.getStringValueOrThrow();
         if (profiles.profile(name)
@@ -64,7 +66,10 @@ record CredentialSource(String name, boolean isService, Supplier<AwsCredentialsP
         }
         return isSet(SdkSystemSetting.AWS_CONTAINER_CREDENTIALS_RELATIVE_URI)
                         || isSet(SdkSystemSetting.AWS_CONTAINER_CREDENTIALS_FULL_URI)
-                ? new CredentialSource("container", true, () -> ContainerCredentialsProvider.builder().build())
+                ? new CredentialSource(
+                        "container",
+                        true,
+                        () -> ContainerCredentialsProvider.builder().build())
                 : new CredentialSource("instance", true, () -> ofInstance(profiles, name));
     }
 
@@ -77,14 +82,19 @@ record CredentialSource(String name, boolean isService, Supplier<AwsCredentialsP
     }
 
     private static AwsCredentialsProvider ofInstance(ProfileFile profiles, String name) {
-        return InstanceProfileCredentialsProvider.builder().profileFile(profiles).profileName(name).build();
+        return InstanceProfileCredentialsProvider.builder()
+                .profileFile(profiles)
+                .profileName(name)
+                .build();
     }
 
     /** Follows roles to their source, with the SDK's precedence of settings, and leaves other profiles to the SDK. */
-    private static AwsCredentialsProvider ofProfile(ProfileFile profiles, String name, String region, Set<String> seen) {
+    private static AwsCredentialsProvider ofProfile(
+            ProfileFile profiles, String name, String region, Set<String> seen) {
         Profile profile = profiles.profile(name)
                 .filter(found -> seen.add(name))
-                .orElseThrow(() -> new IllegalArgumentException("A profile is missing, or is its own source. profile=" + name));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("A profile is missing, or is its own source. profile=" + name));
         Map<String, String> settings = profile.properties();
         boolean isRole = settings.containsKey("role_arn");
         if (isRole && settings.containsKey("web_identity_token_file")) {
@@ -101,14 +111,18 @@ record CredentialSource(String name, boolean isService, Supplier<AwsCredentialsP
         if (AwsProfiles.has(profile, SSO + "|login_session")) {
             AwsProfiles.requireUnmarked();
         }
-        return ProfileCredentialsProvider.builder().profileFile(profiles).profileName(name).build();
+        return ProfileCredentialsProvider.builder()
+                .profileFile(profiles)
+                .profileName(name)
+                .build();
     }
 
     private static AwsCredentialsProvider ofNamedSource(ProfileFile profiles, Profile role) {
         String source = role.property("credential_source").orElseThrow();
         return switch (source.toLowerCase(Locale.ROOT)) {
-            case "environment" -> AwsCredentialsProviderChain.of(
-                    SystemPropertyCredentialsProvider.create(), EnvironmentVariableCredentialsProvider.create());
+            case "environment" ->
+                AwsCredentialsProviderChain.of(
+                        SystemPropertyCredentialsProvider.create(), EnvironmentVariableCredentialsProvider.create());
             case "ecscontainer" -> ContainerCredentialsProvider.builder().build();
             case "ec2instancemetadata" -> ofInstance(profiles, role.name());
             default -> throw new IllegalArgumentException("The credential_source is unknown. found=" + source);
@@ -118,7 +132,10 @@ record CredentialSource(String name, boolean isService, Supplier<AwsCredentialsP
     /** The region of the process comes first, because a private network may reach only that region's STS. */
     private static Region stsRegion(ProfileFile profiles, String ofAddress) {
         try {
-            return DefaultAwsRegionProviderChain.builder().profileFile(() -> profiles).build().getRegion();
+            return DefaultAwsRegionProviderChain.builder()
+                    .profileFile(() -> profiles)
+                    .build()
+                    .getRegion();
         } catch (SdkClientException none) {
             // The address of an emulator may have a region such as "local".
             return ofAddress.matches(".+-.+-[0-9]+") ? Region.of(ofAddress) : Region.AWS_GLOBAL;

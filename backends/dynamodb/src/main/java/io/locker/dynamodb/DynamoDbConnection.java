@@ -25,25 +25,35 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClientBuilder;
  * @param proxyField names the proxies in a message, after a space; empty if there is none
  */
 record DynamoDbConnection(
-        DynamoDbClient client, RequestCredentials credentials, Runnable suspend, Runnable close, Supplier<String> proxyField) {
+        DynamoDbClient client,
+        RequestCredentials credentials,
+        Runnable suspend,
+        Runnable close,
+        Supplier<String> proxyField) {
     private static final SpareCredentials<DynamoDbIdentity> SPARES = new SpareCredentials<>(DynamoDbIdentity::close);
 
     /** Uses the application's client, and leaves it as it is. */
     static DynamoDbConnection borrow(DynamoDbClient client) {
-        return new DynamoDbConnection(Objects.requireNonNull(client, "client"), RequestCredentials.OF_CLIENT, () -> {}, () -> {}, () -> "");
+        return new DynamoDbConnection(
+                Objects.requireNonNull(client, "client"), RequestCredentials.OF_CLIENT, () -> {}, () -> {}, () -> "");
     }
 
     /** Lets the provider of an application's client fill its cache, within the limit of a fetch. */
     static void prefetch(DynamoDbClient client, OpenRequest request) {
         Supplier<Boolean> ask = () -> {
             try {
-                return client.serviceClientConfiguration().credentialsProvider().resolveIdentity().join() != null;
+                return client.serviceClientConfiguration()
+                                .credentialsProvider()
+                                .resolveIdentity()
+                                .join()
+                        != null;
             } catch (RuntimeException e) {
                 return false; // A wrapper may hide the provider, and the first request reports any other failure.
             }
         };
         String late = "The client's provider of AWS credentials did not respond in time.";
-        new CredentialFetcher<>(ask, late, CredentialFetcher.IfHung.KEEP, request.time()).prefetch(request.requestTimeout());
+        new CredentialFetcher<>(ask, late, CredentialFetcher.IfHung.KEEP, request.time())
+                .prefetch(request.requestTimeout());
     }
 
     /** Fetches the credentials for an address, and builds a client without connecting. */

@@ -91,7 +91,8 @@ final class DynamoDbIdentity implements RequestCredentials, AutoCloseable {
         } catch (NoClassDefFoundError e) {
             throw BackendUnavailableException.lasting(
                     "The source of the AWS credentials needs another artifact of the SDK, such as sts for a role."
-                            + " source=" + source.name() + " missing=" + e.getMessage(), e);
+                            + " source=" + source.name() + " missing=" + e.getMessage(),
+                    e);
         } finally {
             discard(provider);
             if (isClosed) {

@@ -77,7 +77,8 @@ public final class DynamoDbOptions {
 
     /**
      * Opens a backend on the application's client. The backend turns off the SDK's retries for its own requests, and
-     * neither changes nor closes the client. This method blocks for at most the timeout per request, after up to a minute for the client's credentials.
+     * neither changes nor closes the client. This method blocks for at most the timeout per request, after up to a
+     * minute for the client's credentials.
      *
      * @param client a client that reaches DynamoDB without a cache such as DAX
      * @param requestTimeout the timeout of each call; must be at least 1 ms

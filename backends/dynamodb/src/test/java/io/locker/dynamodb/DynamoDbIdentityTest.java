@@ -202,11 +202,13 @@ final class DynamoDbIdentityTest {
     @DisabledOnOs(OS.WINDOWS)
     void aProcessMayTakeLongerThanARequest() throws IOException {
         useProcess("sleep 0.3");
-        OpenRequest request = DynamoDbTestStore.request(server.address().replaceFirst("//[^@]*@", "//"), Duration.ofMillis(20));
+        OpenRequest request =
+                DynamoDbTestStore.request(server.address().replaceFirst("//[^@]*@", "//"), Duration.ofMillis(20));
 
         DynamoDbConnection connection = DynamoDbConnection.create(DynamoDbAddress.of(request), request, Map.of());
 
-        assertThat(connection.credentials().await(Duration.ZERO).orElseThrow().accessKeyId()).isEqualTo("K1");
+        assertThat(connection.credentials().await(Duration.ZERO).orElseThrow().accessKeyId())
+                .isEqualTo("K1");
         connection.close().run();
     }
 
@@ -239,9 +241,10 @@ final class DynamoDbIdentityTest {
         useProcess("until [ $run = 1 ] || [ -e go ] || [ ! -e runs ]; do sleep 0.05; done");
         try (VersionedStore store = open()) {
             server.next(ScriptedServer.error(400, "ExpiredTokenException"));
-            Await.until("a call blames the source", () -> String.valueOf(
-                            catchRuntimeException(() -> store.get("la", Duration.ofMillis(500))))
-                    .endsWith("did not respond in time. source=profile:default"));
+            Await.until(
+                    "a call blames the source",
+                    () -> String.valueOf(catchRuntimeException(() -> store.get("la", Duration.ofMillis(500))))
+                            .endsWith("did not respond in time. source=profile:default"));
             Files.createFile(folder.resolve("go"));
 
             assertThat(store.delete("la", "1", SOON)).isTrue();
@@ -252,7 +255,10 @@ final class DynamoDbIdentityTest {
     @ParameterizedTest
     @CsvSource({"config, UTF-8", "keys, UTF-8", "config, UTF-16LE"})
     void profilesMayHaveAByteOrderMark(String file, Charset charset) throws IOException {
-        Files.writeString(folder.resolve(file), "\ufeff[default]\r\naws_access_key_id=OWN\r\naws_secret_access_key=dummy\r\n", charset);
+        Files.writeString(
+                folder.resolve(file),
+                "\ufeff[default]\r\naws_access_key_id=OWN\r\naws_secret_access_key=dummy\r\n",
+                charset);
 
         open().close();
         DynamoDbStore.open(DynamoDbTestStore.request(server.address(), SOON)).close();
@@ -301,8 +307,12 @@ final class DynamoDbIdentityTest {
                 [profile pod]
                 role_arn=pod
                 web_identity_token_file=%s
-                """.formatted(source, more, Files.writeString(folder.resolve("token"), "first")));
-        sts.always(call -> (call.getRequestHeaders().containsKey("Authorization") ? role("AssumeRole", "JOB") : role("POD")).handle(call));
+                """.formatted(
+                        source, more, Files.writeString(folder.resolve("token"), "first")));
+        sts.always(call -> (call.getRequestHeaders().containsKey("Authorization")
+                        ? role("AssumeRole", "JOB")
+                        : role("POD"))
+                .handle(call));
 
         openWithoutARegionOfTheProcess();
 

@@ -94,8 +94,10 @@ final class PluginRun {
         int exitCode = exitCode(process);
         if (exitCode != 0) {
             errorsRead.join();
-            String message = "The credential plugin failed; check that kubectl can log in." + fields(" exitCode=" + exitCode);
-            // A shell has these codes for a program that it cannot start. Any other may be due to the identity provider.
+            String message =
+                    "The credential plugin failed; check that kubectl can log in." + fields(" exitCode=" + exitCode);
+            // A shell has these codes for a program that it cannot start. Any other may be due to the identity
+            // provider.
             throw exitCode == 126 || exitCode == 127
                     ? BackendUnavailableException.lasting(message, null)
                     : CredentialsDelayed.error(message, null);
@@ -148,9 +150,7 @@ final class PluginRun {
 
     BackendUnavailableException unfinished() {
         return CredentialsDelayed.error(
-                "The credential plugin did not finish in time; check that kubectl can log in."
-                        + fields(""),
-                null);
+                "The credential plugin did not finish in time; check that kubectl can log in." + fields(""), null);
     }
 
     private BackendUnavailableException failure(String sentence, String more) {

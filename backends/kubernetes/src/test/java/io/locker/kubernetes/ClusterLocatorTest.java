@@ -289,9 +289,11 @@ final class ClusterLocatorTest {
     @ParameterizedTest
     @ValueSource(strings = {"~", "null", "Null", "NULL", ""})
     void aNullIsAnAbsentSettingUnlessItIsQuoted(String none) throws IOException {
-        write(".kube/config", CONFIG.replace(":6443", ":6443\n    proxy-url: " + none)
-                .replace("shop", none)
-                .replace("token: secret", "token: '~'\n    as: " + none + "\n    tokenFile: " + none));
+        write(
+                ".kube/config",
+                CONFIG.replace(":6443", ":6443\n    proxy-url: " + none)
+                        .replace("shop", none)
+                        .replace("token: secret", "token: '~'\n    as: " + none + "\n    tokenFile: " + none));
 
         Cluster cluster = locate("kubernetes:");
 

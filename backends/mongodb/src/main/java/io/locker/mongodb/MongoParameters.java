@@ -40,8 +40,8 @@ final class MongoParameters {
             Map.of("tlsCAFile", List.of("ca"), "tlsCertificateKeyFile", List.of("cert", "key"));
 
     /** The driver also takes a semicolon for a separator. */
-    private static final Pattern NEXT_OPTION =
-            Pattern.compile("(?i);(?=(" + String.join("|", FORWARDED) + "|" + String.join("|", IGNORED) + "|3t\\.[\\w.]+)=)");
+    private static final Pattern NEXT_OPTION = Pattern.compile(
+            "(?i);(?=(" + String.join("|", FORWARDED) + "|" + String.join("|", IGNORED) + "|3t\\.[\\w.]+)=)");
 
     private MongoParameters() {}
 

@@ -149,8 +149,14 @@ final class MongoAddressTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"&authMechanism=DEFAULT", "&authmechanism=default", "&authMechanism=", ";3t.uriVersion=3",
-        "&3t.uriVersion=3&3t.connection.name=My+shop&3t.databases=admin,shop&3t.ssh=false"})
+    @ValueSource(
+            strings = {
+                "&authMechanism=DEFAULT",
+                "&authmechanism=default",
+                "&authMechanism=",
+                ";3t.uriVersion=3",
+                "&3t.uriVersion=3&3t.connection.name=My+shop&3t.databases=admin,shop&3t.ssh=false"
+            })
     void whatCompassAndStudio3tAddIsIgnored(String added) {
         String address = "mongodb://ann:secret@127.0.0.1/shop?authSource=admin";
 

@@ -102,7 +102,8 @@ public final class RedisOptions {
     }
 
     /**
-     * Connects to Redis. Before that, it waits for each credentials provider for up to a minute, or the request timeout if that is longer.
+     * Connects to Redis. Before that, it waits for each credentials provider for up to a minute, or the request timeout
+     * if that is longer.
      *
      * @param address an address as described in {@link RedisBackendProvider}
      * @param requestTimeout the maximum time for connecting and for each later request

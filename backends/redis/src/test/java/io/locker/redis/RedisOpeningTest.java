@@ -189,7 +189,8 @@ final class RedisOpeningTest extends RedisFaultTestBase {
         try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             new Thread(() -> serveOnlyLogins(proxy)).start();
 
-            nothingChanged(() -> RedisTestStore.open(address.replace("HOST", "127.0.0.1:" + proxy.getLocalPort()), LONG))
+            nothingChanged(() ->
+                            RedisTestStore.open(address.replace("HOST", "127.0.0.1:" + proxy.getLocalPort()), LONG))
                     .hasMessageContaining("twemproxy")
                     .hasMessageNotContaining("rediss");
         }

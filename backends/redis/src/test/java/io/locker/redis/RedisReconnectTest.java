@@ -85,14 +85,17 @@ final class RedisReconnectTest extends RedisFaultTestBase {
     void aCredentialsProviderThatHangsTakesOneThread() {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         AtomicInteger calls = new AtomicInteger();
-        LoginProvider hanging = new LettuceLoginProvider(RedisCredentialsProvider.from(() -> {
-            calls.incrementAndGet();
-            done.join();
-            return RedisCredentials.just("late", "secret");
-        }), TimeSource.system());
+        LoginProvider hanging = new LettuceLoginProvider(
+                RedisCredentialsProvider.from(() -> {
+                    calls.incrementAndGet();
+                    done.join();
+                    return RedisCredentials.just("late", "secret");
+                }),
+                TimeSource.system());
         try {
             for (int attempt = 0; attempt < 3; attempt++) {
-                nothingChanged(() -> hanging.get(System.nanoTime() + Duration.ofMillis(50).toNanos()))
+                nothingChanged(() -> hanging.get(
+                                System.nanoTime() + Duration.ofMillis(50).toNanos()))
                         .hasMessageStartingWith("The credentials provider did not respond in time.");
             }
 
@@ -107,8 +110,9 @@ final class RedisReconnectTest extends RedisFaultTestBase {
     void aCredentialsProviderMayTakeLongerThanARequest() {
         createUser("slow");
         open().close();
-        RedisOptions slow = RedisOptions.defaults().withCredentials(() -> Mono.just(RedisCredentials.just("slow", "secret"))
-                .delayElement(SHORT.multipliedBy(2)));
+        RedisOptions slow = RedisOptions.defaults()
+                .withCredentials(
+                        () -> Mono.just(RedisCredentials.just("slow", "secret")).delayElement(SHORT.multipliedBy(2)));
 
         try (StoreBackend store = slow.open(server().url(), SHORT)) {
             openSession(store, "s");
@@ -234,19 +238,24 @@ final class RedisReconnectTest extends RedisFaultTestBase {
     }
 
     @Test
-    void aWaiterOutlastsTheSlowRenewalOfARefusedPassword() {
+    void aWaiterOutlastsTheSlowRenewalOfARefusedPassword() throws Exception {
         createUser("app");
         open().close();
         CompletableFuture<String> renewed = new CompletableFuture<>();
         AtomicBoolean hasExpired = new AtomicBoolean();
         LockerOptions options = LockerOptions.defaults().withRequestTimeout(SHORT);
-        try (Locker locker = Locker.open("redis://app@127.0.0.1:" + server().port(), options, () -> hasExpired.get() ? renewed.join() : "secret")) {
+        try (Locker locker = Locker.open(
+                "redis://app@127.0.0.1:" + server().port(),
+                options,
+                () -> hasExpired.get() ? renewed.join() : "secret")) {
             hasExpired.set(true);
             configure("ACL", "SETUSER", "app", "resetpass", ">second");
             configure("CLIENT", "KILL", "USER", "app");
 
-            CompletableFuture<Hold> turn = locker.lock("a").acquireAsync(AcquireOptions.defaults().waitAtMost(Await.EVENTUALLY));
-            assertThatThrownBy(() -> locker.lock("b").acquire(AcquireOptions.defaults().waitAtMost(SHORT)))
+            CompletableFuture<Hold> turn =
+                    locker.lock("a").acquireAsync(AcquireOptions.defaults().waitAtMost(Await.EVENTUALLY));
+            assertThatThrownBy(() ->
+                            locker.lock("b").acquire(AcquireOptions.defaults().waitAtMost(SHORT)))
                     .hasMessageContaining("The password supplier has not yet replaced");
             renewed.complete("second");
 

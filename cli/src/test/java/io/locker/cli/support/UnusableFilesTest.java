@@ -21,19 +21,32 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class UnusableFilesTest {
     @ParameterizedTest
-    @ValueSource(strings = {
-        "redis://HOST?passwordFile=", "rediss://HOST?ca=",
-        "postgresql://me@HOST/db?passwordFile=", "postgresql://me@HOST/db?ca=",
-        "mysql://me@HOST/db?passwordFile=", "mysql://me@HOST/db?ca=",
-        "mongodb://me@HOST/db?passwordFile=", "mongodb://HOST/db?ca=",
-        "etcd://me@HOST?passwordFile=", "etcds://HOST?ca=",
-        "zookeeper://me@HOST?passwordFile=", "zookeepers://HOST?ca=",
-        "rabbitmq://me@HOST?passwordFile=", "rabbitmqs://HOST?ca=",
-        "kafka://me@HOST?passwordFile=", "kafka://HOST?ca=", "kafka://HOST?config=",
-        "locker://HOST?tokenFile=", "lockers://HOST?ca=",
-        "kubernetes://HOST?tokenFile=", "kubernetes:?kubeconfig=",
-        "dynamodb://id@locks?region=us-east-1&endpoint=http://HOST&passwordFile=",
-        "dynamodb://id:dummy@locks?region=us-east-1&endpoint=https://HOST&ca="})
+    @ValueSource(
+            strings = {
+                "redis://HOST?passwordFile=",
+                "rediss://HOST?ca=",
+                "postgresql://me@HOST/db?passwordFile=",
+                "postgresql://me@HOST/db?ca=",
+                "mysql://me@HOST/db?passwordFile=",
+                "mysql://me@HOST/db?ca=",
+                "mongodb://me@HOST/db?passwordFile=",
+                "mongodb://HOST/db?ca=",
+                "etcd://me@HOST?passwordFile=",
+                "etcds://HOST?ca=",
+                "zookeeper://me@HOST?passwordFile=",
+                "zookeepers://HOST?ca=",
+                "rabbitmq://me@HOST?passwordFile=",
+                "rabbitmqs://HOST?ca=",
+                "kafka://me@HOST?passwordFile=",
+                "kafka://HOST?ca=",
+                "kafka://HOST?config=",
+                "locker://HOST?tokenFile=",
+                "lockers://HOST?ca=",
+                "kubernetes://HOST?tokenFile=",
+                "kubernetes:?kubeconfig=",
+                "dynamodb://id@locks?region=us-east-1&endpoint=http://HOST&passwordFile=",
+                "dynamodb://id:dummy@locks?region=us-east-1&endpoint=https://HOST&ca="
+            })
     void aMissingOversizedOrMalformedFileExitsWith78(String address, @TempDir Path folder) throws IOException {
         Path oversized = folder.resolve("oversized");
         try (RandomAccessFile sparse = new RandomAccessFile(oversized.toFile(), "rw")) {
@@ -44,9 +57,12 @@ final class UnusableFilesTest {
             for (Path file : List.of(folder.resolve("missing"), oversized, malformed)) {
                 String at = address.replace("HOST", "127.0.0.1:" + silent.getLocalPort()) + file;
 
-                RuntimeException failure = catchRuntimeException(() -> CliLockerFactory.open(at, Duration.ofMinutes(1)).close());
+                RuntimeException failure = catchRuntimeException(
+                        () -> CliLockerFactory.open(at, Duration.ofMinutes(1)).close());
 
-                assertThat(FailureReporter.exitCode(failure)).as("%s: %s", at, failure).isEqualTo(ExitCode.CONFIGURATION);
+                assertThat(FailureReporter.exitCode(failure))
+                        .as("%s: %s", at, failure)
+                        .isEqualTo(ExitCode.CONFIGURATION);
                 assertThat(failure).hasMessageContaining(file.toString());
             }
         }

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Calls a source of credentials on a thread of its own, so that a fetch outlives the attempt that needed it. Callers
- * share the fetch in progress, and a result that came too late for them serves the next one. A caller that finds a fetch
- * past its {@linkplain FetchLimit limit} interrupts it.
+ * share the fetch in progress, and a result that came too late for them serves the next one. A caller that finds a
+ * fetch past its {@linkplain FetchLimit limit} interrupts it.
  *
  * <p>If a source is slow, its result also serves further callers for up to a minute, while the next fetch runs.
  * Otherwise each connection would have to wait again. This class is thread-safe.

@@ -19,11 +19,16 @@ public final class PasswordSupplier implements Supplier<String> {
         this.timeout = timeout;
         this.time = time;
         fetcher = new CredentialFetcher<>(
-                () -> call(supplier), "The password supplier did not return in time.", CredentialFetcher.IfHung.KEEP, time);
+                () -> call(supplier),
+                "The password supplier did not return in time.",
+                CredentialFetcher.IfHung.KEEP,
+                time);
     }
 
     static PasswordSupplier of(Supplier<String> supplier, OpenRequest request) {
-        return supplier instanceof PasswordSupplier shared ? shared : new PasswordSupplier(supplier, request.requestTimeout(), request.time());
+        return supplier instanceof PasswordSupplier shared
+                ? shared
+                : new PasswordSupplier(supplier, request.requestTimeout(), request.time());
     }
 
     /** Waits for the first password, and returns a supplier that has it ready. */
@@ -56,7 +61,8 @@ public final class PasswordSupplier implements Supplier<String> {
         try {
             password = supplier.get();
         } catch (Throwable e) {
-            throw new BackendUnavailableException("The password supplier failed. exception=" + e.getClass().getName(), e);
+            throw new BackendUnavailableException(
+                    "The password supplier failed. exception=" + e.getClass().getName(), e);
         }
         if (password == null || password.isEmpty()) {
             throw BackendUnavailableException.lasting("The password supplier returned null or an empty string.", null);

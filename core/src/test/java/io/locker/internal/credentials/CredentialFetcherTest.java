@@ -37,7 +37,9 @@ final class CredentialFetcherTest {
     }
 
     private void giveUpOn(CredentialFetcher<Integer> fetcher) {
-        assertThatThrownBy(() -> fetcher.get(time.nanos())).hasMessage("The source is late.").matches(CredentialsDelayed::caused);
+        assertThatThrownBy(() -> fetcher.get(time.nanos()))
+                .hasMessage("The source is late.")
+                .matches(CredentialsDelayed::caused);
     }
 
     private void finishFetch() throws InterruptedException {

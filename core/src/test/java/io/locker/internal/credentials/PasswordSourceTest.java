@@ -138,6 +138,8 @@ final class PasswordSourceTest {
 
         Duration timeout = Duration.ofMillis(10);
 
-        assertThat(from(PasswordSupplier.prefetch(slow, timeout, TimeSource.system()), timeout).read()).isEqualTo("token1");
+        assertThat(from(PasswordSupplier.prefetch(slow, timeout, TimeSource.system()), timeout)
+                        .read())
+                .isEqualTo("token1");
     }
 }

@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class AccessFilesTest {
     @ParameterizedTest
     @CsvSource({"rules, nonsense", "tokens, nonsense", "rules, # café", "tokens, # café"})
-    void theErrorNamesTheFileThatCannotBeDecodedOrParsed(String name, String text, @TempDir Path folder) throws IOException {
+    void theErrorNamesTheFileThatCannotBeDecodedOrParsed(String name, String text, @TempDir Path folder)
+            throws IOException {
         AccessFiles files = new AccessFiles(
                 Files.createFile(folder.resolve("rules")), Optional.of(Files.createFile(folder.resolve("tokens"))));
         Path wrong = Files.writeString(folder.resolve(name), text, StandardCharsets.ISO_8859_1);

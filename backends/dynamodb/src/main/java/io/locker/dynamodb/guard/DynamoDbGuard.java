@@ -53,7 +53,8 @@ public final class DynamoDbGuard {
     private DynamoDbGuard(DynamoDbClient client, Duration timeout) {
         this.client = client;
         this.timeout = timeout;
-        requests = new DynamoDbRequests(DynamoDbRequests.settings("dynamodb:", timeout), RequestCredentials.OF_CLIENT, () -> "");
+        requests = new DynamoDbRequests(
+                DynamoDbRequests.settings("dynamodb:", timeout), RequestCredentials.OF_CLIENT, () -> "");
     }
 
     /**

@@ -112,7 +112,10 @@ public final class DynamoDbErrors {
         String ofProcess = causes(failure)
                 .map(cause -> String.valueOf(cause.getMessage()))
                 .filter(said -> said.startsWith(PROCESS_FAILED))
-                .map(said -> " " + said.substring(0, Math.min(said.length(), MAX_DETAIL)).replaceAll("[\\s\\p{Cntrl}]+", " ").strip())
+                .map(said -> " "
+                        + said.substring(0, Math.min(said.length(), MAX_DETAIL))
+                                .replaceAll("[\\s\\p{Cntrl}]+", " ")
+                                .strip())
                 .findFirst()
                 .orElse("");
         String message = "The AWS SDK got no credentials; set up or repair their source, or log in again. source="
@@ -132,7 +135,8 @@ public final class DynamoDbErrors {
                         || cause instanceof AbortedException
                         || (cause instanceof IOException && !(cause instanceof FileSystemException)));
         // A shell has these codes for a program that it cannot start. Any other may be due to the identity provider.
-        boolean processMayRecover = !ofProcess.isEmpty() && !ofProcess.matches(" " + PROCESS_FAILED + " \\(12[67]\\).*");
+        boolean processMayRecover =
+                !ofProcess.isEmpty() && !ofProcess.matches(" " + PROCESS_FAILED + " \\(12[67]\\).*");
         return mayRecover || outage || processMayRecover
                 ? CredentialsDelayed.error(message, failure)
                 : BackendUnavailableException.lasting(message, failure);

@@ -105,7 +105,8 @@ public final class DynamoDbRequests {
     }
 
     private LockException silent() {
-        return new BackendUnavailableException("The store did not respond in time. address=" + address + proxyField.get(), null);
+        return new BackendUnavailableException(
+                "The store did not respond in time. address=" + address + proxyField.get(), null);
     }
 
     /** Lets the SDK transmit a request at most once, and not after its caller has given up. */

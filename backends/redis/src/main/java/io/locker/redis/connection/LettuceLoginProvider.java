@@ -21,7 +21,10 @@ public final class LettuceLoginProvider implements LoginProvider {
 
     public LettuceLoginProvider(RedisCredentialsProvider provider, TimeSource time) {
         fetcher = new CredentialFetcher<>(
-                () -> ask(provider), "The credentials provider did not respond in time.", CredentialFetcher.IfHung.KEEP, time);
+                () -> ask(provider),
+                "The credentials provider did not respond in time.",
+                CredentialFetcher.IfHung.KEEP,
+                time);
     }
 
     @Override
