@@ -108,9 +108,6 @@ record CredentialSource(String name, boolean isService, Supplier<AwsCredentialsP
                     profiles,
                     profile.property("region").map(Region::of).orElseGet(() -> stsRegion(profiles, region)));
         }
-        if (AwsProfiles.has(profile, SSO + "|login_session")) {
-            AwsProfiles.requireUnmarked();
-        }
         return ProfileCredentialsProvider.builder()
                 .profileFile(profiles)
                 .profileName(name)

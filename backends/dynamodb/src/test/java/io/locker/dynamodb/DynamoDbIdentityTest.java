@@ -264,10 +264,11 @@ final class DynamoDbIdentityTest {
         DynamoDbStore.open(DynamoDbTestStore.request(server.address(), SOON)).close();
 
         assertThat(signers("DescribeTable")).hasSize(2).startsWith("OWN");
+        assertThat(System.getProperty("aws.configFile")).isEqualTo(folder.resolve("config").toString());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"[default", "[default]\nsecret", "\ufeff[default]\nsso_session=office"})
+    @ValueSource(strings = {"[default", "[default]\nsecret", "\ufeffsecret"})
     void anUnusableFileOfProfilesIsNamed(String text) throws IOException {
         Path file = Files.writeString(folder.resolve("config"), text);
 
