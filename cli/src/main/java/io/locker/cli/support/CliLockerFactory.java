@@ -197,7 +197,8 @@ public final class CliLockerFactory {
         } catch (IllegalArgumentException e) {
             throw new CommandException(ExitCode.CONFIGURATION, String.valueOf(e.getMessage()));
         } catch (BackendUnavailableException e) {
-            throw lacksTlsFile(uri) ? new CommandException(ExitCode.CONFIGURATION, String.valueOf(e.getMessage())) : e;
+            BackendUnavailableException failure = TlsFileCheck.explain(e, uri);
+            throw lacksTlsFile(uri) ? new CommandException(ExitCode.CONFIGURATION, String.valueOf(failure.getMessage())) : failure;
         }
     }
 

@@ -37,7 +37,7 @@ final class UnusableFilesTest {
                 "zookeepers://HOST?ca=",
                 "rabbitmq://me@HOST?passwordFile=",
                 "rabbitmqs://HOST?ca=",
-                "kafka://me@HOST?passwordFile=",
+                "kafka://me@HOST?sasl.mechanism=PLAIN&security.protocol=SASL_PLAINTEXT&passwordFile=",
                 "kafka://HOST?ca=",
                 "kafka://HOST?config=",
                 "locker://HOST?tokenFile=",
