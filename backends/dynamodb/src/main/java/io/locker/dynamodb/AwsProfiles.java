@@ -29,7 +29,8 @@ final class AwsProfiles {
     @GuardedBy("MUTEX")
     private static int users;
 
-    private record Copy(Path file, String property, @Nullable String original) {}
+    private record Copy(
+            Path file, String property, @Nullable String original) {}
 
     private AwsProfiles() {}
 
@@ -37,15 +38,15 @@ final class AwsProfiles {
     static ProfileFile read() {
         MUTEX.lock();
         try {
-        ProfileFile.Aggregator all = ProfileFile.aggregator();
-        ProfileFileLocation.credentialsFileLocation()
-                .ifPresent(file -> all.addFile(parse(file, ProfileFile.Type.CREDENTIALS)));
-        ProfileFileLocation.configurationFileLocation()
-                .ifPresent(file -> all.addFile(parse(file, ProfileFile.Type.CONFIGURATION)));
-        return all.build();
-} finally {
-MUTEX.unlock();
-}
+            ProfileFile.Aggregator all = ProfileFile.aggregator();
+            ProfileFileLocation.credentialsFileLocation()
+                    .ifPresent(file -> all.addFile(parse(file, ProfileFile.Type.CREDENTIALS)));
+            ProfileFileLocation.configurationFileLocation()
+                    .ifPresent(file -> all.addFile(parse(file, ProfileFile.Type.CONFIGURATION)));
+            return all.build();
+        } finally {
+            MUTEX.unlock();
+        }
     }
 
     private static ProfileFile parse(Path file, ProfileFile.Type type) {
@@ -99,12 +100,15 @@ MUTEX.unlock();
                 Path copy = Files.createTempFile("locker-aws-", "");
                 copy.toFile().deleteOnExit();
                 COPIES.push(new Copy(copy, setting.property(), System.getProperty(setting.property())));
-                System.setProperty(setting.property(), Files.writeString(copy, UserFile.decode(bytes)).toString());
+                System.setProperty(
+                        setting.property(),
+                        Files.writeString(copy, UserFile.decode(bytes)).toString());
             }
         } catch (IOException | IllegalArgumentException e) {
             throw UnusableFileException.error(
                     "A file of AWS profiles cannot be copied; save it as UTF-8 without a byte order mark. file=" + file
-                            + " detail=" + e.getMessage(), e);
+                            + " detail=" + e.getMessage(),
+                    e);
         }
     }
 

@@ -2,6 +2,7 @@ package io.locker.dynamodb;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.SplittableRandom;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -50,7 +51,7 @@ record StsRole(StsCredentialsProvider role, StsClient sts) implements AwsCredent
 
     /** The default has the SDK's form, which a trust policy may require. */
     private static String sessionName(Map<String, String> settings) {
-        return settings.getOrDefault("role_session_name", "aws-sdk-java-" + System.currentTimeMillis());
+        return settings.getOrDefault("role_session_name", "aws-sdk-java-" + new SplittableRandom().nextLong(1L << 40));
     }
 
     private static StsClient client(AwsCredentialsProvider signer, ProfileFile profiles, Region region) {

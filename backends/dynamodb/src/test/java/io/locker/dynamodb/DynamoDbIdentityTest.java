@@ -264,7 +264,8 @@ final class DynamoDbIdentityTest {
         DynamoDbStore.open(DynamoDbTestStore.request(server.address(), SOON)).close();
 
         assertThat(signers("DescribeTable")).hasSize(2).startsWith("OWN");
-        assertThat(System.getProperty("aws.configFile")).isEqualTo(folder.resolve("config").toString());
+        assertThat(System.getProperty("aws.configFile"))
+                .isEqualTo(folder.resolve("config").toString());
     }
 
     @ParameterizedTest

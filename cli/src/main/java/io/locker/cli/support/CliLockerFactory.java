@@ -198,7 +198,9 @@ public final class CliLockerFactory {
             throw new CommandException(ExitCode.CONFIGURATION, String.valueOf(e.getMessage()));
         } catch (BackendUnavailableException e) {
             BackendUnavailableException failure = TlsFileCheck.explain(e, uri);
-            throw lacksTlsFile(uri) ? new CommandException(ExitCode.CONFIGURATION, String.valueOf(failure.getMessage())) : failure;
+            throw lacksTlsFile(uri)
+                    ? new CommandException(ExitCode.CONFIGURATION, String.valueOf(failure.getMessage()))
+                    : failure;
         }
     }
 
