@@ -114,8 +114,8 @@ final class Knock {
             if (spare < POLLS.delay(polls)) {
                 break;
             }
-            long rest = Math.min(client.latency().rest(), Math.min(spare, current.endsAt - now));
-            Uninterruptibly.pause(client.time(), Math.max(POLLS.delay(polls), rest));
+            long interval = Math.min(client.latency().knockPollInterval(), Math.min(spare, current.endsAt - now));
+            Uninterruptibly.pause(client.time(), Math.max(POLLS.delay(polls), interval));
             current = read(deadline);
         }
         return first != null;

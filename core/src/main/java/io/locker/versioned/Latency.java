@@ -33,7 +33,7 @@ final class Latency {
      * Returns the nanoseconds between two requests of a client that awaits a knock. A fixed pause would not relieve a
      * store that such clients have made slow.
      */
-    long rest() {
+    long knockPollInterval() {
         return 4 * attempt();
     }
 

@@ -112,7 +112,7 @@ final class FileRecordStore {
             id++;
             sql.change(POST, name.value(), id, request);
         }
-        leaveWakes(name, wake, drawn);
+        insertWakeUps(name, wake, drawn);
         return read(name);
     }
 
@@ -128,8 +128,8 @@ final class FileRecordStore {
         for (String id : swap.taken().ids()) {
             sql.change(TAKE, name.value(), id);
         }
-        leaveWakes(name, wake, drawn);
-        return new SwapResult(true, withInbox(next, left(found, swap.taken())));
+        insertWakeUps(name, wake, drawn);
+        return new SwapResult(true, withInbox(next, remainingInbox(found, swap.taken())));
     }
 
     List<LockName> names(String prefix, String after, int limit) throws SQLException {
@@ -155,7 +155,7 @@ final class FileRecordStore {
         return new LockRecord(drawn.last(), drawn.at(), document, List.of(), drawn.at());
     }
 
-    private static List<InboxEntry> left(LockRecord found, Taken taken) {
+    private static List<InboxEntry> remainingInbox(LockRecord found, Taken taken) {
         Set<String> ids = Set.copyOf(taken.ids());
         return found.inbox().stream().filter(entry -> !ids.contains(entry.id())).toList();
     }
@@ -166,7 +166,7 @@ final class FileRecordStore {
                 : new LockRecord(record.revision(), record.writtenAt(), record.document(), inbox, record.now());
     }
 
-    private void leaveWakes(LockName name, Set<String> wake, Drawn drawn) throws SQLException {
+    private void insertWakeUps(LockName name, Set<String> wake, Drawn drawn) throws SQLException {
         for (String session : wake) {
             sql.change(WAKE, session, name.value(), drawn.last());
         }
