@@ -73,10 +73,14 @@ final class ProgressClient implements WakeListener {
         if (granted) {
             holds++;
             world.work(demand, workMillis);
-            protocol.want(new LockOperation.Release(new ClaimId(session, claims), 0), time.nanos());
-            assertThat(drive()).isInstanceOf(ClaimUpdate.Released.class);
+            release();
         }
         return granted;
+    }
+
+    void release() {
+        protocol.want(new LockOperation.Release(new ClaimId(session, claims), 0), time.nanos());
+        assertThat(drive()).isInstanceOf(ClaimUpdate.Released.class);
     }
 
     boolean acquire(Demand demand, long waitMillis) {
