@@ -3,6 +3,7 @@
  * other jars use them, also from the class path.
  */
 module io.locker.core {
+    requires static java.management;
     requires static java.sql;
 
     exports io.locker;

@@ -23,6 +23,8 @@ import io.locker.api.TextCodec;
 import io.locker.client.LockClient;
 import io.locker.driver.ClientSettings;
 import io.locker.internal.credentials.PasswordSupplier;
+import io.locker.internal.failure.ColdStart;
+import io.locker.internal.failure.SlowOpenings;
 import io.locker.internal.provider.BackendProviderLookup;
 import io.locker.merging.ClientMergePoint;
 import io.locker.merging.ClientSingleFlight;
@@ -105,8 +107,8 @@ public final class Locker implements AutoCloseable {
     }
 
     /**
-     * Opens a client with the given options. Makes one attempt; {@link BackendUnavailableException#mayPass()} indicates
-     * whether a retry may succeed.
+     * Opens a client with the given options. Makes one attempt, and another only if the JVM has used up the time by
+     * loading classes; {@link BackendUnavailableException#mayPass()} indicates whether a retry may succeed.
      *
      * @param uri the address of the backend
      * @param options the options of the client
@@ -119,7 +121,7 @@ public final class Locker implements AutoCloseable {
         Objects.requireNonNull(options, "options");
         BackendUri parsed = BackendUri.parse(uri);
         OpenRequest request = new OpenRequest(parsed, options.requestTimeout(), options.time());
-        return using(BackendProviderLookup.forScheme(parsed).open(request), options);
+        return using(ColdStart.open(request, BackendProviderLookup.forScheme(parsed)::open), options);
     }
 
     /**
@@ -149,7 +151,7 @@ public final class Locker implements AutoCloseable {
         }
         PasswordSupplier supplier = PasswordSupplier.prefetch(password, options.requestTimeout(), options.time());
         OpenRequest request = new OpenRequest(parsed, options.requestTimeout(), options.time(), supplier);
-        return using(provider.open(request), options, supplier::isRenewing);
+        return using(ColdStart.open(request, provider::open), options, supplier::isRenewing);
     }
 
     /**
@@ -181,7 +183,7 @@ public final class Locker implements AutoCloseable {
             return new Locker(new LockClient(store, settings));
         }
         if (backend instanceof LogBackend log) {
-            return new Locker(new LockClient(PartitionedLog.of(List.of(log)), settings));
+            return new Locker(new LockClient(SlowOpenings.passOn(log, PartitionedLog.of(List.of(log))), settings));
         }
         if (backend instanceof PartitionedLog logs) {
             return new Locker(new LockClient(logs, settings));

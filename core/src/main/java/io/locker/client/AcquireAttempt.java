@@ -15,6 +15,7 @@ import io.locker.hold.ClaimWaits;
 import io.locker.hold.ClientHold;
 import io.locker.hold.LocalDeadlockDetector;
 import io.locker.hold.LockFailureTranslator;
+import io.locker.internal.failure.ColdStart;
 import io.locker.protocol.AcquireLifecycle;
 import io.locker.protocol.AcquireLifecycle.Action;
 import io.locker.protocol.ClaimUpdate;
@@ -53,6 +54,7 @@ final class AcquireAttempt {
     private final boolean waits;
     private final boolean limited;
     private final boolean polls;
+    private final boolean recalls;
     private final boolean isTicket;
     private final long giveUpAt;
     private final Runnable freeSlot;
@@ -65,6 +67,14 @@ final class AcquireAttempt {
     private final AtomicReference<LocalDeadlockDetector.@Nullable Wait> wait = new AtomicReference<>();
     private volatile @Nullable AcquireAttempt delegate;
     private int pollCount;
+
+    /** Null unless the client was cold when the acquire began. */
+    private volatile @Nullable ColdStart coldStart;
+
+    /** The attempt that repeats this one after a cold start has made it fail, and whose result this one returns. */
+    private volatile @Nullable AcquireAttempt successor;
+
+    private volatile boolean cancelled;
 
     /**
      * Creates an attempt that has not started.
@@ -86,6 +96,7 @@ final class AcquireAttempt {
         this.request = request;
         this.freeSlot = freeSlot != null ? freeSlot : () -> {};
         this.report = report;
+        this.recalls = recalls;
         polls = request.polls(client.capabilities());
         lifecycle = new AcquireLifecycle(
                 request.waitMode(), request.traits(polls, recalls, context.deadHolderCheckNanos()));
@@ -126,6 +137,20 @@ final class AcquireAttempt {
 
     /** Sends the first claim, and performs its I/O on the calling thread. */
     AcquireAttempt start() {
+        ColdStart cold = backend.watchColdStart(request.options());
+        if (cold != null) {
+            coldStart = cold;
+            whenDone(Runnable::run, (hold, failure) -> {
+                cold.close();
+                if (failure == null) {
+                    backend.markWarm();
+                }
+            });
+        }
+        return start(context.backlog());
+    }
+
+    private AcquireAttempt start(@Nullable SemaphoreBacklog backlog) {
         if (done.isDone()) {
             return this;
         }
@@ -137,7 +162,6 @@ final class AcquireAttempt {
             if (waits) {
                 beginWait();
             }
-            SemaphoreBacklog backlog = context.backlog();
             if (!waits || polls || request.demand().limit() == 0 || backlog == null || backlog.admit(this)) {
                 send();
             }
@@ -213,6 +237,10 @@ final class AcquireAttempt {
             if (!(update instanceof ClaimUpdate.Withdrawn)) {
                 backend.answers().increment();
             }
+            ColdStart cold = coldStart;
+            if (cold != null && successor == null && update instanceof ClaimUpdate.Queued) {
+                cold.close(); // the backend has responded, and the wait may be long
+            }
             Action action = locked(() -> lifecycle.onUpdate(update));
             switch (action) {
                 case CREATE_HOLD -> createHold(from, (ClaimUpdate.Granted) update);
@@ -223,6 +251,9 @@ final class AcquireAttempt {
     }
 
     private void perform(Action action) {
+        if (action == Action.FAIL && repeatIfCold()) {
+            return;
+        }
         if (action.endsWithoutHold()) {
             freeSlot.run();
         }
@@ -249,6 +280,48 @@ final class AcquireAttempt {
             case CLOSED -> done.completeExceptionally(LockFailureTranslator.closedMeanwhile(request.name()));
             case FAIL -> done.completeExceptionally(withName(lastFailure().orElseThrow()));
         }
+    }
+
+    /** Leaves the result, and the share of the limit on claims, to a successor if a cold start explains the failure. */
+    private boolean repeatIfCold() {
+        ColdStart cold = coldStart;
+        boolean numbered = isTicket && ticketNumber.isDone(); // a successor would get another number
+        if (cold == null
+                || numbered
+                || client.isClosed()
+                || !cold.explains(lastFailure().orElseThrow())) {
+            return false;
+        }
+        endWait();
+        AcquireParameters rest = request.after(request.longestWait() - (giveUpAt - time.nanos()));
+        AcquireParameters again = handle.get() == null ? rest : rest.behindFailedClaim(client.requestTimeout());
+        AcquireAttempt next = new AcquireAttempt(context, again, recalls, freeSlot, null);
+        next.coldStart = cold;
+        CompletableFuture<?> unused = next.ticketNumber.thenAccept(ticketNumber::complete);
+        next.whenDone(Runnable::run, this::adopt);
+        successor = next;
+        if (cancelled) {
+            next.cancel();
+        }
+        // The successor bypasses the backlog, where this attempt keeps its place.
+        time.at(cold.nextAttempt(), () -> client.threads().requestOrRun(() -> next.start(null)));
+        return true;
+    }
+
+    private void adopt(Optional<ClientHold> hold, @Nullable Throwable failure) {
+        if (failure == null) {
+            done.complete(hold);
+        } else if (!waits && failure instanceof OutcomeUnknownException) {
+            done.completeExceptionally(new BackendUnavailableException(String.valueOf(failure.getMessage()), failure));
+        } else {
+            done.completeExceptionally(failure);
+        }
+    }
+
+    /** Returns the claim that was last sent for the caller; null if there is none. */
+    private @Nullable ClaimHandle latestClaim() {
+        AcquireAttempt next = successor;
+        return next == null ? handle.get() : next.latestClaim();
     }
 
     private void after(long nanos, Runnable task) {
@@ -371,7 +444,12 @@ final class AcquireAttempt {
 
     /** Cancels the attempt. A hold that is granted too late is released. */
     void cancel() {
+        cancelled = true;
         stopWaiting(lifecycle::cancel);
+        AcquireAttempt next = successor;
+        if (next != null) {
+            next.cancel();
+        }
     }
 
     private void stopWaiting(Supplier<Action> event) {
@@ -424,13 +502,13 @@ final class AcquireAttempt {
     }
 
     int position() {
-        ClaimHandle sent = handle.get();
+        ClaimHandle sent = latestClaim();
         return sent == null || done.isDone() ? 0 : sent.driver().position(sent);
     }
 
     /** Returns the last known state of the lock, without this attempt's own claim. */
     LockInfo seen() {
-        ClaimHandle sent = handle.get();
+        ClaimHandle sent = latestClaim();
         return sent == null
                 ? LockInfoFactory.unknown(request.name())
                 : sent.driver().others(sent);
@@ -438,7 +516,8 @@ final class AcquireAttempt {
 
     /** Returns the failure that this attempt is currently retrying. */
     Optional<RuntimeException> lastFailure() {
-        return Optional.ofNullable(locked(lifecycle::failure));
+        AcquireAttempt next = successor;
+        return next == null ? Optional.ofNullable(locked(lifecycle::failure)) : next.lastFailure();
     }
 
     /** Waits for the result. An interrupt withdraws the claim. */

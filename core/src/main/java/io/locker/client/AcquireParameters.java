@@ -126,6 +126,14 @@ record AcquireParameters(
         return new AcquireParameters(name, demand, options.waitAtMost(left), waitMode, together, keeping, isCandidate);
     }
 
+    /**
+     * Returns the copy that repeats a failed attempt. It queues, even in place of a try, because the lock may have been
+     * granted to the failed claim, which the client has yet to withdraw.
+     */
+    AcquireParameters behindFailedClaim(Duration requestTimeout) {
+        return waits() && longestWait() >= requestTimeout.toNanos() ? this : queuingFor(requestTimeout);
+    }
+
     /** Returns the claim to send. It names an actor only if the backend detects deadlocks. */
     Claim claim(ClaimId id, ClientContext client) {
         String actor = options.actor();

@@ -1,18 +1,25 @@
 package io.locker.client;
 
+import io.locker.api.AcquireOptions;
 import io.locker.api.LockException;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
+import io.locker.api.LockStatus;
 import io.locker.driver.ClientContext;
 import io.locker.driver.PartitionRouter;
 import io.locker.driver.SessionDriver;
 import io.locker.driver.SessionPool;
 import io.locker.hold.LockFailureTranslator;
+import io.locker.internal.failure.ClassLoadingMeter;
+import io.locker.internal.failure.ColdStart;
 import io.locker.internal.failure.LogThrottle;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The backend as the locks of one client use it: opens sessions, inspects locks, and knows whether it responds. */
 final class ClientBackend {
@@ -25,10 +32,39 @@ final class ClientBackend {
     private final LogThrottle throttle = new LogThrottle();
     private volatile boolean reached;
 
-    ClientBackend(ClientContext client, PartitionRouter router, SessionPool sessions) {
+    /** Null once an acquire has run its course, and so has loaded the classes that requests need. */
+    private volatile @Nullable ClassLoadingMeter coldMeter;
+
+    ClientBackend(ClientContext client, PartitionRouter router, SessionPool sessions, boolean openedSlowly) {
         this.client = client;
         this.router = router;
         this.sessions = sessions;
+        ClassLoadingMeter meter = ClassLoadingMeter.on(client.time());
+        if (meter != null && openedSlowly) {
+            meter.markSlow();
+        }
+        coldMeter = meter;
+    }
+
+    /** Begins to watch an acquire, whose session must also open within its lease; null if the client is warm. */
+    @Nullable
+    ColdStart watchColdStart(AcquireOptions options) {
+        ClassLoadingMeter meter = coldMeter;
+        return meter == null
+                ? null
+                : new ColdStart(meter, Collections.min(List.of(client.requestTimeout(), client.leaseOf(options))));
+    }
+
+    void markWarm() {
+        coldMeter = null;
+    }
+
+    /** Makes a call that is safe to repeat, and repeats it if a {@linkplain ColdStart cold start} makes it fail. */
+    <T> T repeatIfCold(Supplier<T> call) {
+        return ColdStart.call(coldMeter, client.requestTimeout(), () -> {
+            client.requireOpen();
+            return call.get();
+        });
     }
 
     /** Returns the live session for claims on a lock, opening one if necessary. */
@@ -42,6 +78,11 @@ final class ClientBackend {
 
     LockInfo inspect(LockName name) {
         client.requireOpen(name);
+        return repeatIfCold(() -> inspectOnce(name));
+    }
+
+    private LockInfo inspectOnce(LockName name) {
+        client.requireOpen(name);
         try {
             return router.of(name).inspect(name);
         } catch (LockException e) {
@@ -51,8 +92,11 @@ final class ClientBackend {
     }
 
     List<LockInfo> inspectAll(List<LockName> names) {
-        client.requireOpen();
-        return router.any().inspectAll(names, this::inspect);
+        return repeatIfCold(() -> router.any().inspectAll(names, this::inspectOnce));
+    }
+
+    List<LockStatus> statusOf(List<LockName> names) {
+        return repeatIfCold(() -> router.any().statusOf(names, this::inspectOnce));
     }
 
     /** Counts the claims that the backend has granted, queued or found busy. */

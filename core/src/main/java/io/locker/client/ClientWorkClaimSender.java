@@ -52,7 +52,7 @@ final class ClientWorkClaimSender implements WorkClaimSender {
     @Override
     public WorkClaim claim(LockName name, String work, String purpose, boolean announced) {
         client.requireOpen(name);
-        SessionDriver session = backend.openSession(name, client.lease());
+        SessionDriver session = backend.repeatIfCold(() -> backend.openSession(name, client.lease()));
         ClaimId id = new ClaimId(session.id(), session.nextClaim());
         ClaimOrigin origin = new ClaimOrigin(client.holder(), purpose, "");
         Claim claim = new Claim(id, Demand.exclusive(), origin, work, List.of());

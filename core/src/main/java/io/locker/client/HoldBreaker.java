@@ -57,7 +57,7 @@ final class HoldBreaker {
                 && (recall(name) || hasPassedOn(name, before))) {
             return true;
         }
-        SessionDriver session = backend.openSession(name, client.lease());
+        SessionDriver session = backend.repeatIfCold(() -> backend.openSession(name, client.lease()));
         CompletableFuture<ClaimUpdate> done = new CompletableFuture<>();
         ClaimId id = new ClaimId("break", breaks.incrementAndGet());
         ClaimHandle handle = session.adapter()

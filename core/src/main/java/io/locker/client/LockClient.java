@@ -29,6 +29,7 @@ import io.locker.hold.HoldContext;
 import io.locker.hold.LocalDeadlockDetector;
 import io.locker.hold.LockFailureTranslator;
 import io.locker.hold.UnicodeValidation;
+import io.locker.internal.failure.SlowOpenings;
 import io.locker.jobs.JobBacklog;
 import io.locker.jobs.LockJob;
 import io.locker.merging.MergePointRegistry;
@@ -103,7 +104,7 @@ public final class LockClient implements AutoCloseable {
         jobBacklog = new JobBacklog(context.time(), context.threads().workers());
         sessions = new SessionPool(context);
         router = routing.apply(context);
-        backend = new ClientBackend(context, router, sessions);
+        backend = new ClientBackend(context, router, sessions, SlowOpenings.contains(opened));
         quietPollInterval =
                 opened instanceof StoreBackend store ? store.profile().quietPollInterval() : Duration.ZERO;
         keptLocks = new KeptLockSelector(context, settings.keepsLocks());
@@ -280,8 +281,7 @@ public final class LockClient implements AutoCloseable {
         }
         UnicodeValidation.whole("prefix", prefix);
         UnicodeValidation.whole("after", after);
-        context.requireOpen();
-        return router.names(prefix, after, limit);
+        return backend.repeatIfCold(() -> router.names(prefix, after, limit));
     }
 
     /**
@@ -305,8 +305,7 @@ public final class LockClient implements AutoCloseable {
 
     /** Returns several locks with the liveness of their sessions, in the given order. */
     public List<LockStatus> statusOf(List<LockName> names) {
-        context.requireOpen();
-        return router.any().statusOf(names, backend::inspect);
+        return backend.statusOf(names);
     }
 
     /** Watches the sessions at the locks until each is known to be alive or dead; returns whether one was dead. */

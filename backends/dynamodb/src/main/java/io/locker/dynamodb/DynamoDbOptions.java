@@ -2,6 +2,7 @@ package io.locker.dynamodb;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.dynamodb.request.DynamoDbRequests;
+import io.locker.internal.failure.ColdStart;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.StoreBackend;
 import io.locker.versioned.VersionedBackend;
@@ -90,7 +91,10 @@ public final class DynamoDbOptions {
     public StoreBackend open(DynamoDbClient client, Duration requestTimeout) {
         OpenRequest request = DynamoDbRequests.settings("dynamodb://" + table + "/" + namespace, requestTimeout);
         DynamoDbConnection.prefetch(client, request);
-        return VersionedBackend.open(new DynamoDbStore(DynamoDbConnection.borrow(client), this, request), request);
+        return ColdStart.open(
+                requestTimeout,
+                () -> VersionedBackend.open(
+                        new DynamoDbStore(DynamoDbConnection.borrow(client), this, request), request));
     }
 
     @Override

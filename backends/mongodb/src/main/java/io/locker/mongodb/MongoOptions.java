@@ -3,6 +3,7 @@ package io.locker.mongodb;
 import com.mongodb.MongoNamespace;
 import com.mongodb.client.MongoClient;
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.failure.ColdStart;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
@@ -73,7 +74,9 @@ public final class MongoOptions {
         }
         BackendUri name = new BackendUri("mongodb", namespace.getFullName(), Map.of());
         OpenRequest request = new OpenRequest(name, requestTimeout, TimeSource.system());
-        MongoConnection connection = new MongoConnection(password -> client, namespace, request);
-        return VersionedBackend.open(MongoStore.open(connection, request, false), request);
+        return ColdStart.open(requestTimeout, () -> {
+            MongoConnection connection = new MongoConnection(password -> client, namespace, request);
+            return VersionedBackend.open(MongoStore.open(connection, request, false), request);
+        });
     }
 }

@@ -2,6 +2,7 @@ package io.locker.redis;
 
 import io.lettuce.core.RedisCredentialsProvider;
 import io.lettuce.core.SslOptions;
+import io.locker.internal.failure.ColdStart;
 import io.locker.redis.address.RedisAddress;
 import io.locker.redis.connection.ConnectionOverrides;
 import io.locker.redis.connection.LettuceLoginProvider;
@@ -123,7 +124,8 @@ public final class RedisOptions {
         if (credentials != null) {
             credentials.prefetch(requestTimeout);
         }
-        return RedisBackend.open(location, overrides(), requestTimeout, TimeSource.system());
+        return ColdStart.open(
+                requestTimeout, () -> RedisBackend.open(location, overrides(), requestTimeout, TimeSource.system()));
     }
 
     ConnectionOverrides overrides() {

@@ -4,6 +4,7 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
+import io.locker.internal.failure.ColdStart;
 import io.locker.internal.setup.NotSetUp;
 import io.locker.internal.setup.UpgradableSchema;
 import io.locker.jdbc.file.FileBackendProvider;
@@ -111,7 +112,7 @@ public final class CliLockerFactory {
 
     private static Backend openBackend(BackendUri uri, boolean mayCreate) {
         BackendProvider provider = provider(uri);
-        return connect(uri, () -> mayCreate ? provider.open(request(uri)) : provider.openExisting(request(uri)));
+        return connect(uri, () -> ColdStart.open(request(uri), mayCreate ? provider::open : provider::openExisting));
     }
 
     private static Locker using(Backend backend, BackendUri uri, Duration lease) {

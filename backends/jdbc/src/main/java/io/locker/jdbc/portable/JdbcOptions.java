@@ -2,6 +2,7 @@ package io.locker.jdbc.portable;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
+import io.locker.internal.failure.ColdStart;
 import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.connection.BackgroundConnect;
 import io.locker.jdbc.connection.ConnectionSource;
@@ -116,8 +117,9 @@ public final class JdbcOptions {
                 BackendUri.parse("jdbc:DataSource:"),
                 Objects.requireNonNull(requestTimeout, "requestTimeout"),
                 TimeSource.system());
-        return openStore(Objects.requireNonNull(dataSource, "dataSource"), request)
-                .openBackend(Policy.INSTALL, request);
+        Objects.requireNonNull(dataSource, "dataSource");
+        return ColdStart.open(
+                requestTimeout, () -> openStore(dataSource, request).openBackend(Policy.INSTALL, request));
     }
 
     SqlStore openStore(DataSource dataSource, OpenRequest request) {

@@ -2,6 +2,7 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
+import io.locker.internal.failure.ColdStart;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.DataSourceStrategy;
 import io.locker.spi.StoreBackend;
@@ -119,6 +120,10 @@ public record PostgresOptions(String schema, @Nullable Duration lookAgain, boole
             throw new IllegalArgumentException(
                     "The number of connections must be positive. connections=" + connections);
         }
+        return ColdStart.open(requestTimeout, () -> openOnce(dataSource, requestTimeout, connections));
+    }
+
+    private StoreBackend openOnce(DataSource dataSource, Duration requestTimeout, int connections) {
         String shown = "a DataSource";
         try {
             ConnectionSource source = new DataSourceStrategy(dataSource, new PostgresDialect(schema), requestTimeout)

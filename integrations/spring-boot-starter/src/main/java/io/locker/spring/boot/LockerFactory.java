@@ -4,6 +4,8 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.concurrent.Uninterruptibly;
+import io.locker.internal.failure.ColdStart;
+import io.locker.internal.failure.SlowOpenings;
 import io.locker.internal.provider.BackendProviderLookup;
 import io.locker.jdbc.mysql.MysqlBackendProvider;
 import io.locker.jdbc.portable.JdbcBackendProvider;
@@ -126,10 +128,10 @@ record LockerFactory(
         StoreBackend first = properties.failFast()
                 ? retrying(opener, properties.startupTimeout(), options.time())
                 : LazyStore.openUnlessDown(opener);
-        return Locker.using(LazyStore.of(first, opener, options, contextStopped), options);
+        return Locker.using(SlowOpenings.passOn(first, LazyStore.of(first, opener, options, contextStopped)), options);
     }
 
-    /** The backend may be starting too, and the first request of a JVM that has little processor time is slow. */
+    /** Repeats an attempt during an outage, because the backend may be starting too. */
     static <T> T retrying(Supplier<T> attempt, Duration timeout, TimeSource time) {
         long giveUpAt = time.nanos() + timeout.toNanos();
         while (true) {
@@ -183,8 +185,8 @@ record LockerFactory(
     }
 
     private Supplier<StoreBackend> opener(BackendProvider provider, BackendUri uri) {
-        return () -> (StoreBackend)
-                provider.open(new BackendProvider.OpenRequest(uri, options.requestTimeout(), options.time()));
+        return () -> (StoreBackend) ColdStart.open(
+                new BackendProvider.OpenRequest(uri, options.requestTimeout(), options.time()), provider::open);
     }
 
     private Supplier<StoreBackend> storeOn(LockerProperties.Connection use) {

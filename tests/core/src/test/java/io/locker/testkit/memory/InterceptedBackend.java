@@ -13,6 +13,7 @@ import io.locker.spi.BackendUri;
 import io.locker.spi.LogBackend;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions;
+import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.locker.testkit.service.MemoryService;
 import java.lang.reflect.InvocationTargetException;
@@ -25,6 +26,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A backend in memory on a test clock, with one client whose requests a test intercepts, and one ordinary client. */
@@ -59,6 +61,11 @@ final class InterceptedBackend implements AutoCloseable {
     private final MemoryService service = new MemoryService(time);
 
     InterceptedBackend(Kind kind) {
+        this(kind, clock -> clock);
+    }
+
+    /** Gives the intercepted client its own view of the test clock. */
+    InterceptedBackend(Kind kind, Function<VirtualTime, TimeSource> view) {
         LockerOptions options = LockerOptions.defaults()
                 .withLease(Duration.ofHours(1))
                 .withRequestTimeout(TIMEOUT)
@@ -68,7 +75,7 @@ final class InterceptedBackend implements AutoCloseable {
             case LOG -> LogBackend.class;
             case SERVICE -> ServiceConnector.class;
         };
-        client = Locker.using(intercepted(type, open(kind)), options);
+        client = Locker.using(intercepted(type, open(kind)), options.withTime(view.apply(time)));
         other = Locker.using(open(kind), options);
     }
 

@@ -22,6 +22,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
+import javax.net.ServerSocketFactory;
+import javax.net.ssl.SSLContext;
 
 /**
  * A TCP proxy between clients and a server on this machine. It closes connections, and delays or discards their data.
@@ -70,9 +72,25 @@ public final class FaultProxy implements AutoCloseable {
      * @param port the server's port on the loopback address
      */
     public FaultProxy(InetSocketAddress address, int port) {
+        this(ServerSocketFactory.getDefault(), address, port);
+    }
+
+    /**
+     * Starts a proxy that offers TLS for a server that has none.
+     *
+     * @param context the proxy's key and certificate
+     * @param port the server's port on the loopback address
+     * @return the proxy, which listens on the loopback address
+     */
+    public static FaultProxy terminatingTls(SSLContext context, int port) {
+        return new FaultProxy(
+                context.getServerSocketFactory(), new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), port);
+    }
+
+    private FaultProxy(ServerSocketFactory sockets, InetSocketAddress address, int port) {
         this.port = port;
         try {
-            listening = new ServerSocket(address.getPort(), 50, address.getAddress());
+            listening = sockets.createServerSocket(address.getPort(), 50, address.getAddress());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
