@@ -2,6 +2,7 @@ package io.locker.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.locker.testsupport.server.TestServers;
 import java.io.ByteArrayOutputStream;
@@ -94,6 +95,24 @@ class BenchmarksTest {
                 .containsPattern("locker-server.tCOLD.tFIRST_LOCK_MILLIS.t[1-9]");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"locker-redis", "locker-etcd", "locker-zookeeper", "locker-server"})
+    void aFirstLockLoadsNoCostlyPartOfTheJdk(String competitor) throws Exception {
+        Path classes = temp.resolve("classes.log");
+        String figures = BenchmarkOutput.of(
+                temp,
+                "first-lock",
+                "--rounds=1",
+                "--peers=" + competitor,
+                "--client-options=-Xlog:class+load:file=" + classes);
+        assumeTrue(figures.contains("FIRST_LOCK_MILLIS"), "The server is not installed.");
+
+        assertThat(Files.readAllLines(classes))
+                .isNotEmpty()
+                .filteredOn(line -> line.matches(".*\\.(MetadataRepository|ObjectMethods|SSLContextImpl) .*"))
+                .isEmpty();
+    }
+
     @Test
     void mergingIsMeasured() throws Exception {
         String small = "--places=redis";
@@ -133,17 +152,7 @@ class BenchmarksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "peers",
-                "first-lock",
-                "merge",
-                "server",
-                "crowd",
-                "failover",
-                "start",
-                "memory"
-            })
+    @ValueSource(strings = {"peers", "first-lock", "merge", "server", "crowd", "failover", "start", "memory"})
     void eachBenchmarkListsItsSettings(String name) throws Exception {
         assertThat(said(0, "--help")).contains("\n  " + name + " ");
         assertThat(said(0, name, "--help"))

@@ -74,6 +74,17 @@ public record HostPort(String host, int port) {
                 : Optional.of(new HostPort(host, number));
     }
 
+    // Written out, because a new JVM is slow to link the methods that a record generates.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof HostPort that && host.equals(that.host) && port == that.port;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * host.hashCode() + port;
+    }
+
     /** Returns {@code host:port}, with brackets around an IPv6 address. */
     @Override
     public String toString() {

@@ -3,10 +3,14 @@ package io.locker.etcd;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.bootstrap.Bootstrap;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
+import io.grpc.netty.shaded.io.netty.buffer.UnpooledByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.PreferHeapByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolConfig;
@@ -37,6 +41,9 @@ final class EtcdChannelFactory implements AutoCloseable {
 
     private static final long CLOSE_SECONDS = 1;
 
+    /** Small messages need no pool, and Netty's pools would load the JDK's Flight Recorder. */
+    private static final ByteBufAllocator BUFFERS = new PreferHeapByteBufAllocator(UnpooledByteBufAllocator.DEFAULT);
+
     private final @Nullable TlsOptions tls;
     private final EventLoopGroup loop;
 
@@ -55,6 +62,7 @@ final class EtcdChannelFactory implements AutoCloseable {
         NettyChannelBuilder builder = builderFor(member)
                 .eventLoopGroup(loop)
                 .channelType(NioSocketChannel.class)
+                .withOption(ChannelOption.ALLOCATOR, BUFFERS)
                 .directExecutor()
                 .proxyDetector(address -> null)
                 .maxInboundMessageSize(EtcdConnection.MAX_RESPONSE_BYTES)

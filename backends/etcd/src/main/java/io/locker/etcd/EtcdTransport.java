@@ -38,7 +38,7 @@ final class EtcdTransport implements AutoCloseable {
     private final EtcdChannelFactory channels;
     private final Duration connectTimeout;
     private final TimeSource time;
-    private final Set<OpenWatch> watches = ConcurrentHashMap.newKeySet();
+    private final Map<CompletableFuture<Status>, HostAddress> watches = new ConcurrentHashMap<>();
     private final Set<HostAddress> withoutGrpc = ConcurrentHashMap.newKeySet();
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -52,8 +52,6 @@ final class EtcdTransport implements AutoCloseable {
     record Target(HostAddress member, String token) {}
 
     private record Current(EtcdConnection connection, long usedAt) {}
-
-    private record OpenWatch(HostAddress member, CompletableFuture<Status> call) {}
 
     EtcdTransport(@Nullable TlsOptions tls, Duration connectTimeout, TimeSource time) {
         this.connectTimeout = connectTimeout;
@@ -156,18 +154,20 @@ final class EtcdTransport implements AutoCloseable {
     /** The other requests on the connection keep their own deadlines. A watch has none, so it starts again. */
     private void discard(HostAddress member, EtcdConnection connection) {
         connection.retire();
-        watches.stream()
-                .filter(open -> open.member().equals(member))
-                .forEach(open -> open.call().cancel(false));
+        watches.forEach((call, watched) -> {
+            if (watched.equals(member)) {
+                call.cancel(false);
+            }
+        });
     }
 
     /** Passes each response on, on the I/O thread, until the future is done or cancelled. */
+    @SuppressWarnings("CollectionUndefinedEquality") // A call is equal only to itself.
     CompletableFuture<?> watch(Target target, WatchRequest request, Consumer<WatchResponse> responses) {
         CompletableFuture<Status> call =
                 connection(target.member()).start(EtcdMethods.WATCH, request, target.token(), responses);
-        OpenWatch open = new OpenWatch(target.member(), call);
-        watches.add(open);
-        CompletableFuture<?> unused = call.whenComplete((status, failure) -> watches.remove(open));
+        watches.put(call, target.member());
+        CompletableFuture<?> unused = call.whenComplete((status, failure) -> watches.remove(call));
         return call;
     }
 
@@ -191,7 +191,7 @@ final class EtcdTransport implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        watches.forEach(open -> open.call().cancel(false));
+        watches.keySet().forEach(call -> call.cancel(false));
         channels.close();
     }
 }

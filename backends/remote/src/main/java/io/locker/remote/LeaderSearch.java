@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -73,6 +74,20 @@ final class LeaderSearch implements AutoCloseable {
     private record Target(HostPort node, @Nullable InetAddress number, boolean isRedial) {
         Target(HostPort node, @Nullable InetAddress number) {
             this(node, number, false);
+        }
+
+        // Written out, because a new JVM is slow to link the methods that a record generates.
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Target that
+                    && node.equals(that.node)
+                    && Objects.equals(number, that.number)
+                    && isRedial == that.isRedial;
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(node, number, isRedial);
         }
     }
 

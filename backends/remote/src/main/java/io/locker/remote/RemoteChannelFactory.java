@@ -3,8 +3,11 @@ package io.locker.remote;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
+import io.grpc.netty.shaded.io.netty.buffer.UnpooledByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.PreferHeapByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
@@ -30,6 +33,9 @@ final class RemoteChannelFactory implements AutoCloseable {
     private static final int LONGEST_CONNECT_MILLIS = 10_000;
     private static final long CLOSE_SECONDS = 1;
 
+    /** Small messages need no pool, and Netty's pools would load the JDK's Flight Recorder. */
+    private static final ByteBufAllocator BUFFERS = new PreferHeapByteBufAllocator(UnpooledByteBufAllocator.DEFAULT);
+
     /** An event loop type that also exists in Netty 4.1, which the gRPC of Spring Boot 4.1 contains. */
     @SuppressWarnings("deprecation")
     private final EventLoopGroup loop = new NioEventLoopGroup(1, DaemonThreads.factory("locker-remote"));
@@ -46,6 +52,7 @@ final class RemoteChannelFactory implements AutoCloseable {
                 .overrideAuthority(node.toString())
                 .eventLoopGroup(loop)
                 .channelType(NioSocketChannel.class)
+                .withOption(ChannelOption.ALLOCATOR, BUFFERS)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, LONGEST_CONNECT_MILLIS)
                 .directExecutor()
                 .maxInboundMessageSize(LONGEST_MESSAGE)

@@ -60,7 +60,7 @@ final class ZooKeeperClientFactory {
     }
 
     private static ZKClientConfig config(ZooKeeperAddress address, TemporaryKeyStore keyStore) throws IOException {
-        ZKClientConfig config = new ZKClientConfig();
+        ZKClientConfig config = address.tls() == null ? new QuickClientConfig() : new ZKClientConfig();
         config.setProperty("jute.maxbuffer", Integer.toString(MAX_RESPONSE_BYTES));
         String section = address.login().saslSection();
         config.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, Boolean.toString(section != null));

@@ -52,7 +52,9 @@ public final class Authority {
      * @return the credentials, of which one part may be missing; empty if the address has none
      */
     public Optional<Credentials> credentials() {
-        return credentials.equals(Credentials.NONE) ? Optional.empty() : Optional.of(credentials);
+        boolean hasNone =
+                credentials.user().isEmpty() && credentials.fixedPassword() == null && credentials.source() == null;
+        return hasNone ? Optional.empty() : Optional.of(credentials);
     }
 
     /**

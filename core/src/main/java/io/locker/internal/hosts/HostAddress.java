@@ -70,6 +70,17 @@ public record HostAddress(HostPort name, @Nullable InetAddress ip) {
         return ip == null ? new InetSocketAddress(name.host(), name.port()) : new InetSocketAddress(ip, name.port());
     }
 
+    // Written out, because a new JVM is slow to link the methods that a record generates.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof HostAddress that && name.equals(that.name) && Objects.equals(ip, that.ip);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * name.hashCode() + Objects.hashCode(ip);
+    }
+
     @Override
     public String toString() {
         return ip == null ? name.toString() : name + "/" + ip.getHostAddress();

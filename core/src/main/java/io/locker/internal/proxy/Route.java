@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.locker.spi.HostPort;
 import java.net.URLDecoder;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,6 +45,21 @@ public record Route(@Nullable HostPort proxy, boolean isSocks, String user, Stri
         } catch (IllegalArgumentException notEncoded) {
             return part;
         }
+    }
+
+    // Written out, because a new JVM is slow to link the methods that a record generates.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Route that
+                && Objects.equals(proxy, that.proxy)
+                && isSocks == that.isSocks
+                && user.equals(that.user)
+                && password.equals(that.password);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(proxy, isSocks, user, password);
     }
 
     @Override

@@ -54,7 +54,18 @@ final class PrimarySearch {
     }
 
     /** A node to visit. */
-    record Candidate(HostPort node, Role role) {}
+    record Candidate(HostPort node, Role role) {
+        // Written out, because a new JVM is slow to link the methods that a record generates.
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Candidate that && node.equals(that.node) && role == that.role;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * node.hashCode() + role.hashCode();
+        }
+    }
 
     /** The result of a visit. */
     sealed interface Answer {}
