@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** How a knock ends, and that the rules for busy locks cost nothing on a quiet one. */
+/** How a knock ends, and that the rules for busy locks cost nothing where they are of no use. */
 final class ContentionTest {
     private static final Duration WRITE_TIME = Duration.ofMillis(150);
     private static final Duration A_MOMENT = Duration.ofMillis(50);
@@ -27,6 +27,7 @@ final class ContentionTest {
     private final VersionedScene scene = new VersionedScene();
     private final StoreBackend near = scene.open();
     private final PausingTime time = new PausingTime();
+    private Duration readTime = Duration.ZERO;
     private final StoreBackend distant = VersionedBackend.open(
             new DistantStore(), new OpenRequest(scene.request.uri(), Duration.ofSeconds(5), time));
     private Runnable beforeDistantWrite = () -> VersionedScene.write(near, NAME, "near");
@@ -111,6 +112,46 @@ final class ContentionTest {
         assertThat(knockReads).isZero();
     }
 
+    @Test
+    void theLossesOfSeparateTriesDoNotAddUpToAKnock() {
+        VersionedScene.write(near, NAME, "near");
+
+        for (int i = 0; i < 10; i++) {
+            assertThat(swap()).isFalse();
+            assertThat(hasKnock()).isFalse();
+            scene.time.advance(Duration.ofSeconds(2));
+        }
+    }
+
+    @Test
+    void aClientThatReclaimsAContendedLockAtOncePauses() {
+        assertThat(pausesOfAClaimAfterFreeing(Duration.ZERO)).isPositive();
+    }
+
+    @Test
+    void aClientThatHasLeftTheOthersTimeDoesNotPause() {
+        assertThat(pausesOfAClaimAfterFreeing(WRITE_TIME.multipliedBy(2))).isZero();
+    }
+
+    @Test
+    void aClaimInASlowStoreSpendsNoTimeOnAPause() {
+        readTime = Duration.ofMillis(600);
+
+        assertThat(pausesOfAClaimAfterFreeing(Duration.ZERO)).isZero();
+    }
+
+    private int pausesOfAClaimAfterFreeing(Duration delay) {
+        beforeDistantWrite = () -> {};
+        VersionedScene.write(near, NAME, "near");
+        Swap free = new Swap(NAME, near.read(NAME).revision(), null, Swap.Taken.NOTHING, Set.of());
+        assertThat(distant.compareAndSet(free).applied()).isTrue();
+        scene.time.advance(delay);
+        time.pauses = 0;
+        Swap claim = new Swap(NAME, near.read(NAME).revision(), "distant", new Swap.Taken(List.of(), true), Set.of());
+        assertThat(distant.compareAndSet(claim).applied()).isTrue();
+        return time.pauses;
+    }
+
     private boolean swap() {
         Swap swap = new Swap(NAME, near.read(NAME).revision(), "distant", Swap.Taken.NOTHING, Set.of());
         return distant.compareAndSet(swap).applied();
@@ -128,6 +169,7 @@ final class ContentionTest {
         @Override
         public Optional<Item> get(String key, Duration timeout) {
             knockReads += key.startsWith("sknock") ? 1 : 0;
+            scene.time.advance(readTime);
             return super.get(key, timeout);
         }
 
@@ -145,6 +187,8 @@ final class ContentionTest {
     private final class PausingTime implements TimeSource {
         /** False while the client opens, so that it sends its requests on the caller's thread. */
         private boolean allowsPauses;
+
+        private int pauses;
 
         @Override
         public long nanos() {
@@ -164,6 +208,7 @@ final class ContentionTest {
         @Override
         public boolean await(long atNanos, CompletableFuture<?> done) {
             if (!done.isDone()) {
+                pauses++;
                 scene.time.advance(Duration.ofNanos(Math.max(0, atNanos - nanos())));
             }
             return done.isDone();
