@@ -10,6 +10,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,6 +22,9 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedMethod;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.core.io.InputStreamResource;
+import org.springframework.core.io.Resource;
+import org.springframework.http.HttpEntity;
+import org.springframework.util.MultiValueMap;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.RequestAttribute;
@@ -109,6 +113,21 @@ record BoundParameter(MethodParameter parameter, @Nullable HandlerMethodArgument
         return resolver instanceof ModelAttributeMethodProcessor;
     }
 
+    boolean isMessage() {
+        return resolver instanceof AbstractMessageConverterMethodArgumentResolver;
+    }
+
+    /** Returns the class that a message is deserialized into, or null if it stays text, bytes, a file or a form. */
+    @Nullable
+    Class<?> mappedType() {
+        ResolvableType type = ResolvableType.forMethodParameter(parameter);
+        Class<?> content = (isOneOf(HttpEntity.class, Optional.class) ? type.getGeneric() : type).toClass();
+        boolean raw = MultipartResolutionDelegate.isMultipartArgument(parameter.nestedIfOptional())
+                || Stream.of(String.class, byte[].class, Resource.class, MultiValueMap.class)
+                        .anyMatch(each -> each.isAssignableFrom(content));
+        return raw ? null : content;
+    }
+
     BodyUse bodyUse() {
         if (hasCustomResolver() || isRequest()) {
             return BodyUse.UNKNOWN;
@@ -127,7 +146,7 @@ record BoundParameter(MethodParameter parameter, @Nullable HandlerMethodArgument
                 || (isFormObject() && (attribute == null || attribute.binding()))) {
             return BodyUse.FORM;
         }
-        return resolver instanceof AbstractMessageConverterMethodArgumentResolver ? BodyUse.MESSAGE : BodyUse.NONE;
+        return isMessage() ? BodyUse.MESSAGE : BodyUse.NONE;
     }
 
     private boolean isOneOf(Class<?>... types) {
@@ -143,16 +162,16 @@ record BoundParameter(MethodParameter parameter, @Nullable HandlerMethodArgument
         if (resolver instanceof AbstractNamedValueMethodArgumentResolver) {
             return !parameter.hasParameterAnnotation(RequestAttribute.class)
                     && !parameter.hasParameterAnnotation(SessionAttribute.class)
-                    && !applicationTypes(type).isEmpty();
+                    && !applicationTypes().isEmpty();
         }
         if (isFormObject()) {
-            Set<Class<?>> types = applicationTypes(type);
+            Set<Class<?>> types = applicationTypes();
             // An @InitBinder method may register an editor for the type of a field.
             return (hasInitBinders && types.size() > 1)
                     || types.stream().anyMatch(each -> isEntity(each) || isConverted(each, adapter));
         }
-        return resolver instanceof AbstractMessageConverterMethodArgumentResolver
-                && applicationTypes(type).stream()
+        return isMessage()
+                && applicationTypes().stream()
                         .anyMatch(each -> isEntity(each)
                                 || adapter.getMessageConverters().stream()
                                         .anyMatch(converter -> isCustom(converter) && converter.canRead(each, null)));
@@ -170,11 +189,11 @@ record BoundParameter(MethodParameter parameter, @Nullable HandlerMethodArgument
         return conversions == null || conversions.canConvert(String.class, type);
     }
 
-    /** Returns the application's classes in a type, its type arguments and its fields, except for enums. */
-    private static Set<Class<?>> applicationTypes(ResolvableType root) {
+    /** Returns the application's classes in the type, its type arguments and its fields, except for enums. */
+    Set<Class<?>> applicationTypes() {
         Set<Class<?>> found = new HashSet<>();
         Set<Object> seen = new HashSet<>();
-        List<ResolvableType> open = new ArrayList<>(List.of(root));
+        List<ResolvableType> open = new ArrayList<>(List.of(ResolvableType.forMethodParameter(parameter)));
         while (!open.isEmpty()) {
             ResolvableType next = open.remove(open.size() - 1);
             Class<?> type = next.toClass();

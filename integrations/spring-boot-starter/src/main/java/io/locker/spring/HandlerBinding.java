@@ -81,7 +81,8 @@ final class HandlerBinding {
                 .toList();
         boolean canLoad = !modelMethods.isEmpty()
                 || parameters.stream()
-                        .anyMatch(each -> !replayed.contains(each) && each.canLoad(adapter, !initBinders.isEmpty()));
+                        .anyMatch(each -> !replayed.contains(each) && each.canLoad(adapter, !initBinders.isEmpty()))
+                || new BindingCallbacks(adapter, context, handler).mayRun(parameters, !initBinders.isEmpty());
         needsEarlyLock = canLoad
                 && (replayed.isEmpty() || modelMethods.stream().noneMatch(HandlerBinding::hasOnlySideEffects))
                 && replayed.stream().allMatch(each -> replaying.takeOver(each, adapter));

@@ -188,6 +188,7 @@ class LockedMvcDifferentialTest {
         Body large = new Body("POST", "text/plain", "long!".repeat(400_000), false);
         for (String controller : List.of("/bare/", "/model/")) {
             stall(container, controller + "bodyAndRequest/7;stalled", JSON);
+            stall(container, controller + "validated/7;stalled", JSON);
             stall(container, controller + "signed/7;stalled", JSON);
             stall(container, controller + "body/7;stalled", large);
             stall(container, controller + "body/7;stalled", POSTED_FORM);

@@ -18,6 +18,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.MethodParameter;
 import org.springframework.format.FormatterRegistry;
 import org.springframework.http.HttpEntity;
+import org.springframework.validation.annotation.Validated;
 import org.springframework.web.bind.WebDataBinder;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.InitBinder;
@@ -45,6 +46,7 @@ class WebhookApplication implements WebMvcConfigurer, HandlerMethodArgumentResol
     /** The handlers whose answer must not depend on the lock. */
     static final List<String> HANDLERS = List.of(
             "body",
+            "validated",
             "entity",
             "bodyThenName",
             "nameThenBody",
@@ -76,6 +78,12 @@ class WebhookApplication implements WebMvcConfigurer, HandlerMethodArgumentResol
         @RequestMapping("/body/{id}")
         @Locked("hook/#{#id}")
         public String body(@PathVariable int id, @RequestBody(required = false) String body) {
+            return describe(body);
+        }
+
+        @RequestMapping("/validated/{id}")
+        @Locked("hook/#{#id}")
+        public String validated(@PathVariable int id, @Validated @RequestBody(required = false) String body) {
             return describe(body);
         }
 
