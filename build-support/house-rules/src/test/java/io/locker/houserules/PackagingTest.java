@@ -115,6 +115,18 @@ class PackagingTest {
     }
 
     @Test
+    void theClientsGetAVersionInTheSpellingOfPipAndNpm(@TempDir Path root) {
+        assertThat(run(root, """
+                for version in 1.2.3 2.0 1.2.0-rc1 1.2.0-beta.2 1.2.0-SNAPSHOT; do
+                    "$CHECKOUT/deploy/stage-clients" $version .
+                    python=$(sed -n 's/^Version: //p' python/PKG-INFO)
+                    echo $python $(grep '"version"' node/package.json | cut -d '"' -f 4)
+                done
+                """).lines()).containsExactly("1.2.3 1.2.3", "2.0.0 2.0.0", "1.2.0rc1 1.2.0-rc1", "1.2.0b2 1.2.0-beta.2",
+                "1.2.0.dev0+snapshot 1.2.0-SNAPSHOT");
+    }
+
+    @Test
     void theTarballWorksWhereItIsUnpacked(@TempDir Path root) {
         run(root, UNPACK + " && install -D -t etc/locker opt/locker/share/locker/server.conf");
         run(root, "install -D -m 644 -t etc/systemd/system opt/locker/lib/systemd/system/*");
