@@ -74,6 +74,7 @@
     <guava.version>33.6.0-jre</guava.version>
     <h2.version>2.5.252</h2.version>
     <hsqldb.version>2.7.4</hsqldb.version>
+    <jaybird.version>6.0.3</jaybird.version>
     <!-- The last version for Java 17. -->
     <derby.version>10.16.1.1</derby.version>
     <hikari.version>7.0.2</hikari.version>
@@ -540,6 +541,11 @@
         <groupId>com.h2database</groupId>
         <artifactId>h2</artifactId>
         <version>${h2.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.firebirdsql.jdbc</groupId>
+        <artifactId>jaybird</artifactId>
+        <version>${jaybird.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hsqldb</groupId>

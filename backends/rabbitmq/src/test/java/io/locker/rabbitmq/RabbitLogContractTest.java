@@ -9,7 +9,10 @@ final class RabbitLogContractTest extends LogContract {
 
     @Override
     protected LogSubject newSubject() {
-        RabbitTestStream testStream = RabbitTestStream.shared();
+        return subjectOn(RabbitTestStream.shared());
+    }
+
+    static LogSubject subjectOn(RabbitTestStream testStream) {
         return new LogSubject() {
             private final List<LogBackend> opened = new ArrayList<>();
 

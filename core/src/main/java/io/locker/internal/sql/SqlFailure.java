@@ -59,6 +59,10 @@ public enum SqlFailure {
 
     public static SqlFailure of(SQLException e) {
         String code = code(e);
+        // Firebird 3 has no code for a row that was deleted during an update, so it sends the one for free text.
+        if (code.equals("HY000/335544382") && String.valueOf(e.getMessage()).contains("cannot update erased record")) {
+            return CONFLICT;
+        }
         SqlFailure kind = Arrays.stream(values())
                 .filter(each -> each.codes.matcher(code).matches())
                 .findFirst()

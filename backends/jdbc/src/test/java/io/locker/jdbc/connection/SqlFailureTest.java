@@ -62,6 +62,12 @@ final class SqlFailureTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"cannot update erased record, CONFLICT", "another text, OTHER"})
+    void firebirdReportsAConcurrentDeletionOnlyByItsText(String text, SqlFailure kind) {
+        assertThat(SqlFailure.of(new SQLException(text, "HY000", 335544382))).isEqualTo(kind);
+    }
+
+    @ParameterizedTest
     @CsvSource({"S0001, 4060", "08006, 12514", "66000, 12514", "66000, 12505"})
     void anUnknownDatabaseIsAnOutageOnlyIfItWasKnown(String state, int code) {
         SqlErrors errors = new SqlErrors("test", "");

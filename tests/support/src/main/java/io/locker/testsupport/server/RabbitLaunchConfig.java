@@ -80,10 +80,10 @@ public record RabbitLaunchConfig(List<String> settings, List<String> variables) 
         return List.of("/usr/lib/rabbitmq/bin/rabbitmq-server", "rabbitmq-server");
     }
 
-    /** Returns a command that prints the version from the directory name, because the program has no version option. */
+    /** Returns a command that prints the version from the name of a plugin, because the program has no such option. */
     @Override
     public List<String> version(Path program) {
-        return List.of("readlink", "-f", program.toString());
+        return List.of("sh", "-c", "cd \"$(dirname \"$(readlink -f \"$0\")\")/../plugins\" && echo rabbit-*", program.toString());
     }
 
     @Override
