@@ -122,8 +122,13 @@ class PackagingTest {
                     python=$(sed -n 's/^Version: //p' python/PKG-INFO)
                     echo $python $(grep '"version"' node/package.json | cut -d '"' -f 4)
                 done
-                """).lines()).containsExactly("1.2.3 1.2.3", "2.0.0 2.0.0", "1.2.0rc1 1.2.0-rc1", "1.2.0b2 1.2.0-beta.2",
-                "1.2.0.dev0+snapshot 1.2.0-SNAPSHOT");
+                """).lines())
+                .containsExactly(
+                        "1.2.3 1.2.3",
+                        "2.0.0 2.0.0",
+                        "1.2.0rc1 1.2.0-rc1",
+                        "1.2.0b2 1.2.0-beta.2",
+                        "1.2.0.dev0+snapshot 1.2.0-SNAPSHOT");
     }
 
     @Test

@@ -114,7 +114,8 @@ final class BindingCallbacks {
     /** Returns whether the application may add constraints or their validators without annotations. */
     private boolean hasConstraintMappings() {
         return Stream.of("validation.xml", "services/jakarta.validation.ConstraintValidator")
-                        .anyMatch(file -> context.getResource("classpath:META-INF/" + file).exists())
+                        .anyMatch(file -> context.getResource("classpath:META-INF/" + file)
+                                .exists())
                 || beanTypes()
                         .flatMap(DeclaredAnnotations::hierarchy)
                         .anyMatch(type -> type.getName().endsWith(".ValidationConfigurationCustomizer"));
@@ -123,7 +124,8 @@ final class BindingCallbacks {
     private boolean hasBodyAdvice() {
         return ControllerAdviceBean.findAnnotatedBeans(context).stream()
                 .filter(advice -> advice.isApplicableToBeanType(handler.getBeanType()))
-                .anyMatch(advice -> RequestBodyAdvice.class.isAssignableFrom(Objects.requireNonNull(advice.getBeanType())));
+                .anyMatch(advice ->
+                        RequestBodyAdvice.class.isAssignableFrom(Objects.requireNonNull(advice.getBeanType())));
     }
 
     private boolean hasDeserializer(BoundParameter body) {
@@ -143,7 +145,8 @@ final class BindingCallbacks {
         Object config = get(mapper, version2 ? "getDeserializationConfig" : "deserializationConfig");
         Stream<?> moduleIds = version2
                 ? ((Collection<?>) get(mapper, "getRegisteredModuleIds")).stream()
-                : ((Collection<?>) get(mapper, "registeredModules")).stream().map(each -> get(each, "getRegistrationId"));
+                : ((Collection<?>) get(mapper, "registeredModules"))
+                        .stream().map(each -> get(each, "getRegistrationId"));
         return moduleIds.anyMatch(id -> !STANDARD_MODULE.matcher(id.toString()).matches())
                 || call(config, "getProblemHandlers") != null
                 || types.stream()
@@ -169,7 +172,9 @@ final class BindingCallbacks {
 
     private static @Nullable Object call(Object target, String name, Object... arguments) {
         Method method = ClassUtils.getMethod(
-                target.getClass(), name, Stream.of(arguments).map(Object::getClass).toArray(Class<?>[]::new));
+                target.getClass(),
+                name,
+                Stream.of(arguments).map(Object::getClass).toArray(Class<?>[]::new));
         return ReflectionUtils.invokeMethod(method, target, arguments);
     }
 }

@@ -50,7 +50,8 @@ import org.springframework.web.servlet.support.RequestContextUtils;
 @Tag("ci")
 class LockedMvcCallbacksTest {
     private static final String ORDER = "{\"item\": \"pen\"}";
-    private static final Validator VALIDATOR = Validator.forInstanceOf(Order.class, (order, errors) -> note("validator"));
+    private static final Validator VALIDATOR =
+            Validator.forInstanceOf(Order.class, (order, errors) -> note("validator"));
 
     @AutoClose
     private final AnnotationConfigWebApplicationContext context = new AnnotationConfigWebApplicationContext();
@@ -72,7 +73,8 @@ class LockedMvcCallbacksTest {
 
     public record Cart(List<@InStock Order> orders) {}
 
-    public record Line(@JsonDeserialize(converter = Lookup.class) String item) {}
+    public record Line(
+            @JsonDeserialize(converter = Lookup.class) String item) {}
 
     interface OrderMixIn {
         @JsonDeserialize(converter = Lookup.class)
@@ -173,7 +175,10 @@ class LockedMvcCallbacksTest {
         request.setParameter("item", "pen");
         request.setContentType("application/json");
         request.setContent(json.getBytes(StandardCharsets.UTF_8));
-        var result = MockMvcBuilders.webAppContextSetup(context).build().perform(servlet -> request).andReturn();
+        var result = MockMvcBuilders.webAppContextSetup(context)
+                .build()
+                .perform(servlet -> request)
+                .andReturn();
         assertThat(result.getResolvedException()).isNull();
         assertThat(context.getBean(TestLocker.class).isLocked("stock")).isFalse();
         return (Boolean) Objects.requireNonNull(request.getAttribute(step));
@@ -223,13 +228,16 @@ class LockedMvcCallbacksTest {
     @Test
     void aDeserializerInAModuleRunsUnderTheLock() throws Exception {
         start();
-        context.getBean(Web.class).mapper.registerModule(new SimpleModule().addDeserializer(Order.class,
-                new StdDelegatingDeserializer<>(new StdConverter<String, Order>() {
-                    @Override
-                    public Order convert(String item) {
-                        return new Order(new Lookup().convert(item), "");
-                    }
-                })));
+        context.getBean(Web.class)
+                .mapper
+                .registerModule(new SimpleModule()
+                        .addDeserializer(
+                                Order.class, new StdDelegatingDeserializer<>(new StdConverter<String, Order>() {
+                                    @Override
+                                    public Order convert(String item) {
+                                        return new Order(new Lookup().convert(item), "");
+                                    }
+                                })));
         assertThat(isLockedIn("deserializer", "/body", "\"pen\"")).isTrue();
         assertThat(isLockedIn("constructor", "/validForm", "")).isFalse();
     }

@@ -83,7 +83,11 @@ public record RabbitLaunchConfig(List<String> settings, List<String> variables) 
     /** Returns a command that prints the version from the name of a plugin, because the program has no such option. */
     @Override
     public List<String> version(Path program) {
-        return List.of("sh", "-c", "cd \"$(dirname \"$(readlink -f \"$0\")\")/../plugins\" && echo rabbit-*", program.toString());
+        return List.of(
+                "sh",
+                "-c",
+                "cd \"$(dirname \"$(readlink -f \"$0\")\")/../plugins\" && echo rabbit-*",
+                program.toString());
     }
 
     @Override

@@ -16,19 +16,24 @@ public record ServerVersion(String name, String program, ServerLaunchConfig conf
     private static final String HOME = "/opt/locker-test/";
 
     /** PostgreSQL 18. */
-    public static final ServerVersion POSTGRESQL_18 = new ServerVersion("postgresql18", "bin/postgres", PostgresLaunchConfig.PLAIN);
+    public static final ServerVersion POSTGRESQL_18 =
+            new ServerVersion("postgresql18", "bin/postgres", PostgresLaunchConfig.PLAIN);
 
     /** Redis 8. */
-    public static final ServerVersion REDIS_8 = new ServerVersion("redis8", "bin/redis-server", RedisLaunchConfig.PLAIN);
+    public static final ServerVersion REDIS_8 =
+            new ServerVersion("redis8", "bin/redis-server", RedisLaunchConfig.PLAIN);
 
     /** Valkey 9. */
-    public static final ServerVersion VALKEY_9 = new ServerVersion("valkey9", "bin/valkey-server", RedisLaunchConfig.PLAIN);
+    public static final ServerVersion VALKEY_9 =
+            new ServerVersion("valkey9", "bin/valkey-server", RedisLaunchConfig.PLAIN);
 
     /** MongoDB 6, as a replica set with one member. */
     public static final ServerVersion MONGODB_6 = new ServerVersion("mongodb6", "bin/mongod", MongoLaunchConfig.PLAIN);
 
     /** RabbitMQ 4, on the Erlang that is installed with it. */
-    public static final ServerVersion RABBITMQ_4 = new ServerVersion("rabbitmq4", "lib/rabbitmq/sbin/rabbitmq-server",
+    public static final ServerVersion RABBITMQ_4 = new ServerVersion(
+            "rabbitmq4",
+            "lib/rabbitmq/sbin/rabbitmq-server",
             RabbitLaunchConfig.PLAIN.withVariables("PATH=" + HOME + "rabbitmq4/bin:" + System.getenv("PATH")));
 
     @Override
