@@ -34,7 +34,7 @@ final class BindingCallbacks {
     private static final Pattern STANDARD_VALIDATOR =
             Pattern.compile("org\\.springframework\\.(validation\\.beanvalidation\\..*|.*\\$NoOpValidator)");
     private static final Pattern STANDARD_MODULE = Pattern.compile(
-            "(jackson-(datatype|module)-|com\\.fasterxml\\.|tools\\.jackson\\.|org\\.springframework\\.|Spring Data ).*");
+            "(jackson-(datatype|module)-|(com\\.fasterxml|tools\\.jackson|org\\.springframework)\\.|Spring Data ).*");
 
     /** The standard annotations through which validation reaches the application's code. */
     private static final Set<String> VALIDATION_HOOKS =
