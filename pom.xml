@@ -85,7 +85,6 @@
     <jctools.version>4.0.5</jctools.version>
     <jackson.version>2.22.4</jackson.version>
     <jedis.version>8.0.2</jedis.version>
-    <jmh.version>1.37</jmh.version>
     <jraft.version>1.4.1</jraft.version>
     <json-schema.version>1.5.9</json-schema.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -623,11 +622,6 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
       </dependency>
       <dependency>
         <groupId>org.webjars.npm</groupId>
