@@ -35,11 +35,16 @@ final class BackgroundTask {
 
     /** Schedules a run, unless one is already scheduled. */
     void schedule(long delayNanos) {
+        scheduleAt(time.nanos() + delayNanos);
+    }
+
+    /** Schedules a run for a moment on the clock, unless one is already scheduled. */
+    void scheduleAt(long moment) {
         mutex.lock();
         try {
             if (!requested) {
                 requested = true;
-                requestedAt = time.nanos() + delayNanos;
+                requestedAt = moment;
                 startTimer();
             }
         } finally {

@@ -78,9 +78,9 @@ final class Knock {
         if (changesInProgress.get() > 0) {
             return;
         }
-        long left = abandonedAt - client.time().nanos();
-        if (left > 0) {
-            removal.schedule(left);
+        long due = abandonedAt;
+        if (due - client.time().nanos() > 0) {
+            removal.scheduleAt(due);
         } else {
             remove(client.newDeadline());
         }

@@ -46,12 +46,20 @@ final class ContentionTest {
         assertThat(hasKnock()).isTrue();
     }
 
+    /** The clean-up runs on a thread of its own, which may set a timer that is already due. */
+    private void awaitEndOfKnock() {
+        Await.until("the knock is gone", () -> {
+            scene.time.advance(Duration.ZERO);
+            return !hasKnock();
+        });
+    }
+
     @Test
     void aKnockEndsIfARefusedSwapIsNotRepeated() {
         knock();
         scene.time.advance(A_MOMENT);
 
-        Await.until("the knock is gone", () -> !hasKnock());
+        awaitEndOfKnock();
     }
 
     @Test
@@ -65,7 +73,7 @@ final class ContentionTest {
                 .hasMessage("Refused.");
         scene.time.advance(A_MOMENT);
 
-        Await.until("the knock is gone", () -> !hasKnock());
+        awaitEndOfKnock();
     }
 
     @Test
