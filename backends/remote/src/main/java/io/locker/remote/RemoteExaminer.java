@@ -124,7 +124,7 @@ final class RemoteExaminer {
                         "The node keeps its data in memory, and loses it when the machine restarts." + fields,
                         Guarantee.DURABLE,
                         "Run locker cluster backup. Restore a single node on a local disk; in a larger cluster, restart"
-                                + " one node at a time with an empty directory there.");
+                                + " one node at a time with an empty directory on a local disk.");
             case SHARED, UNKNOWN ->
                 checkup.notChecked(
                         Check.DURABILITY,
