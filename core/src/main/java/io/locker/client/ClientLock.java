@@ -16,9 +16,12 @@ import io.locker.hold.AcquireOptionValidation;
 import io.locker.hold.AcquiredHold;
 import io.locker.hold.ClaimWaits;
 import io.locker.hold.UnicodeValidation;
+import io.locker.internal.holding.LossCheck;
 import io.locker.protocol.LockOperation;
+import io.locker.spi.TimeSource;
 import io.locker.statemachine.Demand;
 import io.locker.views.JucLock;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +41,8 @@ final class ClientLock implements DistributedLock {
             BlockingAcquirer blocking,
             ClientBackend backend,
             HoldBreaker breaker,
-            ClientThreads threads) {}
+            ClientThreads threads,
+            TimeSource time) {}
 
     ClientLock(Services services, LockName name, LockMode mode) {
         this.services = services;
@@ -95,20 +99,36 @@ final class ClientLock implements DistributedLock {
     public <R> R call(AcquireOptions options, Body<R> body) throws Exception {
         Objects.requireNonNull(options, "options");
         Objects.requireNonNull(body, "body");
-        try (AcquiredHold hold = acquire(options)) {
-            R result;
-            try {
-                result = body.run(hold);
-            } catch (Exception e) {
-                Loss loss = e instanceof LockException ? null : lossOf(hold);
-                throw loss == null ? e : new LockLostException(loss, null, e);
+        AcquiredHold hold = acquire(options);
+        R result;
+        try {
+            result = body.run(hold);
+        } catch (Throwable e) {
+            Loss loss = releaseAndFindLoss(hold);
+            if (loss == null || e instanceof LockException || e instanceof Error) {
+                throw e;
             }
-            Loss loss = lossOf(hold);
-            if (loss != null) {
-                throw new LockLostException(loss, result, null);
-            }
-            return result;
+            throw new LockLostException(loss, null, e);
         }
+        Loss loss = releaseAndFindLoss(hold);
+        if (loss != null) {
+            throw new LockLostException(loss, result, null);
+        }
+        return result;
+    }
+
+    /** Returns the loss that may have hit the body, even if only the release discovers it; null if there is none. */
+    private @Nullable Loss releaseAndFindLoss(AcquiredHold hold) {
+        long endedAt = services.time.nanos();
+        Duration remaining = hold.remaining();
+        Loss known = lossOf(hold);
+        hold.close();
+        if (known != null || remaining.isZero()) {
+            return known;
+        }
+        Loss late = lossOf(hold);
+        long since = services.time.nanos() - endedAt;
+        return late != null && LossCheck.mayHaveHitTheWork(late, remaining, since) ? late : null;
     }
 
     /** A body that has released its hold has not lost it. */

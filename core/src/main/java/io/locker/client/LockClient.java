@@ -130,7 +130,8 @@ public final class LockClient implements AutoCloseable {
                 keptLocks.isEnabled() ? new KeepingAcquirer(context, acquirer, reporter, keptLocks) : acquirer,
                 backend,
                 new HoldBreaker(context, backend, acquirer),
-                context.threads());
+                context.threads(),
+                context.time());
         ClaimWaits.register(sessions);
     }
 

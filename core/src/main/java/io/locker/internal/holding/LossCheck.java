@@ -23,15 +23,20 @@ public final class LossCheck {
 
     /** A hold at the end of the work. */
     private record Snapshot(Hold hold, long takenAt, Duration remaining) {
-        boolean mayHaveHitTheWork(Loss loss) {
-            return remaining.isZero()
-                    || switch (loss.reason()) {
-                        case BROKEN -> true;
-                        // Before the deadline only the store can have ended the hold, and it does not say when.
-                        case EXPIRED -> TimeSource.system().nanos() - takenAt < remaining.toNanos();
-                        case BACKEND_DOWN, PAUSED, CLOSED -> false;
-                    };
+        boolean wasHitBy(Loss loss) {
+            return mayHaveHitTheWork(loss, remaining, TimeSource.system().nanos() - takenAt);
         }
+    }
+
+    /** Judges a loss by the time that its hold had left at the end of the work, and the nanoseconds since then. */
+    public static boolean mayHaveHitTheWork(Loss loss, Duration remaining, long nanosSince) {
+        return remaining.isZero()
+                || switch (loss.reason()) {
+                    case BROKEN -> true;
+                    // Before the deadline only the store can have ended the hold, and it does not say when.
+                    case EXPIRED -> nanosSince < remaining.toNanos();
+                    case BACKEND_DOWN, PAUSED, CLOSED -> false;
+                };
     }
 
     /** Notes the state of the holds; call it before releasing them. */
@@ -47,7 +52,7 @@ public final class LossCheck {
             return Optional.of(failure);
         }
         return snapshots.stream()
-                .flatMap(end -> lossOf(end.hold()).filter(end::mayHaveHitTheWork).stream())
+                .flatMap(end -> lossOf(end.hold()).filter(end::wasHitBy).stream())
                 .<Throwable>map(loss -> new LockLostException(loss, result, failure))
                 .findFirst()
                 .or(() -> Optional.ofNullable(failure));
