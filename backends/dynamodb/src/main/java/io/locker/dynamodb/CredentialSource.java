@@ -134,8 +134,9 @@ record CredentialSource(String name, boolean isService, Supplier<AwsCredentialsP
                     .build()
                     .getRegion();
         } catch (SdkClientException none) {
-            // The address of an emulator may have a region such as "local".
-            return ofAddress.matches(".+-.+-[0-9]+") ? Region.of(ofAddress) : Region.AWS_GLOBAL;
+            // A firewall may allow only the global endpoint, but that does not serve AWS's other partitions.
+            boolean isOtherPartition = ofAddress.matches("(cn|us-gov|eusc|[a-z]+-iso[a-z]?)-.+");
+            return isOtherPartition ? Region.of(ofAddress) : Region.AWS_GLOBAL;
         }
     }
 }

@@ -277,7 +277,7 @@ final class DynamoDbIdentityTest {
     }
 
     /** The SDK's own client would now ask the global endpoint, so the mock is also the proxy for all other hosts. */
-    private void openWithoutARegionOfTheProcess() {
+    private void openWithoutARegionOfTheProcess(String region) {
         assumeTrue(System.getenv("AWS_REGION") == null);
         System.clearProperty("aws.region");
         for (String scheme : List.of("http", "https")) {
@@ -285,18 +285,19 @@ final class DynamoDbIdentityTest {
             properties.set(scheme + ".proxyPort", sts.port());
         }
         properties.set("http.nonProxyHosts", "127.0.0.1");
-        String address = "dynamodb://locks?region=eu-west-3&endpoint=http://127.0.0.1:" + server.port();
+        String address = "dynamodb://locks?region=" + region + "&endpoint=http://127.0.0.1:" + server.port();
         DynamoDbStore.open(DynamoDbTestStore.request(address, SOON)).close();
     }
 
     @ParameterizedTest
     @CsvSource({
-        "source_profile=key, '', OWN/.*/eu-west-3",
-        "source_profile=key, region=eu-north-1, OWN/.*/eu-north-1",
-        "source_profile=pod, '', POD/.*/eu-west-3",
-        "credential_source=EcsContainer, '', CONTAINER/.*/eu-west-3"
+        "eu-west-3, source_profile=key, '', OWN/.*/aws-global",
+        "eu-west-3, source_profile=key, region=eu-north-1, OWN/.*/eu-north-1",
+        "cn-north-1, source_profile=key, '', OWN/.*/cn-north-1",
+        "us-gov-west-1, source_profile=pod, '', POD/.*/us-gov-west-1",
+        "cn-north-1, credential_source=EcsContainer, '', CONTAINER/.*/cn-north-1"
     })
-    void aRoleIsAssumedInTheAddressesRegionByDefault(String source, String more, String scope) throws IOException {
+    void aRoleNeedsNoRegionOfTheProcess(String region, String source, String more, String scope) throws IOException {
         Files.writeString(folder.resolve("config"), """
                 \ufeff[default]
                 role_arn=job
@@ -316,7 +317,7 @@ final class DynamoDbIdentityTest {
                         : role("POD"))
                 .handle(call));
 
-        openWithoutARegionOfTheProcess();
+        openWithoutARegionOfTheProcess(region);
 
         assertThat(signers("DescribeTable")).containsExactly("JOB");
         assertThat(sts.requests("")).last().satisfies(request -> {
@@ -330,7 +331,7 @@ final class DynamoDbIdentityTest {
         useWebIdentity();
         sts.next(role("POD"));
 
-        openWithoutARegionOfTheProcess();
+        openWithoutARegionOfTheProcess("eu-west-3");
 
         assertThat(signers("DescribeTable")).containsExactly("POD");
     }
