@@ -13,6 +13,9 @@ import io.locker.hold.LockFailureTranslator;
 import io.locker.internal.failure.ClassLoadingMeter;
 import io.locker.internal.failure.ColdStart;
 import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.failure.SlowOpenings;
+import io.locker.internal.failure.WarmBackends;
+import io.locker.spi.Backend;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collections;
@@ -28,6 +31,8 @@ final class ClientBackend {
     private final ClientContext client;
     private final PartitionRouter router;
     private final SessionPool sessions;
+    private final Class<?> type;
+    private final boolean openedSlowly;
     private final LongAdder answers = new LongAdder();
     private final LogThrottle throttle = new LogThrottle();
     private volatile boolean reached;
@@ -35,10 +40,12 @@ final class ClientBackend {
     /** Null once an acquire has run its course, and so has loaded the classes that requests need. */
     private volatile @Nullable ClassLoadingMeter coldMeter;
 
-    ClientBackend(ClientContext client, PartitionRouter router, SessionPool sessions, boolean openedSlowly) {
+    ClientBackend(ClientContext client, PartitionRouter router, SessionPool sessions, Backend opened) {
         this.client = client;
         this.router = router;
         this.sessions = sessions;
+        type = opened.getClass();
+        openedSlowly = SlowOpenings.contains(opened);
         ClassLoadingMeter meter = ClassLoadingMeter.on(client.time());
         if (meter != null && openedSlowly) {
             meter.markSlow();
@@ -49,19 +56,28 @@ final class ClientBackend {
     /** Begins to watch an acquire, whose session must also open within its lease; null if the client is warm. */
     @Nullable
     ColdStart watchColdStart(AcquireOptions options) {
-        ClassLoadingMeter meter = coldMeter;
+        ClassLoadingMeter meter = meterIfCold();
         return meter == null
                 ? null
                 : new ColdStart(meter, Collections.min(List.of(client.requestTimeout(), client.leaseOf(options))));
     }
 
     void markWarm() {
+        WarmBackends.add(client.time(), type);
         coldMeter = null;
+    }
+
+    /** A slow opening shows that the client needs further classes, such as those of TLS or of another driver. */
+    private @Nullable ClassLoadingMeter meterIfCold() {
+        if (coldMeter != null && !openedSlowly && WarmBackends.contains(client.time(), type)) {
+            coldMeter = null;
+        }
+        return coldMeter;
     }
 
     /** Makes a call that is safe to repeat, and repeats it if a {@linkplain ColdStart cold start} makes it fail. */
     <T> T repeatIfCold(Supplier<T> call) {
-        return ColdStart.call(coldMeter, client.requestTimeout(), () -> {
+        return ColdStart.call(meterIfCold(), client.requestTimeout(), () -> {
             client.requireOpen();
             return call.get();
         });

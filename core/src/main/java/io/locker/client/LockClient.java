@@ -29,7 +29,6 @@ import io.locker.hold.HoldContext;
 import io.locker.hold.LocalDeadlockDetector;
 import io.locker.hold.LockFailureTranslator;
 import io.locker.hold.UnicodeValidation;
-import io.locker.internal.failure.SlowOpenings;
 import io.locker.jobs.JobBacklog;
 import io.locker.jobs.LockJob;
 import io.locker.merging.MergePointRegistry;
@@ -104,7 +103,7 @@ public final class LockClient implements AutoCloseable {
         jobBacklog = new JobBacklog(context.time(), context.threads().workers());
         sessions = new SessionPool(context);
         router = routing.apply(context);
-        backend = new ClientBackend(context, router, sessions, SlowOpenings.contains(opened));
+        backend = new ClientBackend(context, router, sessions, opened);
         quietPollInterval =
                 opened instanceof StoreBackend store ? store.profile().quietPollInterval() : Duration.ZERO;
         keptLocks = new KeptLockSelector(context, settings.keepsLocks());

@@ -27,6 +27,7 @@ import io.locker.testkit.Await;
 import io.locker.testkit.memory.InterceptedBackend.Kind;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -88,25 +89,54 @@ final class ColdStartTest {
         @CsvSource({"2, 1", "20, 3"})
         void aSlowOpeningGivesTheClientSpareAttempts(int openingSeconds, int expected) {
             StartingJvm jvm = new StartingJvm(time, ofSeconds(openingSeconds));
+
+            assertThat(attemptsOfNewClient(jvm, Duration.ofMinutes(1))).isEqualTo(expected);
+        }
+
+        /** Other threads of the program keep loading classes, but those of the backend are loaded already. */
+        @ParameterizedTest
+        @CsvSource({"true, 0, 1", "false, 0, 60", "true, 20, 60"})
+        void aLaterClientIsColdOnlyWithAnotherBackendOrASlowOpening(boolean same, int openingSeconds, int expected) {
+            StartingJvm jvm = new StartingJvm(time, FOR_EVER);
+            OpenRequest request = new OpenRequest(BackendUri.parse("memory:"), TIMEOUT, jvm);
+            Backend first = same ? silentOnNames(request, new AtomicInteger()) : memory(request);
+            try (Locker client = Locker.using(first, LockerOptions.defaults().withTime(jvm))) {
+                client.lock(UUID.randomUUID().toString())
+                        .tryAcquire()
+                        .orElseThrow()
+                        .close();
+            }
+
+            assertThat(attemptsOfNewClient(jvm, ofSeconds(openingSeconds))).isEqualTo(expected);
+        }
+
+        private int attemptsOfNewClient(StartingJvm jvm, Duration opening) {
             AtomicInteger attempts = new AtomicInteger();
             Backend opened = ColdStart.open(new OpenRequest(BackendUri.parse("memory:"), TIMEOUT, jvm), request -> {
-                time.advance(Duration.ofMinutes(1));
-                Backend store = new MemoryBackendProvider().open(request);
-                return (Backend) Proxy.newProxyInstance(
-                        getClass().getClassLoader(), new Class<?>[] {StoreBackend.class}, (self, method, arguments) -> {
-                            if (!method.getName().equals("names")) {
-                                return method.invoke(store, arguments);
-                            }
-                            attempts.incrementAndGet();
-                            time.advance(TIMEOUT);
-                            throw silence();
-                        });
+                time.advance(opening);
+                return silentOnNames(request, attempts);
             });
-
             try (Locker client = Locker.using(opened, LockerOptions.defaults().withTime(jvm))) {
                 assertThatThrownBy(() -> client.names("", "", 1)).isInstanceOf(BackendUnavailableException.class);
-                assertThat(attempts).hasValue(expected);
             }
+            return attempts.get();
+        }
+
+        private Backend memory(OpenRequest request) {
+            return new MemoryBackendProvider().open(request);
+        }
+
+        private Backend silentOnNames(OpenRequest request, AtomicInteger attempts) {
+            Backend store = memory(request);
+            return (Backend) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {StoreBackend.class}, (self, method, arguments) -> {
+                        if (!method.getName().equals("names")) {
+                            return method.invoke(store, arguments);
+                        }
+                        attempts.incrementAndGet();
+                        time.advance(TIMEOUT);
+                        throw silence();
+                    });
         }
 
         @Test
