@@ -32,6 +32,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LockedJobProcessesTest {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
 
+    /** The seconds between the fastest and the slowest clock. */
+    private static final int SKEW = 4;
+
     private final List<TestProcess> instances = new ArrayList<>();
 
     @AfterEach
@@ -64,12 +67,24 @@ class LockedJobProcessesTest {
     private void checkHundredTicks() {
         awaitEverywhere(1);
         long first = Collections.max(printed("tick")) + 1;
-        awaitEverywhere(first + 100);
+        long end = first;
+        List<Long> due = List.of();
+        while (due.size() < 100) {
+            end += 100 - due.size();
+            awaitEverywhere(end + SKEW);
+            due = ticksWithoutLateCall(first, end);
+        }
 
-        assertThat(printed("ran"))
-                .filteredOn(tick -> tick >= first && tick < first + 100)
-                .containsExactlyInAnyOrderElementsOf(
-                        LongStream.range(first, first + 100).boxed().toList());
+        assertThat(printed("ran")).doesNotHaveDuplicates().containsAll(due);
+    }
+
+    /** A tick expires at the next one, so a machine on which a call takes a second may miss it. */
+    private List<Long> ticksWithoutLateCall(long first, long end) {
+        List<Long> late = printed("late");
+        return LongStream.range(first, end)
+                .filter(tick -> late.stream().allMatch(other -> Math.abs(other - tick) > SKEW))
+                .boxed()
+                .toList();
     }
 
     private void checkKilledRun(DistributedJob job) {

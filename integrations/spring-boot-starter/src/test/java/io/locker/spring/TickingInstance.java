@@ -1,5 +1,6 @@
 package io.locker.spring;
 
+import java.util.stream.LongStream;
 import io.locker.spring.boot.LockerAutoConfiguration;
 import io.locker.testkit.Await;
 import java.io.BufferedReader;
@@ -25,7 +26,8 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /**
  * An application whose job takes 5 ms and is due every second. It prints {@code tick N} after each call of the
- * scheduler, and {@code ran N} at the start of each run. After a line of input, its next run hangs.
+ * scheduler, and {@code ran N} at the start of each run. If a call leaves no time for another attempt, it prints
+ * {@code late N} for its tick and those that have passed since. After a line of input, its next run hangs.
  */
 @EnableScheduling
 @ImportAutoConfiguration(LockerAutoConfiguration.class)
@@ -67,9 +69,11 @@ class TickingInstance {
             return super.schedule(() -> call(attempt, offered.getEpochSecond()), start);
         }
 
-        private static void call(Runnable task, long number) {
+        private void call(Runnable task, long number) {
             tick = number;
             task.run();
+            long reached = getClock().instant().plusMillis(100).getEpochSecond();
+            LongStream.range(number, reached).forEach(expired -> System.out.println("late " + expired));
         }
     }
 

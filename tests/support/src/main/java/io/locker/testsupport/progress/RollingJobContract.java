@@ -1,5 +1,6 @@
 package io.locker.testsupport.progress;
 
+import io.locker.api.JobState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
@@ -98,7 +99,19 @@ public abstract class RollingJobContract {
         stop.run();
         awaitTime(tick, until);
         start.run();
+        if (from > 0) {
+            awaitRecordOfEnd(tick);
+        }
         awaitSuccess(tick);
+    }
+
+    /** A run that ends during an outage may release its lock before its record arrives. */
+    private void awaitRecordOfEnd(long tick) {
+        awaitPrinted("ended", tick);
+        try (Locker observer = Locker.open(address)) {
+            DistributedJob job = observer.job("report");
+            Await.until("the end is recorded", () -> job.inspect().state() == JobState.SUCCEEDED);
+        }
     }
 
     private void replaceRunningInstance() {
