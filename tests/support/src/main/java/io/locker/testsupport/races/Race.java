@@ -42,6 +42,7 @@ final class Race {
     private final SplittableRandom variants;
     private final long startedAt;
     private final boolean holdsUntilEnding;
+    private final boolean listensForLoss;
     private final List<Thread> subjectThreads = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final Queue<Runnable> cancellations = new ConcurrentLinkedQueue<>();
@@ -61,6 +62,7 @@ final class Race {
         ending = scenario.ending;
         variants = new SplittableRandom(seed);
         holdsUntilEnding = variants.nextBoolean();
+        listensForLoss = variants.nextBoolean();
         startedAt = clock.nanos();
         backend = scenario.backend.start(clock);
         LockerOptions options = LockerOptions.defaults()
@@ -107,6 +109,9 @@ final class Race {
         try (hold) {
             onCancel(hold::close);
             checker.granted(hold);
+            if (listensForLoss) {
+                checker.listenForLoss(hold);
+            }
             if (holdsUntilEnding) {
                 awaitEnding();
                 checker.awaitEndUnlessGranted(

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +23,19 @@ import org.jspecify.annotations.Nullable;
 final class RaceChecker {
     private final AtomicReference<@Nullable Throwable> fault = new AtomicReference<>();
     private final Queue<Hold> all = new ConcurrentLinkedQueue<>();
+    private final Queue<Listener> listeners = new ConcurrentLinkedQueue<>();
     private final List<Sighting> sightings = new ArrayList<>();
     private boolean breakBegan;
 
     /** A hold that was seen to be valid, and the mode on which its holder relies. */
     private record Sighting(Hold hold, LockMode mode, boolean beforeBreak) {}
+
+    /** The future that a holder got from {@link Hold#lost} during the race. */
+    private record Listener(Hold hold, CompletableFuture<?> lost) {}
+
+    void listenForLoss(Hold hold) {
+        listeners.add(new Listener(hold, hold.lost()));
+    }
 
     void report(Throwable failure) {
         fault.compareAndSet(null, failure);
@@ -92,6 +101,7 @@ final class RaceChecker {
                 hold.lost().join();
             }
         }
+        listeners.stream().filter(one -> isLost(one.hold)).forEach(one -> one.lost.join());
     }
 
     private static boolean isLost(Hold hold) {

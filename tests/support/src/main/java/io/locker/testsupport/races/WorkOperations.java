@@ -31,8 +31,12 @@ final class WorkOperations {
     void election() {
         Election election = race.subject.election(Race.NAME);
         boolean hasBody = race.choose();
+        boolean leavesAtOnce = race.choose();
         race.subjectDoes(() -> {
             try (Candidate candidate = hasBody ? election.join("subject", this::lead) : election.join("subject")) {
+                if (leavesAtOnce) {
+                    return;
+                }
                 race.onCancel(candidate::close);
                 Optional<Leadership> leadership = candidate.awaitLeadership(Race.WAIT_LIMIT);
                 if (!hasBody) {
@@ -89,7 +93,11 @@ final class WorkOperations {
         MergePoint<String, String> point = echo(race.subject);
         race.subjectDoes(() -> requireResult(point.submit("a", Race.WAIT_LIMIT), "a"));
         race.subjectDoes(() -> requireResult(await(point.submitAsync("b")), "b"));
-        race.rivalDoes(() -> requireResult(echo(race.rival).submit("c"), "c"));
+        race.rivalDoes(() -> {
+            MergePoint<String, String> rivalPoint = echo(race.rival);
+            requireResult(rivalPoint.submit("c"), "c");
+            requireResult(rivalPoint.submit("d"), "d"); // while the worker of the first operation stops
+        });
     }
 
     private MergePoint<String, String> echo(Locker client) {
