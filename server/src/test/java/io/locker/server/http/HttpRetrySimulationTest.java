@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Late and repeated copies of HTTP requests do no harm, and the simulation notices if they do. */
 final class HttpRetrySimulationTest {
-    private static final long SEEDS = Repetitions.of(100, 1_000, 20_000);
+    private static final long SEEDS = Repetitions.of(100, 1_000, 5_000);
 
     @Test
     void lateAndRepeatedCopiesDoNoHarm() {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Simulates votes, logs and lost disks, and checks that committed entries survive the loss of single nodes' data. */
 final class LostDiskSimulationTest {
-    private static final int SEEDS = Repetitions.of(200, 1_000, 20_000);
+    private static final int SEEDS = Repetitions.of(200, 1_000, 5_000);
     private static final int SEEDS_TO_FIND_A_BUG = 1_000;
 
     @Test

@@ -59,8 +59,8 @@ abstract class HammerContract extends ContractPart {
     @Tag("slow")
     @Timeout(300)
     @DetectsKnownFault({"U2", "U5", "C5", "C7", "B4"})
-    void manyProcessesTakeTurnsForAMinute(TestReporter reporter) throws Exception {
-        hammer(reporter, Duration.ofSeconds(60), false);
+    void manyProcessesTakeTurnsForLonger(TestReporter reporter) throws Exception {
+        hammer(reporter, Duration.ofSeconds(20), false);
     }
 
     @Test

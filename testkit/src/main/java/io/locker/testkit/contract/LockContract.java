@@ -240,6 +240,7 @@ public abstract class LockContract {
     }
 
     @Nested
+    @Execution(ExecutionMode.SAME_THREAD) // each test can occupy the whole server
     class Scale extends ScaleContract {
         @Override
         ContractFixture fixture() {

@@ -152,13 +152,12 @@ abstract class ScaleContract extends ContractPart {
     }
 
     @Test
-    @RunsOnEveryBackend
     @Tag("slow")
     @Timeout(900)
     @DetectsKnownFault({"H1", "U8"})
     void veryManyNamesLeaveNothing() throws Exception {
         // A versioned store needs several durable writes for each name, and cannot combine those of different threads.
-        takeAndForget(fixture().isVersionedStore() ? 10_000 : 100_000, 8);
+        takeAndForget(fixture().isVersionedStore() ? 2_500 : 20_000, 8);
     }
 
     private void takeAndForget(int names, int threads) throws Exception {

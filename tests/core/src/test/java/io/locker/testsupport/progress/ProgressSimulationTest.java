@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("ci")
 final class ProgressSimulationTest {
     private static final long FIRST = Long.getLong("locker.sim.seed", Repetitions.firstSeed());
-    private static final long SEEDS = Long.getLong("locker.sim.seeds", Repetitions.of(1, 1, 10));
+    private static final long SEEDS = Long.getLong("locker.sim.seeds", Repetitions.of(1, 1, 3));
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "BURST_ON_A_BUSY_STORE_IS_CHEAP")

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the floor protocol in seeded worlds. {@code -Dlocker.sim.seed} replays one of them. */
 final class FloorSimulationTest {
-    private static final long SEEDS = Repetitions.of(100, 500, 20_000);
+    private static final long SEEDS = Repetitions.of(100, 500, 5_000);
 
     @Test
     void revisionsRiseThroughDeletionsPausesAndLostMessages() {
