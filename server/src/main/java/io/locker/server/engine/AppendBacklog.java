@@ -48,6 +48,12 @@ final class AppendBacklog {
         return waiting.size() == 1 && underWay.isEmpty() ? waiting.element() : null;
     }
 
+    /** Returns the call that has waited longest; null if none waits. */
+    @Nullable
+    ClientCall firstCall() {
+        return waiting.peek();
+    }
+
     /** Returns the time of the latest entry; 0 if that entry is believed to have failed. */
     long latest() {
         return latest;

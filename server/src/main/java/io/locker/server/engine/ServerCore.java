@@ -249,8 +249,12 @@ final class ServerCore {
                     : null;
         }
         long time = leading.time(now);
-        List<Command> chores =
-                sessionExpiry.due(now) - now <= 0 ? sessionExpiry.expireCommands(served.table(), now) : List.of();
+        boolean isExpiryDue = sessionExpiry.due(now) - now <= 0;
+        if (isExpiryDue && deferred.is(backlog.firstCall())) {
+            // Expiries come first in an entry, and would overtake the accepted release.
+            return backlog.next(leading.term(), time, List.of());
+        }
+        List<Command> chores = isExpiryDue ? sessionExpiry.expireCommands(served.table(), now) : List.of();
         if (chores.isEmpty() && isTickDue(time)) {
             chores = backlog.hasWork() ? List.of() : List.of(new Command.Tick());
         } else if (chores.isEmpty()) {

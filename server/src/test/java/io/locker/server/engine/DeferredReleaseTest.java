@@ -1,5 +1,6 @@
 package io.locker.server.engine;
 
+import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.LockName;
@@ -89,6 +90,18 @@ final class DeferredReleaseTest extends SteppedCore {
         run();
 
         assertThat(core.served().table().lock(LOCK)).isEmpty();
+    }
+
+    @Test
+    void aLeaderThatWasPausedAppendsTheReleaseBeforeItEndsTheSession() {
+        long id = acceptedRelease();
+        now += TimeUnit.MINUTES.toNanos(1);
+        run();
+        assertThat(heard(holder)).startsWith(new CommandExecuted(id, Reply.RELEASED, null));
+
+        now += TimeUnit.MINUTES.toNanos(1);
+        run();
+        assertThat(core.served().table().openSessions()).isZero();
     }
 
     @Test
