@@ -103,13 +103,18 @@ final class KafkaLateJoinTest {
     }
 
     private static boolean isFree(Locker locker, String name) {
-        return locker.lock(name).inspect().holders().isEmpty();
+        try {
+            return locker.lock(name).inspect().holders().isEmpty();
+        } catch (BackendUnavailableException stillCatchingUp) {
+            return false;
+        }
     }
 
     private static void measure(KafkaTestTopic testTopic, Hold hold, String how) throws Exception {
         long before = used();
         long start = System.nanoTime();
         try (Locker newcomer = open(testTopic)) {
+            Await.until(PATIENCE, "the newcomer has caught up", () -> isFree(newcomer, "pumped"));
             assertThat(newcomer.lock("held").tryAcquire()).isEmpty();
             long joined = millisSince(start);
             System.out.printf("newcomer %s: %d ms, heap %+d KB%n", how, joined, (used() - before) / 1024);
