@@ -38,6 +38,9 @@ abstract class ScaleContract extends ContractPart {
     private static final int CLIENTS = 100;
     private static final int MANY_WAITERS = 10_000;
 
+    /** On a log or a change feed, the server has work for each client whenever any of them sends a heartbeat. */
+    private static final Duration CROWD_LEASE = Duration.ofMinutes(10);
+
     /** A store lets one claim wait for each so many characters of its largest document. */
     private static final int CHARACTERS_PER_WAITER = 200;
 
@@ -57,7 +60,7 @@ abstract class ScaleContract extends ContractPart {
             Client client = fixture()
                     .client(LockerOptions.defaults()
                             .withHolder("c" + i)
-                            .withLease(Duration.ofMinutes(1))
+                            .withLease(CROWD_LEASE)
                             .withRequestTimeout(Await.SOON));
             take(client.lock(fixture().name() + "/warm/" + i)).release();
             clients.add(client);
