@@ -13,11 +13,18 @@ final class BenchmarkOutput {
 
     /** Runs a benchmark to its end, in a directory, and reads what it wrote. */
     static String of(Path directory, String name, String... settings) throws Exception {
-        Stream<String> places = Stream.of("--results=" + directory, "--directory=" + directory);
+        Stream<String> places = placesOf(name).stream().map(setting -> setting + directory);
         List<String> args = Stream.of(Stream.of(name), Stream.of(settings), places)
                 .flatMap(given -> given)
                 .toList();
         assertThat(Benchmarks.run(args, System.out, System.err)).isZero();
         return Files.readString(directory.resolve(name + ".json"));
+    }
+
+    /** Returns the settings that name a directory. Two benchmarks have only servers, which use a temporary one. */
+    static List<String> placesOf(String name) {
+        return List.of("failover", "callers").contains(name)
+                ? List.of("--results=")
+                : List.of("--results=", "--directory=");
     }
 }

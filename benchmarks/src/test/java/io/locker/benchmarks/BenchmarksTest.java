@@ -92,7 +92,7 @@ class BenchmarksTest {
     @Test
     void eachLibraryGetsItsFirstLockWithOnlyItsOwnJars() throws Exception {
         assertThat(BenchmarkOutput.of(temp, "first-lock", "--rounds=1"))
-                .containsPattern("locker-server.tCOLD.tFIRST_LOCK_MILLIS.t[1-9]");
+                .containsPattern("locker-server.u0009COLD.u0009FIRST_LOCK_MILLIS.u0009[1-9]");
     }
 
     @ParameterizedTest
@@ -158,7 +158,7 @@ class BenchmarksTest {
         assertThat(said(0, name, "--help"))
                 .startsWith(name + ": ")
                 .containsPattern("\n  --[a-z-]+=.*\n")
-                .contains("\n  --results=", "\n  --directory=");
+                .contains(BenchmarkOutput.placesOf(name));
         assertThat(said(64)).startsWith("Specify a benchmark:\n");
     }
 }
