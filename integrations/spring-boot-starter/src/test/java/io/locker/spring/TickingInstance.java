@@ -1,6 +1,5 @@
 package io.locker.spring;
 
-import java.util.stream.LongStream;
 import io.locker.spring.boot.LockerAutoConfiguration;
 import io.locker.testkit.Await;
 import java.io.BufferedReader;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.ScheduledFuture;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.WebApplicationType;

@@ -1,6 +1,5 @@
 package io.locker.server.engine;
 
-import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.LockName;
@@ -17,6 +16,7 @@ import io.locker.statemachine.Command;
 import io.locker.statemachine.Command.RequestId;
 import io.locker.statemachine.Demand;
 import io.locker.statemachine.Reply;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

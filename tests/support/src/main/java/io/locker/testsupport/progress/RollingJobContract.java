@@ -1,11 +1,11 @@
 package io.locker.testsupport.progress;
 
-import io.locker.api.JobState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
 import io.locker.api.DistributedJob;
 import io.locker.api.JobInfo;
+import io.locker.api.JobState;
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
 import io.locker.testsupport.server.ServerLaunchConfig;
