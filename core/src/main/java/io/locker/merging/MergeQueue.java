@@ -232,16 +232,23 @@ final class MergeQueue {
         return open.containsKey(one.id().number());
     }
 
+    /**
+     * Delivers an outcome. Holders refuse an operation that was given up, even if an earlier holder has applied it, so
+     * only a result may replace the exception of a caller that is leaving. The callers of a flight have their own
+     * answers.
+     */
     void complete(Submission one, OperationOutcome outcome) {
-        forget(one);
+        boolean wasOpen = forget(one);
         linger.answered();
-        one.answer().complete(outcome);
+        if (wasOpen || outcome.isResult() || one.work().isFlight()) {
+            one.answer().complete(outcome);
+        }
     }
 
-    private void forget(Submission one) {
+    private boolean forget(Submission one) {
         mutex.lock();
         try {
-            open.remove(one.id().number());
+            return open.remove(one.id().number()) != null;
         } finally {
             mutex.unlock();
         }
