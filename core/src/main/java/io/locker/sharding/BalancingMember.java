@@ -207,7 +207,7 @@ final class BalancingMember implements ShardMember {
             membership.close();
             held.trimTo(0);
             while (!held.isEmpty() && !held.isListenerBlockedFor(listenerLimit)) {
-                held.awaitListener(interval);
+                held.awaitDrops(interval);
             }
             if (!held.isEmpty()) {
                 abandonShards();

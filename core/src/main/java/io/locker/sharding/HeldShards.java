@@ -57,6 +57,7 @@ final class HeldShards {
     private static final class Ownership {
         final OwnedShard shard;
         final AtomicReference<State> state = new AtomicReference<>(State.QUEUED);
+        final CompletableFuture<Boolean> dropped = new CompletableFuture<>();
         volatile boolean working;
 
         Ownership(OwnedShard shard) {
@@ -145,6 +146,7 @@ final class HeldShards {
     private void drop(Ownership ownership) {
         release(ownership.shard.hold());
         held.remove(ownership.shard.name());
+        ownership.dropped.complete(true);
     }
 
     /** Releases all shards without waiting for the listener. */
@@ -180,6 +182,13 @@ final class HeldShards {
     /** Waits for as many listener calls as are queued now, and returns whether they finished in time. */
     boolean awaitListener(long nanos) {
         return time.await(time.nanos() + nanos, CompletableFuture.runAsync(() -> {}, calls));
+    }
+
+    /** Waits until the shards that are held now have been given up, and returns whether that happened in time. */
+    boolean awaitDrops(long nanos) {
+        CompletableFuture<?>[] drops =
+                held.values().stream().map(ownership -> ownership.dropped).toArray(CompletableFuture<?>[]::new);
+        return time.await(time.nanos() + nanos, CompletableFuture.allOf(drops));
     }
 
     void awaitReleases(Duration timeout) {
