@@ -2,8 +2,12 @@ package io.locker.spring;
 
 import io.locker.api.JobInfo;
 import io.locker.test.TestLocker;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.Year;
+import java.time.ZoneOffset;
+import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -13,8 +17,16 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 
 /** Instances of an application that share a {@link TestLocker}, each with a {@link ManualScheduler}. */
 final class JobCluster implements AutoCloseable {
-    /** A Friday. */
-    static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
+    /**
+     * A Friday in January, and always in the future: Spring takes the first call of a fixed delay from the system's
+     * clock, and that call must be due at once.
+     */
+    static final Instant START = Year.now(ZoneOffset.UTC)
+            .plusYears(2)
+            .atDay(1)
+            .with(TemporalAdjusters.firstInMonth(DayOfWeek.FRIDAY))
+            .atStartOfDay(ZoneOffset.UTC)
+            .toInstant();
 
     final TestLocker locks = new TestLocker();
     final Reports reports = new Reports();

@@ -252,7 +252,7 @@ class LockedJobDowntimeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2027-03-27T23:00:00Z, 0", "2027-10-30T23:00:00Z, 2"})
+    @CsvSource({"2021-03-27T23:00:00Z, 0", "2021-10-30T23:00:00Z, 2"})
     void daylightSavingDropsOrDoublesATickAtHalfPastTwo(Instant evening, int expected) {
         cluster.start(evening, AtHalfPastTwo.class);
         awaitAnnouncement("job");

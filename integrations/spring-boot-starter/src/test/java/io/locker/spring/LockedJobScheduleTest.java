@@ -156,7 +156,7 @@ class LockedJobScheduleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2027-03-27T23:00:00Z", "2027-10-30T23:00:00Z"})
+    @ValueSource(strings = {"2021-03-27T23:00:00Z", "2021-10-30T23:00:00Z"})
     void daylightSavingNeitherDropsNorRepeatsATick(Instant evening) {
         cluster.start(evening, InBerlin.class);
         cluster.start(evening, InBerlin.class);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** A user tests a job without sleeping. */
 @ExtendWith(LockerExtension.class)
 class JobUnderTestTest {
-    private static final Instant FRIDAY = Instant.parse("2027-01-01T03:00:00Z");
+    private static final Instant FRIDAY = Instant.parse("2021-01-01T03:00:00Z");
 
     @Test
     void theReportRunsOnceADay(TestLocker locks) throws Exception {

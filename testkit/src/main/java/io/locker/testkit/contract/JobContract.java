@@ -47,7 +47,7 @@ abstract class JobContract extends ContractPart {
     }
 
     private static Instant tick(long number) {
-        return Instant.parse("2027-01-01T00:00:00Z").plus(HOUR.multipliedBy(number));
+        return Instant.parse("2021-01-01T00:00:00Z").plus(HOUR.multipliedBy(number));
     }
 
     private static void fail(Hold hold) {

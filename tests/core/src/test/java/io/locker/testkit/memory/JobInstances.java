@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Instances that schedule one hourly job through real clients, on virtual time. One request can begin an outage. */
 final class JobInstances implements AutoCloseable {
-    static final Instant START = Instant.parse("2027-01-01T00:00:00Z");
+    static final Instant START = Instant.parse("2021-01-01T00:00:00Z");
     static final Duration HOUR = Duration.ofHours(1);
 
     private static final Set<String> WRITES = Set.of("post", "compareAndSet", "release");
