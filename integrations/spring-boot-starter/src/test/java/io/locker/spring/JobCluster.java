@@ -21,6 +21,7 @@ final class JobCluster implements AutoCloseable {
      * A Friday in January, and always in the future: Spring takes the first call of a fixed delay from the system's
      * clock, and that call must be due at once.
      */
+    @SuppressWarnings("TimeInStaticInitializer") // any date in the future will do
     static final Instant START = Year.now(ZoneOffset.UTC)
             .plusYears(2)
             .atDay(1)
