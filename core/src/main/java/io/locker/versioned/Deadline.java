@@ -56,8 +56,13 @@ final class Deadline {
 
     /** Returns the timeout for the next request, or throws if no time is left. */
     Duration remaining() {
+        return requireTime(0);
+    }
+
+    /** Returns the time that remains, or throws unless that is more than the given nanoseconds. */
+    Duration requireTime(long nanos) {
         long left = end - time.nanos();
-        if (left <= 0) {
+        if (left <= nanos) {
             throw new BackendUnavailableException(
                     "The store did not complete the call within the request timeout. conflicts=" + conflicts, null);
         }

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * clock, the latest time at which the lease can end. This class is thread-safe.
  */
 final class VersionedSessions implements StoreSessions {
-    private record Lease(long millis, String version) {}
+    /** The version is null from a refused write until the next read. */
+    private record Lease(long millis, @Nullable String version) {}
 
     private final StoreClient client;
     private final StoreTime time;
@@ -82,29 +83,39 @@ final class VersionedSessions implements StoreSessions {
         return true;
     }
 
-    /** Returns the value that was written, or null if the session is dead. */
+    /**
+     * Returns the value that was written, or null if the session is dead. If the time runs out, the next call continues
+     * with what this one has learned, so each request of a slow store can have a whole timeout.
+     */
     private @Nullable ValueHeader renew(String session, Deadline deadline) {
         String key = Keys.ofSession(session);
         Lease lease = own.get(session);
         while (true) {
-            if (lease != null) {
+            if (lease != null && lease.version != null) {
                 ValueHeader value = valueFor(lease.millis);
                 Optional<String> version = client.putRetryable(key, lease.version, value.encode(), deadline);
                 if (version.isPresent()) {
                     own.replace(session, new Lease(lease.millis, version.get()));
                     return value;
                 }
+                own.replace(session, new Lease(lease.millis, null));
                 deadline.backOff();
             }
             // A refusal does not prove death: an earlier heartbeat may have arrived without a response.
+            long readAt = client.time().nanos();
             Item item = client.get(key, deadline).orElse(null);
             if (ends.prove(key, item, deadline)) {
                 return null;
             }
             if (item == null) {
+                lease = null;
                 deadline.backOff();
+            } else {
+                lease = new Lease(ValueHeader.decode(item).first(), item.version());
+                own.replace(session, lease);
+                // A write whose response comes too late would make this version useless.
+                deadline.requireTime(client.time().nanos() - readAt);
             }
-            lease = item == null ? null : new Lease(ValueHeader.decode(item).first(), item.version());
         }
     }
 
