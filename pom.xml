@@ -147,6 +147,7 @@
     <test.quiet>true</test.quiet>
     <!-- The phase of tests tagged "alone", in a module that has some: they run after the others, one class at a time. -->
     <test.alone>none</test.alone>
+    <test.aloneTags>alone</test.aloneTags>
     <!-- Tests run much code a few times, so it does not pay to optimize or to verify that code. Empty where
       they compute for minutes. -->
     <test.jvm.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${test.jvm.unverified}</test.jvm.compiler>
@@ -761,7 +762,7 @@
             </statelessTestsetInfoReporter>
             <reuseForks>true</reuseForks>
             <argLine>-Xmx1g ${test.jvm.compiler} ${test.jvm.pages} ${test.jvm.args} ${test.jvm.agent}</argLine>
-            <excludedGroups>alone,${test.excludedGroups}</excludedGroups>
+            <excludedGroups>${test.aloneTags},${test.excludedGroups}</excludedGroups>
             <systemPropertyVariables>
               <test.ci>${test.ci}</test.ci>
               <!-- Spring Boot would send the tests' log to the console. -->
@@ -792,7 +793,7 @@
                 <goal>test</goal>
               </goals>
               <configuration>
-                <groups>alone</groups>
+                <groups>${test.aloneTags}</groups>
                 <excludedGroups>${test.excludedGroups}</excludedGroups>
                 <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
                 <properties>

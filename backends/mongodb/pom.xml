@@ -16,6 +16,9 @@
 
   <properties>
     <test.secondRuns>1</test.secondRuns>
+    <!-- The server needs two processors for a hundred clients. -->
+    <test.alone>test</test.alone>
+    <test.aloneTags>alone,crowd</test.aloneTags>
     <module.name>io.locker.mongodb</module.name>
     <doclint.packages>io.locker.mongodb,io.locker.mongodb.guard</doclint.packages>
   </properties>

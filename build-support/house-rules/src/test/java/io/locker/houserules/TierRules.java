@@ -20,7 +20,7 @@ import javax.lang.model.element.Modifier;
  * ways in which Maven or JUnit can overlook a test. It matches types by their simple names.
  */
 final class TierRules {
-    private static final List<String> TAGS = List.of("ci", "slow", "alone", "each-java");
+    private static final List<String> TAGS = List.of("ci", "slow", "alone", "crowd", "each-java");
     private static final Set<String> TESTS =
             Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "TestTemplate", "FuzzTest", "Nested");
     private static final String FOUND_BY_SUREFIRE = "Test.*|.*Tests?|.*TestCase";

@@ -50,6 +50,7 @@ abstract class ScaleContract extends ContractPart {
     }
 
     @Test
+    @Tag("crowd")
     @Timeout(240)
     @DetectsKnownFault("C5")
     void hundredClientsAtOnceQueueInFewRoundTrips(TestReporter reporter) throws Exception {
