@@ -113,7 +113,7 @@ final class InFlightComputations {
         }
     }
 
-    /** Removes a caller. The last one gives up the operation. */
+    /** Removes a caller. The last one gives up the operation, and cancels its answer, which a drain may await. */
     void leave(Flight flight, Caller caller) {
         mutex.lock();
         try {
@@ -124,6 +124,8 @@ final class InFlightComputations {
         } finally {
             mutex.unlock();
         }
-        flight.operation().loop().giveUp(flight.operation().submission());
+        Submission submission = flight.operation().submission();
+        flight.operation().loop().giveUp(submission);
+        submission.answer().cancel(false);
     }
 }

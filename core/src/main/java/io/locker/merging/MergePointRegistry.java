@@ -126,10 +126,12 @@ public final class MergePointRegistry {
         CompletableFuture<OperationOutcome> answer = caller.answer();
         TimeLimit timeLimit = longest == null ? null : timeLimit(answer, limit, () -> flightTimeout(loop));
         CompletableFuture<?> unused = answer.whenComplete((outcome, failure) -> flights.leave(flight, caller));
-        unused = flight.operation().submission().answer().whenComplete((outcome, failure) -> {
+        CompletableFuture<OperationOutcome> shared =
+                flight.operation().submission().answer();
+        unused = shared.whenComplete((outcome, failure) -> {
             if (failure == null) {
                 answer.complete(outcome);
-            } else {
+            } else if (!shared.isCancelled()) {
                 answer.completeExceptionally(failure);
             }
         });

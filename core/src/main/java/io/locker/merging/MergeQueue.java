@@ -234,13 +234,12 @@ final class MergeQueue {
 
     /**
      * Delivers an outcome. Holders refuse an operation that was given up, even if an earlier holder has applied it, so
-     * only a result may replace the exception of a caller that is leaving. The callers of a flight have their own
-     * answers.
+     * only a result may replace the exception of a caller that is leaving.
      */
     void complete(Submission one, OperationOutcome outcome) {
         boolean wasOpen = forget(one);
         linger.answered();
-        if (wasOpen || outcome.isResult() || one.work().isFlight()) {
+        if (wasOpen || outcome.isResult()) {
             one.answer().complete(outcome);
         }
     }

@@ -8,10 +8,12 @@ import io.locker.Locker;
 import io.locker.api.Hold;
 import io.locker.api.MergePoint;
 import io.locker.api.WorkerOptions;
+import io.locker.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 class MergeShutdownTest extends MergingFixture {
@@ -62,5 +64,22 @@ class MergeShutdownTest extends MergingFixture {
         gate.complete(true);
 
         assertThat(thrown.get()).isInstanceOf(IllegalStateException.class).hasMessageContaining("callback");
+    }
+
+    @Test
+    void drainEndsWhenTheLastCallerOfAWaitingFlightLeaves() throws Exception {
+        Locker client = client();
+        Hold blocker = client().lock("a").acquire();
+        CompletableFuture<String> call = client.singleFlight("a").getAsync(() -> "unused");
+        FutureTask<Boolean> drained = new FutureTask<>(() -> client.drain(Duration.ofHours(1)));
+        Thread draining = new Thread(drained);
+        draining.setDaemon(true);
+        draining.start();
+        Await.until("drain waits", () -> draining.getState() == Thread.State.WAITING);
+
+        call.cancel(false);
+
+        assertThat(Await.get(drained)).isTrue();
+        blocker.close();
     }
 }
