@@ -22,6 +22,12 @@ import org.pastalab.fray.core.randomness.ControlledRandomProvider;
 public final class ScheduleExplorer {
     private static final PrintStream OUT = System.out;
 
+    private enum Outcome {
+        PASSED,
+        FAILED,
+        ABORTED
+    }
+
     private ScheduleExplorer() {}
 
     /** Takes a pattern of scenarios, the first seed, the seconds to spend, and a directory for Fray's files. */
@@ -42,27 +48,39 @@ public final class ScheduleExplorer {
         // The threads that Locker shares across the process must start outside Fray, which would wait for their end.
         Scenario.all().get(0).run(0, new RandomPauses(0));
 
-        int runs = 0;
+        int passed = 0;
         int failed = 0;
-        for (; runs < scenarios.size() || System.nanoTime() - end < 0; runs++) {
-            failed += passes(scenarios.get(runs % scenarios.size()), firstSeed + runs, Path.of(args[3])) ? 0 : 1;
+        for (int runs = 0; runs < scenarios.size() || System.nanoTime() - end < 0; runs++) {
+            Outcome outcome = explore(scenarios.get(runs % scenarios.size()), firstSeed + runs, Path.of(args[3]));
+            passed += outcome == Outcome.PASSED ? 1 : 0;
+            failed += outcome == Outcome.FAILED ? 1 : 0;
         }
-        OUT.println((runs - failed) + " passed, " + failed + " failed");
-        System.exit(failed == 0 ? 0 : 1);
+        OUT.println(passed + " passed, " + failed + " failed");
+        System.exit(failed == 0 && passed > 0 ? 0 : 1);
     }
 
-    private static boolean passes(Scenario scenario, long seed, Path files) {
+    private static Outcome explore(Scenario scenario, long seed, Path files) {
         PriorityScheduler scheduler = new PriorityScheduler(seed);
         LambdaExecutor race = new LambdaExecutor(() -> {
             scenario.run(seed, scheduler);
             return Unit.INSTANCE;
         });
         Throwable fault = new TestRunner(configuration(race, scheduler, files)).run();
-        if (fault != null) {
-            OUT.println("FAILED; replay with: .ci/schedules --seconds 0 --seed " + seed + " " + scenario);
-            fault.printStackTrace(OUT);
+        if (fault == null) {
+            return Outcome.PASSED;
         }
-        return fault == null;
+        Outcome outcome = isCrashOfFray(fault) ? Outcome.ABORTED : Outcome.FAILED;
+        OUT.println(outcome + "; replay with: .ci/schedules --seconds 0 --seed " + seed + " " + scenario);
+        fault.printStackTrace(OUT);
+        return outcome;
+    }
+
+    /** A pool that shuts down calls {@code isInterrupted} on its threads, and Fray throws if it does not know one. */
+    private static boolean isCrashOfFray(Throwable fault) {
+        return fault.getCause() instanceof NullPointerException crash
+                && crash.getStackTrace().length > 0
+                && crash.getStackTrace()[0].getClassName().equals("org.pastalab.fray.core.RunContext")
+                && crash.getStackTrace()[0].getMethodName().startsWith("threadIsInterrupted");
     }
 
     /** With a mock clock and timed blocks, a sleep ends only when no thread can run. */
