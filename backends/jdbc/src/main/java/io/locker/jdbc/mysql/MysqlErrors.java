@@ -34,8 +34,11 @@ final class MysqlErrors implements RequestRunner.Errors {
 
     private static final Set<Integer> NO_WRITES = Set.of(READ_ONLY, 1792, 1836);
 
-    /** Includes expired passwords (1820, 1862), and accounts that MySQL (3118, 3955) or MariaDB (4151) has locked. */
-    private static final Set<Integer> LOGIN_REFUSED = Set.of(1045, 1130, 1698, 1820, 1862, 3118, 3955, 4151);
+    /**
+     * Includes expired passwords (1820, 1862), and accounts that MySQL (3118, 3955) or MariaDB (4151) has locked. For
+     * an unknown user, MySQL chooses an authentication plugin at random, which the driver may lack (1251).
+     */
+    private static final Set<Integer> LOGIN_REFUSED = Set.of(1045, 1130, 1251, 1698, 1820, 1862, 3118, 3955, 4151);
 
     private static final Set<Integer> NO_PRIVILEGE = Set.of(1044, 1142, 1143, 1227, EXECUTE_DENIED);
 

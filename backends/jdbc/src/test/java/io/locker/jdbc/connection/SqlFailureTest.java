@@ -39,6 +39,7 @@ final class SqlFailureTest {
             28000, -4214, LOGIN_REFUSED
             42501, -551, DENIED
             08004, -1060, LOGIN_REFUSED
+            08004, 1251, LOGIN_REFUSED
             22001, -302, UNUSABLE
             """)
     void eachErrorIsRecognized(String state, int code, SqlFailure kind) {

@@ -165,14 +165,17 @@ abstract class NeighbourBehavior {
         }
     }
 
+    /** MySQL chooses an authentication plugin at random for each unknown user, and the error depends on it. */
     @Test
     void aRefusedLoginUsesOnlyOneConnection() {
-        try (ProxiedAddress proxied = proxied(schema.address("nobody:wrong"))) {
-            assertThatThrownBy(() -> MysqlTestSchema.open(proxied.address(), Await.SOON))
-                    .is(REFUSED_LOGIN)
-                    .isInstanceOf(NotPermittedException.class);
+        for (int user = 0; user < 20; user++) {
+            try (ProxiedAddress proxied = proxied(schema.address("nobody" + user + ":wrong"))) {
+                assertThatThrownBy(() -> MysqlTestSchema.open(proxied.address(), Await.SOON))
+                        .is(REFUSED_LOGIN)
+                        .isInstanceOf(NotPermittedException.class);
 
-            assertThat(proxied.proxy().connections()).isOne();
+                assertThat(proxied.proxy().connections()).isOne();
+            }
         }
     }
 
