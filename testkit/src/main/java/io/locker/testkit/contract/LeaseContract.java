@@ -242,9 +242,12 @@ abstract class LeaseContract extends ContractPart {
         long shortLeases = 1 + (System.nanoTime() - begin) / SHORT_LEASE.toNanos();
         assertThat(spent.beats()).isBetween(1L, 14 * shortLeases);
         // To renew each of them would cost a request for each and heartbeat. A holder that gets no wake-ups reads
-        // each of its locks every ten seconds.
-        long sweeps = 1 + Duration.ofNanos(System.nanoTime() - begin).toSeconds() / 10;
-        assertThat(spent.roundTrips()).isLessThan(50 + 100 * sweeps);
+        // each of its locks every ten seconds, and the search for dead sessions reads a hundred locks a minute.
+        Duration watched = Duration.ofNanos(System.nanoTime() - begin);
+        long polls = 1 + watched.toSeconds() / 10;
+        long sweeps = 1 + watched.toMinutes();
+        assertThat(spent.reads()).isLessThan(50 + 100 * (polls + sweeps));
+        assertThat(spent.writes()).isLessThan(50);
         holds.forEach(Hold::close);
     }
 }
