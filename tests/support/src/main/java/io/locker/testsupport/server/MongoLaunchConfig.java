@@ -1,5 +1,6 @@
 package io.locker.testsupport.server;
 
+import io.locker.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,8 +40,9 @@ public record MongoLaunchConfig(Topology topology, List<String> flags) implement
     }
 
     /**
-     * Starts a replica set, and waits until it has a primary. A new primary catches up for at most 2 s, as the
-     * backend's page advises; by default it would wait 10 s for a frozen member.
+     * Starts a replica set, and waits until it has a primary and every member has the data. A member in its initial
+     * sync votes but confirms no write, so until then the set does not survive the loss of its primary. A new primary
+     * catches up for at most 2 s, as the backend's page advises; by default it would wait 10 s for a frozen member.
      *
      * @param size the number of members
      * @param electionTimeout the time after which the members replace a silent primary
@@ -48,13 +50,19 @@ public record MongoLaunchConfig(Topology topology, List<String> flags) implement
      */
     public static TestCluster startCluster(int size, Duration electionTimeout) {
         Set<Integer> ports = new LinkedHashSet<>();
-        return new TestCluster(Collections.nCopies(size, new MongoLaunchConfig(Topology.MEMBER, List.of())), port -> {
+        List<ServerLaunchConfig> members = Collections.nCopies(size, new MongoLaunchConfig(Topology.MEMBER, List.of()));
+        TestCluster cluster = new TestCluster(members, port -> {
             // The ports are known only when the cluster first looks for its leader.
             if (ports.add(port) && ports.size() == size) {
                 initiate(List.copyOf(ports), electionTimeout);
             }
             return isPrimary(port);
         });
+        Await.until(
+                Duration.ofMinutes(2),
+                "every member has the data",
+                () -> ports.stream().allMatch(MongoLaunchConfig::hasData));
+        return cluster;
     }
 
     /**
@@ -116,6 +124,10 @@ public record MongoLaunchConfig(Topology topology, List<String> flags) implement
 
     private static boolean isPrimary(int port) {
         return MongoWire.isTrue(hello(port), "isWritablePrimary");
+    }
+
+    private static boolean hasData(int port) {
+        return MongoWire.isTrue(hello(port), "secondary") || isPrimary(port);
     }
 
     private static String hello(int port) {
