@@ -149,6 +149,8 @@ class LockedFutureAndPublisherTest {
     void twoFuturesNeverShareOneHold() {
         assertThatThrownBy(() -> later.future(() -> start("future").thenCombine(start("future"), String::concat)))
                 .hasMessageContaining("is still using");
+        // Closing the application waits for the first future.
+        work.complete("done");
     }
 
     @Test
