@@ -26,6 +26,7 @@ final class PeerNodeOptions extends NodeOptions {
     private volatile LongPredicate snapshotCheck = index -> true;
 
     private volatile Supplier<String> clusterId = () -> "";
+    private volatile boolean started;
 
     PeerNodeOptions(Optional<ReloadingTls> tls) {
         this.tls = tls;
@@ -57,6 +58,11 @@ final class PeerNodeOptions extends NodeOptions {
         return snapshotCheck.test(index);
     }
 
+    /** Records that the node has started. */
+    void started() {
+        started = true;
+    }
+
     /** Returns new options whose random delay grows with the timeout, so that slow nodes stand one by one. */
     RaftOptions newRaftOptions() {
         int spread = getElectionTimeoutMs() / ELECTION_SPREAD;
@@ -64,6 +70,15 @@ final class PeerNodeOptions extends NodeOptions {
             @Override
             public int getMaxElectionDelayMs() {
                 return spread + electionTimeout.extraMillis();
+            }
+
+            /**
+             * A single node elects itself while it starts, and the start fails if it steps down meanwhile. So until
+             * then, it retries in a new term.
+             */
+            @Override
+            public boolean isStepDownWhenVoteTimedout() {
+                return started;
             }
         };
     }

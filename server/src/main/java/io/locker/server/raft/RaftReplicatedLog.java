@@ -173,6 +173,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
                 new RaftGroupService(directory.group(), directory.identity().peer(), options, port);
         try {
             Node unused = fresh.start(false);
+            options.started();
             directory.opened();
         } catch (RuntimeException e) {
             throw new LogException(
