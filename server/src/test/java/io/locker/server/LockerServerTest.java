@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,8 @@ class LockerServerTest {
     }
 
     @Test
+    @Tag("ci")
+    @Tag("each-java")
     void refusesALogThatIsDamagedInTheMiddle() throws Exception {
         ServerConfig config = ServerConfig.alone(root, freeAddress());
         try (LockerServer server = LockerServer.start(config)) {

@@ -4,7 +4,9 @@ import io.locker.spi.LogBackend;
 import io.locker.testkit.LogContract;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 
+@Tag("ci")
 final class KafkaLogContractTest extends LogContract {
     @Override
     protected LogSubject newSubject() {

@@ -8,11 +8,13 @@ import io.locker.testsupport.server.NisLaunchConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Serves the passwd file that each release left behind, reads its locks, and writes to its accounts. */
+@Tag("ci")
 class NisReleasedDataTest {
 
     @ParameterizedTest

@@ -10,9 +10,11 @@ import io.locker.testkit.Examination;
 import io.locker.testsupport.health.HealthContract;
 import io.locker.testsupport.health.Plants;
 import io.locker.testsupport.server.TestServers;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code locker doctor} learns from a real RabbitMQ. */
+@Tag("ci")
 final class RabbitExaminerTest extends HealthContract {
     @Test
     @Plants(Question.MEMBER_LOSS)

@@ -4,7 +4,9 @@ import io.locker.spi.LogBackend;
 import io.locker.testkit.LogContract;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
+@Tag("ci")
 final class RabbitLogContractTest extends LogContract {
 
     @Override

@@ -55,6 +55,8 @@ class ReadmeCommandsTest {
 
     @ParameterizedTest
     @MethodSource("shellBlocks")
+    @Tag("ci")
+    @Tag("each-java")
     void theCommandsWork(Markdown.Fence block) {
         TestProcess.Result result = run(REPOSITORY.root(), commands(block.body()));
         assertThat(result.exitCode())

@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how long clients wait at a node that knows no leader. */
 @Timeout(180)
+@Tag("ci")
+@Tag("each-java")
 class WaitForLeaderTest {
     /** The number of clients that may wait at one node; further ones are told to retry at once. */
     private static final int MOST_WAITING = 10_000;

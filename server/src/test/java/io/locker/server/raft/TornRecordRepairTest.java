@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests how a node recovers its log files after a power loss. */
 @Timeout(120)
+@Tag("ci")
+@Tag("each-java")
 final class TornRecordRepairTest {
     private static final Duration ELECTION = Duration.ofMillis(200);
     /** Longer than a block of the file, so that the record has several fragments. */

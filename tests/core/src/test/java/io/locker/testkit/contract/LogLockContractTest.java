@@ -3,8 +3,11 @@ package io.locker.testkit.contract;
 import io.locker.memory.MemoryLog;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.PauseFreeTime;
+import org.junit.jupiter.api.Tag;
 
 /** All that is promised about locks, on a log. */
+@Tag("ci")
+@Tag("each-java")
 final class LogLockContractTest extends LockContract {
     @Override
     protected TimeSource clock() {

@@ -6,8 +6,11 @@ import io.locker.testkit.service.MemoryService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 
 /** All that is promised about locks, on a service. */
+@Tag("ci")
+@Tag("each-java")
 final class ServiceLockContractTest extends LockContract {
     @Override
     protected TimeSource clock() {
