@@ -14,7 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class FuzzerFindsBugsTest {
     private static final int FOUND = 77;
-    private static final int SECONDS = 180;
+
+    /** The search is bounded by a count, so that a busy machine tries as many inputs as an idle one. */
+    private static final int INPUTS = 2_000_000;
+
+    private static final Duration HUNG_AFTER = Duration.ofMinutes(9);
 
     @TempDir
     Path root;
@@ -33,9 +37,11 @@ class FuzzerFindsBugsTest {
                         "--reproducer_path=" + root,
                         "-artifact_prefix=" + root + "/",
                         "-seed=1",
-                        "-max_total_time=" + SECONDS)
+                        // A reduced input may lack the field that the mistake is in.
+                        "-reduce_inputs=0",
+                        "-runs=" + INPUTS)
                 .directory(root)
-                .run(Duration.ofSeconds(3 * SECONDS));
+                .run(HUNG_AFTER);
 
         assertThat(result.output().lines().filter(line -> line.startsWith("== Java Exception")))
                 .singleElement()

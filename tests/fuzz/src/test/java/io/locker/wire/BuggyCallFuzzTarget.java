@@ -7,7 +7,8 @@ import io.locker.wire.proto.Proto;
 
 /** A mistake for the canary to find: a writer that forgets how long a lock stays held, if that is long. */
 class BuggyCallFuzzTarget {
-    private static final int LONG = 100;
+    /** Above the seeds' value, and below most values of one byte: no coverage leads the fuzzer to a rare value. */
+    private static final int LONG = 10;
 
     static Proto.Call forgetful(ServiceCall call) {
         Proto.Call.Builder written = ServiceCallCodec.write(call).toBuilder();
