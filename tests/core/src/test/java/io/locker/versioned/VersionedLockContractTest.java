@@ -1,0 +1,24 @@
+package io.locker.versioned;
+
+import io.locker.spi.TimeSource;
+import io.locker.testkit.PauseFreeTime;
+import io.locker.testkit.contract.LockContract;
+import io.locker.testkit.contract.LockSubject;
+import io.locker.testkit.contract.VersionedLockSubject;
+import io.locker.testsupport.versioned.MemoryVersionedServer;
+import io.locker.testsupport.versioned.MemoryVersionedServer.Feature;
+import org.junit.jupiter.api.Tag;
+
+/** Runs the lock contract on a versioned store with a clock in whole seconds and a change feed. */
+@Tag("ci")
+final class VersionedLockContractTest extends LockContract {
+    @Override
+    protected TimeSource clock() {
+        return PauseFreeTime.INSTANCE;
+    }
+
+    @Override
+    protected LockSubject newSubject() {
+        return new VersionedLockSubject(new MemoryVersionedServer(clock(), Feature.CLOCK, Feature.FEED));
+    }
+}
