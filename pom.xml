@@ -122,6 +122,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <!-- The one that maven-compiler-plugin brings. -->
     <plexus-compiler.version>2.17.0</plexus-compiler.version>
+    <surefire.version>3.6.1</surefire.version>
     <!-- The profiles ci and full add Error Prone and the format check. -->
     <gates.compiler>javac</gates.compiler>
     <gates.formatPhase>none</gates.formatPhase>
@@ -131,6 +132,7 @@
     <test.excludedGroups>ci,slow</test.excludedGroups>
     <test.ci>false</test.ci>
     <test.full>false</test.full>
+    <test.named>false</test.named>
     <!-- Seconds for all tests of one module. -->
     <test.timeout>1500</test.timeout>
     <!-- The most tests beside each other, for each core. Most of them wait for leases to end. ParallelTestThrottle in
@@ -752,7 +754,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>${surefire.version}</version>
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
@@ -768,6 +770,7 @@
               <!-- Spring Boot would send the tests' log to the console. -->
               <org.springframework.boot.logging.LoggingSystem>none</org.springframework.boot.logging.LoggingSystem>
               <test.full>${test.full}</test.full>
+              <test.named>${test.named}</test.named>
               <test.hangSeconds>${test.hangSeconds}</test.hangSeconds>
               <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/.mvn/tests-logging.properties</java.util.logging.config.file>
             </systemPropertyVariables>
@@ -796,6 +799,8 @@
                 <groups>${test.aloneTags}</groups>
                 <excludedGroups>${test.excludedGroups}</excludedGroups>
                 <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+                <!-- A class may have tests in both executions. -->
+                <reportsDirectory>${project.build.directory}/surefire-reports/alone</reportsDirectory>
                 <properties>
                   <configurationParameters>
                     junit.jupiter.execution.timeout.default = ${test.methodTimeout}
@@ -1149,17 +1154,6 @@
       </build>
     </profile>
     <profile>
-      <id>named-tests</id>
-      <activation>
-        <property>
-          <name>test</name>
-        </property>
-      </activation>
-      <properties>
-        <test.quiet>false</test.quiet>
-      </properties>
-    </profile>
-    <profile>
       <id>jdk-25</id>
       <activation>
         <jdk>[25,)</jdk>
@@ -1194,6 +1188,60 @@
         <test.hangSeconds>3900</test.hangSeconds>
         <test.jvm.compiler />
       </properties>
+    </profile>
+    <profile>
+      <!-- A test that -Dtest names runs in every tier. This profile overrides the others, so it stays the last. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excludedGroups>none</test.excludedGroups>
+        <test.named>true</test.named>
+        <test.quiet>false</test.quiet>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.gmavenplus</groupId>
+            <artifactId>gmavenplus-plugin</artifactId>
+            <version>4.2.1</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.apache.groovy</groupId>
+                <artifactId>groovy-xml</artifactId>
+                <version>4.0.28</version>
+              </dependency>
+              <dependency>
+                <groupId>org.apache.maven.surefire</groupId>
+                <artifactId>surefire-api</artifactId>
+                <version>${surefire.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>named-tests</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>execute</goal>
+                </goals>
+                <configuration>
+                  <includeClasspath>PLUGIN_ONLY</includeClasspath>
+                  <!-- Without this, the plugin warns that Ant is missing. -->
+                  <properties>
+                    <ant>unused</ant>
+                  </properties>
+                  <scripts>
+                    <script>${maven.multiModuleProjectDirectory}/build-support/named-tests.groovy</script>
+                  </scripts>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class ApiContract {
 
-    private static final String UPDATE = "If the change is intended, run: ./mvnw -Dfast -Pkotlin test"
-            + " -Dtest=PublicApiTest -Dsurefire.failIfNoSpecifiedTests=false -Dapi.update";
+    private static final String UPDATE =
+            "If the change is intended, run: ./mvnw -Dfast -Pkotlin test" + " -Dtest=PublicApiTest -Dapi.update";
     private static final String PROVIDERS = "src/main/resources/META-INF/services/" + BackendProvider.class.getName();
 
     /** Creates the test. */

@@ -192,7 +192,7 @@ public final class Simulation {
      */
     public String replayCommand() {
         String command = "./mvnw -q -Dfast -pl " + kind.module() + " -am test -Dtest=" + kind.replayTest()
-                + " -Dsurefire.failIfNoSpecifiedTests=false -Dlocker.sim.seed=" + seed + " -Dlocker.sim.world=" + kind;
+                + " -Dlocker.sim.seed=" + seed + " -Dlocker.sim.world=" + kind;
         String names = bugs.stream().map(PlantedBug::name).collect(Collectors.joining(","));
         return names.isEmpty() ? command : command + " -Dlocker.sim.bugs=" + names;
     }
