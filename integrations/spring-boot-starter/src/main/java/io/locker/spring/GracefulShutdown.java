@@ -2,6 +2,7 @@ package io.locker.spring;
 
 import io.locker.Locker;
 import io.locker.internal.holding.RunningCalls;
+import io.locker.spring.method.LockedMethod;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;

@@ -2,17 +2,31 @@ package io.locker.spring;
 
 import io.locker.Locker;
 import io.locker.api.DistributedJob;
+import io.locker.spring.call.BlockingCall;
+import io.locker.spring.call.CallContext;
+import io.locker.spring.call.CallHolds;
+import io.locker.spring.call.CallStyle;
+import io.locker.spring.jobs.JobMethod;
+import io.locker.spring.jobs.JobStyle;
+import io.locker.spring.jobs.ScheduledJobs;
 import io.locker.spring.jpa.EntityRules;
+import io.locker.spring.method.LockedMethod;
+import io.locker.spring.method.UnproxiedCalls;
+import io.locker.spring.mvc.EarlyHolds;
+import io.locker.spring.mvc.HandlerSignature;
+import io.locker.spring.reactive.ReactiveStyle;
+import io.locker.spring.transaction.GuardTableCreator;
+import io.locker.spring.transaction.TransactionGuard;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -36,7 +50,6 @@ import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Implements {@link Locked} and {@link LockedJob}: checks each annotation when its bean is created, and adds the advice
@@ -47,7 +60,7 @@ import org.springframework.util.function.SingletonSupplier;
 public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
         implements SmartInitializingSingleton {
     /** The name of a bean that only the contexts of Spring's test framework have. */
-    public static final String TEST_MARKER = "lockerTestContextMarker";
+    public static final String TEST_MARKER = TransactionGuard.TEST_MARKER;
 
     private static final Pointcut ANNOTATED = new AnnotationMatchingPointcut(null, Locked.class, true);
     private static final Pattern RETRY_ADVICE =
@@ -55,13 +68,12 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     private static final String TRANSACTION_ADVICE =
             "org.springframework.transaction.interceptor.TransactionInterceptor";
 
-    private final transient Map<MethodClassKey, LockedMethod> methods = new ConcurrentHashMap<>();
-    private final transient Map<MethodClassKey, LockedMethod> implementations = new ConcurrentHashMap<>();
+    private final transient Map<MethodClassKey, AdvisedMethod> methods = new ConcurrentHashMap<>();
+    private final transient Map<MethodClassKey, AdvisedMethod> implementations = new ConcurrentHashMap<>();
     private final transient EarlyHolds earlyHolds = new EarlyHolds();
     private final transient ScheduledJobs jobs = new ScheduledJobs();
     private final transient Map<String, Object> earlyProxies = new ConcurrentHashMap<>();
     private final transient Advisor locking = advisorOf(call -> invoke(call, false));
-    private final transient PoolDeadlocks poolDeadlocks = BlockingCall.newPoolDeadlocks();
     private final transient Advisor beforeTransaction = advisorOf(BlockingCall::beforeTransaction);
     private final transient Advisor afterTransactionBegan = advisorOf(BlockingCall::afterTransactionBegan);
     private final transient Advisor lockingPerAttempt = advisorOf(call -> invoke(call, true));
@@ -71,8 +83,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     private final transient ConfigurableListableBeanFactory beans;
     private final transient GracefulShutdown shutdown;
     private final transient Environment environment;
-    private final transient SingletonSupplier<Locker> locker;
-    private final transient SingletonSupplier<CurrentHolds> holds;
+    private final transient CallContext calls;
 
     /**
      * Creates the post-processor.
@@ -85,8 +96,9 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         this.environment = environment;
         shutdown = new GracefulShutdown(beans, environment);
         beans.addBeanPostProcessor(shutdown);
-        locker = SingletonSupplier.of(() -> shutdown.protect(beans.getBean(Locker.class)));
-        holds = SingletonSupplier.of(() -> beans.getBean(CurrentHolds.class));
+        calls = new CallContext(
+                () -> shutdown.protect(beans.getBean(Locker.class)),
+                () -> beans.getBean(CurrentHolds.class).threads());
         guard = new TransactionGuard(beans);
         guardTables = new GuardTableCreator(beans, guard);
         joining = advisorOf(call -> BlockingCall.joinTransaction(call, guard));
@@ -144,7 +156,8 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
      */
     @Override
     public void afterSingletonsInstantiated() {
-        beans.getBeanProvider(CurrentHolds.class).ifUnique(current -> shutdown.start(current.runningCalls()));
+        beans.getBeanProvider(CurrentHolds.class)
+                .ifUnique(current -> shutdown.start(current.threads().runningCalls()));
         if (!methods.isEmpty()) {
             EntityRules.trackWrites(beans);
         }
@@ -179,7 +192,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
             Set<JobMethod> jobMethods = new LinkedHashSet<>();
             forEachLockedMethod(beanClass, method -> {
                 Optional.ofNullable(parsed(method, beanClass).job()).ifPresent(jobMethods::add);
-                if (parsed(method, beanClass).annotation().guard()) {
+                if (parsed(method, beanClass).locked().annotation().guard()) {
                     guardTables.add(method, beanClass);
                 }
             });
@@ -227,7 +240,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     }
 
     /** Returns one instance for a method, whichever of its declarations was called. */
-    LockedMethod parsed(Method called, Class<?> beanClass) {
+    AdvisedMethod parsed(Method called, Class<?> beanClass) {
         return methods.computeIfAbsent(new MethodClassKey(called, beanClass), key -> {
             // The methods of a JDK proxy are final, and their parameters have no names.
             Method method = Proxy.isProxyClass(beanClass)
@@ -238,51 +251,42 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
                     () -> AnnotatedElementUtils.findMergedAnnotation(called, Locked.class));
             return implementations.computeIfAbsent(
                     new MethodClassKey(method, beanClass),
-                    same -> new LockedMethod(method, beanClass, locked, environment, beans));
+                    same -> withStyle(new LockedMethod(method, beanClass, locked, environment, beans)));
         });
+    }
+
+    private AdvisedMethod withStyle(LockedMethod method) {
+        try {
+            HandlerSignature handler = new HandlerSignature(method);
+            if (method.isJob()) {
+                JobMethod job = new JobMethod(method, calls, beans);
+                return new AdvisedMethod(method, new JobStyle(method, job, jobs, calls), handler, job);
+            }
+            JobMethod.hintIfScheduled(method);
+            Function<ProxyMethodInvocation, CallHolds> locks =
+                    call -> earlyHolds.takeOr(calls.holdsFor(method, call.getArguments()), handler);
+            CallStyle style = switch (method.returnKind()) {
+                case VALUE -> CallStyle.blocking(method, locks);
+                case FUTURE -> CallStyle.future(method, locks);
+                case MONO, FLUX -> new ReactiveStyle(method, calls);
+            };
+            return new AdvisedMethod(method, style, handler, null);
+        } catch (RuntimeException e) {
+            throw LockedMethod.refusal(method.method(), String.valueOf(e.getMessage()), e);
+        }
     }
 
     private @Nullable Object invoke(MethodInvocation invocation, boolean insideRetry) throws Throwable {
         ProxyMethodInvocation call = (ProxyMethodInvocation) invocation;
-        LockedMethod method = parsed(
+        AdvisedMethod method = parsed(
                 call.getMethod(), ClassUtils.getUserClass(Objects.requireNonNullElse(call.getThis(), call.getProxy())));
-        if (method.acquiresPerAttempt() != insideRetry) {
-            return call.proceed();
-        }
-        JobMethod job = method.job();
-        if (job != null) {
-            BeanJob called = job.jobNamed(job.name().of(call.getThis()));
-            return jobs.call(
-                    called, holds.obtain(), () -> jobCall(method, call, called).run());
-        }
-        return switch (method.returnKind()) {
-            case VALUE -> blockingCall(method, call).run();
-            case FUTURE -> blockingCall(method, call).runForFuture();
-            case MONO, FLUX ->
-                new ReactiveCall(
-                                method,
-                                call,
-                                method.requestsFor(call.getArguments(), locker.obtain()),
-                                holds.obtain().runningCalls())
-                        .assemble();
-        };
+        return method.locked().acquiresPerAttempt() == insideRetry
+                ? method.style().call(call)
+                : call.proceed();
     }
 
-    private BlockingCall jobCall(LockedMethod method, ProxyMethodInvocation call, BeanJob job) {
-        if (!job.method().name().dependsOnBean()) {
-            return blockingCall(method, call);
-        }
-        List<LockRequest> lock = List.of(method.requestFor(job, locker.obtain()));
-        return new BlockingCall(method, call, new CallHolds(method, lock, holds.obtain(), poolDeadlocks));
-    }
-
-    private BlockingCall blockingCall(LockedMethod method, ProxyMethodInvocation call) {
-        return new BlockingCall(method, call, earlyHolds.takeOr(holdsFor(method, call.getArguments())));
-    }
-
-    /** Returns the locks that a call needs, without entering them. */
-    CallHolds holdsFor(LockedMethod method, @Nullable Object[] arguments) {
-        return new CallHolds(method, method.requestsFor(arguments, locker.obtain()), holds.obtain(), poolDeadlocks);
+    CallContext calls() {
+        return calls;
     }
 
     EarlyHolds earlyHolds() {

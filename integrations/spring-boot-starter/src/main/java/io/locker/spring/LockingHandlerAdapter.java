@@ -1,20 +1,18 @@
 package io.locker.spring;
 
+import io.locker.spring.mvc.HandlerLocking;
+import io.locker.spring.mvc.HandlerSignature;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.lang.reflect.Method;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationContext;
-import org.springframework.core.MethodParameter;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotationAwareOrderComparator;
 import org.springframework.web.context.request.ServletWebRequest;
@@ -35,10 +33,7 @@ public final class LockingHandlerAdapter implements HandlerAdapter, Ordered, Sma
     private final LockedPostProcessor advice;
     private final ApplicationContext ownContext;
     private final Map<ApplicationContext, List<HandlerAdapter>> adapters = new ConcurrentHashMap<>();
-    private final ReplayingResolver replaying = new ReplayingResolver();
-    private final Map<BindingKey, HandlerBinding> bindings = new ConcurrentHashMap<>();
-
-    private record BindingKey(HandlerAdapter adapter, Class<?> controller, Method method) {}
+    private final HandlerLocking locking;
 
     /**
      * Creates the adapter.
@@ -49,6 +44,7 @@ public final class LockingHandlerAdapter implements HandlerAdapter, Ordered, Sma
     public LockingHandlerAdapter(LockedPostProcessor advice, ApplicationContext context) {
         this.advice = advice;
         ownContext = context;
+        locking = new HandlerLocking(advice.calls(), advice.earlyHolds(), this::signatureOf);
     }
 
     @Override
@@ -56,7 +52,7 @@ public final class LockingHandlerAdapter implements HandlerAdapter, Ordered, Sma
         ownContext
                 .getBeansOfType(RequestMappingHandlerAdapter.class, false, false)
                 .values()
-                .forEach(replaying::addTo);
+                .forEach(locking::prepare);
     }
 
     @Override
@@ -69,9 +65,11 @@ public final class LockingHandlerAdapter implements HandlerAdapter, Ordered, Sma
         return handler instanceof HandlerMethod method
                 && method.hasMethodAnnotation(Locked.class)
                 && AopUtils.isAopProxy(method.getBean())
-                && advice.parsed(method.getMethod(), method.getBeanType())
-                        .handler()
-                        .canLockBeforeBinding();
+                && signatureOf(method).canLockBeforeBinding();
+    }
+
+    private HandlerSignature signatureOf(HandlerMethod handler) {
+        return advice.parsed(handler.getMethod(), handler.getBeanType()).handler();
     }
 
     @Override
@@ -88,31 +86,7 @@ public final class LockingHandlerAdapter implements HandlerAdapter, Ordered, Sma
                 || WebAsyncUtils.getAsyncManager(request).hasConcurrentResult()) {
             return next.handle(request, response, handler);
         }
-        HandlerMethod target = (HandlerMethod) handler;
-        LockedMethod method = advice.parsed(target.getMethod(), target.getBeanType());
-        HandlerBinding binding = bindings.computeIfAbsent(
-                new BindingKey(mvc, target.getBeanType(), target.getMethod()),
-                key -> new HandlerBinding(mvc, context, target, method.handler().nameParameters(), replaying));
-        if (!binding.locksEarly()) {
-            return next.handle(request, response, handler);
-        }
-        HttpServletRequest received = binding.body().receive(request);
-        Map<MethodParameter, EarlyArgument> resolved = new HashMap<>();
-        Callable<@Nullable ModelAndView> handling =
-                () -> replaying.offer(resolved, () -> next.handle(received, response, handler));
-        CallHolds locks;
-        try {
-            locks = advice.holdsFor(
-                    method, binding.resolve(target, new ServletWebRequest(received, response), resolved));
-        } catch (FormRefusedException refused) {
-            return replaying.offer(resolved, () -> next.handle(refused.repeatIn(received), response, handler));
-        } catch (Exception noName) {
-            // Spring MVC reports an invalid request in its usual way, or else the advice takes the lock.
-            return handling.call();
-        }
-        locks.enterBeforeBinding(
-                method.handler().hasEntityParameter() || binding.modelHasEntity() || method.isTransactional());
-        return advice.earlyHolds().offer(locks, handling);
+        return locking.handle(mvc, context, (HandlerMethod) handler, new ServletWebRequest(request, response));
     }
 
     private static List<HandlerAdapter> otherAdapters(ApplicationContext context) {

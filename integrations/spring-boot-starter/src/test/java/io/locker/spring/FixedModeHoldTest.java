@@ -9,6 +9,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.holding.RunningCalls;
+import io.locker.spring.hold.ReentrantHold;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ class FixedModeHoldTest {
     @Test
     void aChangeOfModeIsRefusedAndTheLockIsStillReleased() throws Exception {
         try (Locker locker = Locker.open("memory:", LockerOptions.defaults().withLease(Duration.ofMinutes(5)))) {
-            RunningCalls.Call call = new CurrentHolds().runningCalls().begin("job");
+            RunningCalls.Call call = new CurrentHolds().threads().runningCalls().begin("job");
             ReentrantHold entered = new ReentrantHold(locker.lock("job").acquire(), 0, call, left -> {});
             Hold hold = entered.hold();
 

@@ -3,6 +3,7 @@ package io.locker.spring;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.Hold;
+import io.locker.spring.method.LockedMethod;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Method;

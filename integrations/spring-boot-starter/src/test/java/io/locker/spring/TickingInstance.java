@@ -1,6 +1,7 @@
 package io.locker.spring;
 
 import io.locker.spring.boot.LockerAutoConfiguration;
+import io.locker.spring.jobs.JobTask;
 import io.locker.testkit.Await;
 import java.io.BufferedReader;
 import java.io.IOException;

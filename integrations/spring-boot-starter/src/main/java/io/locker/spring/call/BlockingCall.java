@@ -1,0 +1,287 @@
+package io.locker.spring.call;
+
+import io.locker.api.Hold;
+import io.locker.api.LockException;
+import io.locker.api.LockTimeoutException;
+import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.holding.LossCheck;
+import io.locker.spring.Locked;
+import io.locker.spring.hold.Body;
+import io.locker.spring.hold.InterruptScope;
+import io.locker.spring.hold.PoolDeadlocks;
+import io.locker.spring.hold.ReentrantHold;
+import io.locker.spring.method.LockedMethod;
+import io.locker.spring.method.MethodSecurity;
+import io.locker.spring.method.ReturnKind;
+import io.locker.spring.transaction.CallersTransaction;
+import io.locker.spring.transaction.TransactionGuard;
+import io.locker.spring.transaction.TransactionHoldBinder;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.util.ReflectionUtils;
+
+/** One call of a {@link Locked} method that waits for the lock on the caller's thread. */
+@SuppressWarnings("FutureReturnValueIgnored") // advice returns a future as an Object
+public final class BlockingCall {
+    private static final String ATTRIBUTE = BlockingCall.class.getName();
+
+    /**
+     * Runs the application's stages, which must not block the client's only callback thread. The common pool would give
+     * them the class loader of the system, and the thread-local values of an earlier caller. Idle threads end soon.
+     */
+    private static final Executor STAGES = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            2,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            DaemonThreads.factory("locker-future"));
+
+    static final Recorder UNRECORDED = (hold, body) -> body.run();
+
+    private final LockedMethod method;
+    private final ProxyMethodInvocation call;
+    private final CallHolds locks;
+    private final Recorder recorder;
+
+    /** Whether the method's transaction began before its locks were granted. */
+    private boolean olderTransaction;
+
+    private boolean started;
+
+    /** Surrounds a call that has acquired its lock, rather than re-entered it. */
+    public interface Recorder {
+        @Nullable
+        Object runUnder(Hold hold, Body body) throws Throwable;
+    }
+
+    public BlockingCall(LockedMethod method, ProxyMethodInvocation call, CallHolds locks, Recorder recorder) {
+        this.method = method;
+        this.call = call;
+        this.locks = locks;
+        this.recorder = recorder;
+    }
+
+    static PoolDeadlocks newPoolDeadlocks() {
+        return new PoolDeadlocks(STAGES);
+    }
+
+    private static @Nullable BlockingCall of(MethodInvocation inner) {
+        return ((ProxyMethodInvocation) inner).getUserAttribute(ATTRIBUTE) instanceof BlockingCall outer ? outer : null;
+    }
+
+    /** The advice just outside the method's {@code @Transactional}, which may have to wait for a connection. */
+    public static @Nullable Object beforeTransaction(MethodInvocation inner) throws Throwable {
+        BlockingCall outer = of(inner);
+        if (outer == null || outer.started) {
+            return inner.proceed();
+        }
+        outer.locks.startConnecting();
+        try {
+            return inner.proceed();
+        } finally {
+            outer.locks.stopConnecting();
+        }
+    }
+
+    /** The advice just inside the method's {@code @Transactional}. */
+    public static @Nullable Object afterTransactionBegan(MethodInvocation inner) throws Throwable {
+        BlockingCall outer = of(inner);
+        if (outer != null) {
+            outer.locks.stopConnecting();
+            outer.enterAgainIfReleased();
+        }
+        return inner.proceed();
+    }
+
+    private void enterAgainIfReleased() throws InterruptedException {
+        if (!locks.isComplete()) {
+            locks.enterAll();
+        }
+    }
+
+    /** The innermost advice: it runs inside the transaction that the method's own annotation has begun. */
+    public static @Nullable Object joinTransaction(MethodInvocation inner, TransactionGuard guard) throws Throwable {
+        MethodSecurity.notePermitted(inner);
+        BlockingCall outer = of(inner);
+        return outer == null ? inner.proceed() : outer.runInTransaction(inner, guard);
+    }
+
+    private @Nullable Object runInTransaction(MethodInvocation inner, TransactionGuard guard) throws Throwable {
+        if (!started) {
+            locks.connectIfContended();
+            enterAgainIfReleased();
+            method.passHolds(inner.getArguments(), holds());
+            started = true;
+        }
+        locks.entered().forEach(TransactionHoldBinder::join);
+        if (olderTransaction && locks.acquiredAny()) {
+            method.callersTransaction().warnOfMongoTransaction();
+        }
+        // The guard waits for an earlier holder's commit, so it must precede the refresh.
+        if (method.annotation().guard()) {
+            guard.check(holds());
+        } else if (olderTransaction && locks.acquiredAny()) {
+            method.callersTransaction().warnOfSnapshot();
+        }
+        Object result = method.annotation().refresh() ? proceedWithCurrentEntities(inner) : proceed(inner);
+        if (result instanceof Future<?> || result instanceof CompletionStage<?>) {
+            return result;
+        }
+        ReturnKind.checkValue(result);
+        return TransactionHoldBinder.commitsUnseen() ? outcome(LossCheck.atEndOfWork(holds()), result, null) : result;
+    }
+
+    private @Nullable Object proceedWithCurrentEntities(MethodInvocation inner) throws Throwable {
+        return method.entityRules()
+                .apply(locks.describeCall(olderTransaction), inner.getArguments(), () -> proceed(inner));
+    }
+
+    private @Nullable Object proceed(MethodInvocation inner) throws Throwable {
+        return method.annotation().interruptOnLoss() ? proceedInterruptibly(inner) : inner.proceed();
+    }
+
+    private @Nullable Object proceedInterruptibly(MethodInvocation inner) throws Throwable {
+        try (InterruptScope scope = new InterruptScope()) {
+            holds().forEach(hold -> hold.lost().thenRun(scope::interrupt));
+            return inner.proceed();
+        }
+    }
+
+    private List<Hold> holds() {
+        return locks.holds();
+    }
+
+    /** As {@link #run()}, with the failures of the lock in the future. */
+    Object runForFuture() throws Throwable {
+        try {
+            Object future = run();
+            return future == null ? CompletableFuture.completedFuture(null) : future;
+        } catch (LockException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    public @Nullable Object run() throws Throwable {
+        try {
+            locks.enterUnlessTried();
+            return runLocked();
+        } catch (LockTimeoutException busy) {
+            if (locks.awaited() == null) {
+                throw busy; // the method's own exception
+            }
+            return whenBusy(busy);
+        } catch (InterruptedException e) {
+            if (locks.awaited() == null
+                    || ReflectionUtils.declaresException(call.getMethod(), InterruptedException.class)) {
+                throw e;
+            }
+            Thread.currentThread().interrupt();
+            throw new CancellationException("The wait for the lock was interrupted. name=" + locks.awaited())
+                    .initCause(e);
+        }
+    }
+
+    private @Nullable Object whenBusy(LockTimeoutException busy) throws Throwable {
+        try {
+            return MethodSecurity.checkBeforeFallback(call, method.annotation(), busy);
+        } catch (LockTimeoutException e) {
+            if (!busy.equals(e)) {
+                throw e; // a rule has called another locked method
+            }
+            return method.whenBusy(call, busy);
+        }
+    }
+
+    private @Nullable Object runLocked() throws Throwable {
+        Object result = null;
+        Throwable failure = null;
+        LossCheck check;
+        try {
+            if (!method.suspendsTransaction()) {
+                olderTransaction = CallersTransaction.isActive();
+                locks.entered().forEach(TransactionHoldBinder::join);
+            }
+            call.setUserAttribute(ATTRIBUTE, this);
+            result = locks.acquiredAny()
+                    ? recorder.runUnder(holds().get(0), () -> method.proceed(call, holds()))
+                    : method.proceed(call, holds());
+            if (result instanceof CompletionStage<?> work
+                    && !work.toCompletableFuture().isDone()) {
+                return holdUntilDone(work.toCompletableFuture());
+            }
+            if (result instanceof Future<?> work && !work.isDone() && method.returnKind() == ReturnKind.FUTURE) {
+                result = awaited(work);
+            }
+        } catch (Throwable e) {
+            failure = e;
+            locks.warnIfStarvedByWaiters(e);
+            if (MethodSecurity.hasDenied(call, e)) {
+                locks.dropMinimumHoldTimes();
+            }
+        } finally {
+            check = LossCheck.atEndOfWork(holds());
+            locks.entered().forEach(ReentrantHold::leave);
+        }
+        return outcome(check, result, failure);
+    }
+
+    private static @Nullable Object outcome(LossCheck check, @Nullable Object result, @Nullable Throwable failure)
+            throws Throwable {
+        Optional<Throwable> thrown = check.failureOf(result, failure);
+        if (thrown.isPresent()) {
+            throw thrown.get();
+        }
+        return result;
+    }
+
+    /**
+     * A plain future tells nobody of its end. It comes from an {@code @Async} method, whose thread would wait anyway.
+     */
+    private static Future<?> awaited(Future<?> work) throws InterruptedException {
+        try {
+            return CompletableFuture.completedFuture(work.get());
+        } catch (ExecutionException failed) {
+            return work;
+        }
+    }
+
+    /** Cancelling the returned future releases nothing, because the work behind a future goes on. */
+    private CompletableFuture<?> holdUntilDone(CompletableFuture<?> work) {
+        CompletableFuture<@Nullable Object> outcome = new CompletableFuture<>();
+        locks.entered().forEach(held -> held.keepFor(work));
+        Executor stages = withCallersClassLoader();
+        holds().forEach(hold -> hold.lost().thenRunAsync(() -> work.cancel(true), stages));
+        work.whenComplete((result, failure) -> {
+            LossCheck check = LossCheck.atEndOfWork(holds());
+            CompletableFuture<?> released = CompletableFuture.allOf(locks.entered().stream()
+                    .map(held -> held.futureEnded(work) ? held.releaseAsync() : work)
+                    .toArray(CompletableFuture<?>[]::new));
+            released.whenCompleteAsync(
+                    (release, unanswered) -> check.failureOf(result, failure)
+                            .ifPresentOrElse(outcome::completeExceptionally, () -> outcome.complete(result)),
+                    stages);
+        });
+        return outcome;
+    }
+
+    private static Executor withCallersClassLoader() {
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        return task -> STAGES.execute(() -> {
+            Thread.currentThread().setContextClassLoader(loader);
+            task.run();
+        });
+    }
+}

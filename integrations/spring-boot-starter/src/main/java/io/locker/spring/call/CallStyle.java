@@ -1,0 +1,23 @@
+package io.locker.spring.call;
+
+import io.locker.spring.method.LockedMethod;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ProxyMethodInvocation;
+
+/** How the calls of one method take their locks, and when their work is over. It is chosen once for each method. */
+public interface CallStyle {
+    /** Runs the rest of a call under its locks, or returns what will do so. */
+    @Nullable
+    Object call(ProxyMethodInvocation call) throws Throwable;
+
+    /** Returns the style of a method whose work is over when it returns. */
+    static CallStyle blocking(LockedMethod method, Function<ProxyMethodInvocation, CallHolds> locks) {
+        return call -> new BlockingCall(method, call, locks.apply(call), BlockingCall.UNRECORDED).run();
+    }
+
+    /** Returns the style of a method whose work is over when its future completes. */
+    static CallStyle future(LockedMethod method, Function<ProxyMethodInvocation, CallHolds> locks) {
+        return call -> new BlockingCall(method, call, locks.apply(call), BlockingCall.UNRECORDED).runForFuture();
+    }
+}

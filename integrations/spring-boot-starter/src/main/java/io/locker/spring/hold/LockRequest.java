@@ -1,0 +1,50 @@
+package io.locker.spring.hold;
+
+import io.locker.Locker;
+import io.locker.api.AcquireOptions;
+import io.locker.api.DistributedLock;
+import io.locker.api.DistributedSemaphore;
+import io.locker.api.Hold;
+import io.locker.api.LockName;
+import io.locker.spring.Locked;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/** One lock or semaphore that a call of a {@link Locked} method needs. */
+public record LockRequest(Locker locker, LockName name, Locked locked, AcquireOptions options) {
+
+    /** Returns the number of permits to take, or zero for a lock. */
+    public int permits() {
+        return locked.limit() == 0 ? 0 : locked.permits();
+    }
+
+    /** Returns this request with its wait time reduced by the time that has passed since {@code startNanos}. */
+    public LockRequest waitingSince(long startNanos) {
+        return options.waitAtMost()
+                .map(wait -> wait.minusNanos(System.nanoTime() - startNanos))
+                .map(left -> new LockRequest(
+                        locker, name, locked, options.waitAtMost(left.isNegative() ? Duration.ZERO : left)))
+                .orElse(this);
+    }
+
+    public Hold acquire() throws InterruptedException {
+        return permits() == 0 ? lock().acquire(options) : semaphore().acquire(permits(), options);
+    }
+
+    public CompletableFuture<Hold> acquireAsync() {
+        return permits() == 0 ? lock().acquireAsync(options) : semaphore().acquireAsync(permits(), options);
+    }
+
+    private DistributedSemaphore semaphore() {
+        return locker.semaphore(name.value(), locked.limit());
+    }
+
+    private DistributedLock lock() {
+        DistributedLock lock = locker.lock(name.value());
+        return switch (locked.mode()) {
+            case EXCLUSIVE -> lock;
+            case UPDATE -> lock.update();
+            case SHARED -> lock.shared();
+        };
+    }
+}

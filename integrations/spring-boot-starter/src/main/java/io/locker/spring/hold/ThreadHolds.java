@@ -1,0 +1,76 @@
+package io.locker.spring.hold;
+
+import io.locker.api.Hold;
+import io.locker.api.LockName;
+import io.locker.internal.holding.RunningCalls;
+import io.locker.spi.TimeSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The holds that each thread has acquired through an annotation, and the calls that a shutdown must await. */
+public final class ThreadHolds {
+    /** Not a {@link ThreadLocal}: the thread that ends a transaction or a deadlock removes the hold of another. */
+    private final Map<Thread, List<ReentrantHold>> holds = new ConcurrentHashMap<>();
+
+    private final RunningCalls runningCalls = new RunningCalls(TimeSource.system());
+
+    private List<ReentrantHold> ofThisThread() {
+        return holds.getOrDefault(Thread.currentThread(), List.of());
+    }
+
+    public @Nullable ReentrantHold find(LockName name) {
+        return ofThisThread().stream()
+                .filter(held -> held.hold().name().equals(name))
+                .findAny()
+                .orElse(null);
+    }
+
+    /** Enters the hold that this thread already has, or returns null. */
+    public @Nullable ReentrantHold reenter(LockRequest request) {
+        ReentrantHold held = find(request.name());
+        return held != null && held.enterAgain(request.locked().mode(), request.permits()) ? held : null;
+    }
+
+    /** Acquires a hold for this thread. */
+    public ReentrantHold acquire(LockRequest request) throws InterruptedException {
+        return add(DeadlockWatch.acquire(request, ofThisThread()), request.permits());
+    }
+
+    /** Runs a body that can enter a hold which the caller has acquired, and will release. */
+    public @Nullable Object lend(Hold hold, Body body) throws Throwable {
+        ReentrantHold held = add(hold, 0);
+        try {
+            return body.run();
+        } finally {
+            remove(Thread.currentThread(), held);
+            held.call().close();
+        }
+    }
+
+    private ReentrantHold add(Hold hold, int permits) {
+        Thread thread = Thread.currentThread();
+        ReentrantHold held =
+                new ReentrantHold(hold, permits, runningCalls.begin(hold.name().value()), left -> remove(thread, left));
+        holds.merge(
+                thread,
+                List.of(held),
+                (earlier, added) ->
+                        Stream.concat(earlier.stream(), added.stream()).toList());
+        return held;
+    }
+
+    private void remove(Thread thread, ReentrantHold left) {
+        holds.computeIfPresent(
+                thread,
+                (same, all) -> all.size() == 1
+                        ? null
+                        : all.stream().filter(held -> held != left).toList());
+    }
+
+    public RunningCalls runningCalls() {
+        return runningCalls;
+    }
+}

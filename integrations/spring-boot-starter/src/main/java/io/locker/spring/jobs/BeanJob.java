@@ -1,0 +1,54 @@
+package io.locker.spring.jobs;
+
+import io.locker.api.LockName;
+import io.locker.jobs.JobScheduler;
+import io.locker.jobs.ScheduledJob;
+import io.locker.spring.LockedJob;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The job of one bean's {@link LockedJob} method. */
+public final class BeanJob {
+    private final JobMethod method;
+    private final LockName name;
+    private final JobTimetable timetable;
+    private final Supplier<ScheduledJob> scheduled;
+    private final AtomicReference<@Nullable JobScheduler> announcer = new AtomicReference<>();
+
+    BeanJob(JobMethod method, LockName name, JobTimetable timetable, Supplier<ScheduledJob> scheduled) {
+        this.method = method;
+        this.name = name;
+        this.timetable = timetable;
+        this.scheduled = scheduled;
+    }
+
+    JobMethod method() {
+        return method;
+    }
+
+    LockName name() {
+        return name;
+    }
+
+    JobTimetable timetable() {
+        return timetable;
+    }
+
+    public ScheduledJob scheduled() {
+        return scheduled.get();
+    }
+
+    /** Notes that Spring has scheduled a task of this job, and announces the ticks after the last one. */
+    void taskScheduled(JobScheduler task) {
+        if (!timetable.awaitsCron() && !timetable.awaitsInterval() && announcer.compareAndSet(null, task)) {
+            scheduled().announce(task, method.catchUp());
+        }
+    }
+
+    /** Returns whether Spring has cancelled the schedule, as it does when it destroys the bean. */
+    boolean isCancelled() {
+        JobScheduler task = announcer.get();
+        return task != null && task.isCancelled();
+    }
+}

@@ -1,0 +1,70 @@
+package io.locker.spring.jobs;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.ScheduledFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.Trigger;
+
+/** Passes all tasks to the application's scheduler, and wraps those of jobs so that a call knows its schedule. */
+final class JobAwareScheduler implements TaskScheduler {
+    private final TaskScheduler scheduler;
+    private final ScheduledJobs jobs;
+
+    JobAwareScheduler(TaskScheduler scheduler, ScheduledJobs jobs) {
+        this.scheduler = scheduler;
+        this.jobs = jobs;
+    }
+
+    @Override
+    public Clock getClock() {
+        return scheduler.getClock();
+    }
+
+    @Override
+    public @Nullable ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
+        JobTask.Target target = jobs.recognize(task, JobTimetable::awaitsCron).orElse(null);
+        return target == null ? scheduler.schedule(task, trigger) : new CronJobTask(target, scheduler, trigger).start();
+    }
+
+    @Override
+    public ScheduledFuture<?> schedule(Runnable task, Instant start) {
+        return scheduler.schedule(task, start);
+    }
+
+    @Override
+    public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Instant start, Duration period) {
+        return repeat(task, start, period, false, each -> scheduler.scheduleAtFixedRate(each, start, period));
+    }
+
+    @Override
+    public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Duration period) {
+        return repeat(task, null, period, false, each -> scheduler.scheduleAtFixedRate(each, period));
+    }
+
+    @Override
+    public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Instant start, Duration delay) {
+        return repeat(task, start, delay, true, each -> scheduler.scheduleWithFixedDelay(each, start, delay));
+    }
+
+    @Override
+    public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Duration delay) {
+        return repeat(task, null, delay, true, each -> scheduler.scheduleWithFixedDelay(each, delay));
+    }
+
+    private ScheduledFuture<?> repeat(
+            Runnable task,
+            @Nullable Instant start,
+            Duration interval,
+            boolean countsFromEnd,
+            Function<Runnable, ScheduledFuture<?>> schedule) {
+        JobTask.Target target =
+                jobs.recognize(task, JobTimetable::awaitsInterval).orElse(null);
+        return target == null
+                ? schedule.apply(task)
+                : new IntervalJobTask(target, scheduler, interval, countsFromEnd).start(start, schedule);
+    }
+}

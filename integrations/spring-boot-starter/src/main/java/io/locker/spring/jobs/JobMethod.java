@@ -1,0 +1,170 @@
+package io.locker.spring.jobs;
+
+import io.locker.Locker;
+import io.locker.api.AcquireOptions;
+import io.locker.api.Hold;
+import io.locker.api.LockName;
+import io.locker.jobs.LockJob;
+import io.locker.jobs.RunOffer;
+import io.locker.jobs.ScheduledJob;
+import io.locker.spring.Locked;
+import io.locker.spring.LockedJob;
+import io.locker.spring.call.CallContext;
+import io.locker.spring.hold.Body;
+import io.locker.spring.hold.ThreadHolds;
+import io.locker.spring.method.LockedMethod;
+import io.locker.spring.method.ReturnKind;
+import java.lang.System.Logger.Level;
+import java.lang.reflect.Array;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * A {@link LockedJob} method, which has a job for each bean. Its {@link LockedMethod} sees to transactions, guards and
+ * a lost lock.
+ */
+public final class JobMethod {
+    private final Method method;
+    private final JobName name;
+    private final AcquireOptions options;
+    private final CallContext context;
+    private final ConfigurableListableBeanFactory beans;
+    private final Optional<Duration> overdueAfter;
+    private final Duration catchUp;
+    private final Map<LockName, BeanJob> jobs = new ConcurrentHashMap<>();
+    private final Set<String> taskNames = new HashSet<>();
+
+    /** Throws an {@link IllegalArgumentException} if the method cannot be a job. */
+    public JobMethod(LockedMethod locked, CallContext context, ConfigurableListableBeanFactory beans) {
+        method = locked.method();
+        Class<?> beanClass = locked.beanClass();
+        LockedMethod.require(!method.isAnnotationPresent(Locked.class), "A job must not also be @Locked.");
+        LockedMethod.require(
+                ReturnKind.of(method, beanClass) == ReturnKind.VALUE
+                        && ReturnKind.locksOnCallersThread(method, beanClass),
+                "A job must not be @Async, or return a future or a publisher, because the lock ends with the call;"
+                        + " if another thread does the work, wait for it in the method.");
+        this.context = context;
+        options = locked.jobOptions();
+        this.beans = beans;
+        name = new JobName(options.nameTemplate(), beans);
+        LockedJob job = Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, LockedJob.class));
+        overdueAfter = time("overdueAfter", job.overdueAfter());
+        catchUp = time("catchUp", job.catchUp()).orElse(Duration.ZERO);
+        JobTimetable timetable = newTimetable();
+        LockedMethod.require(
+                catchUp.isZero() || timetable.awaitsCron() || !timetable.awaitsInterval(),
+                "catchUp needs a cron schedule; a fixed rate or delay runs at the start if it is due.");
+        taskNames.add(ClassUtils.getQualifiedMethodName(method));
+        for (Class<?> proxied : ClassUtils.getAllInterfacesForClassAsSet(beanClass)) {
+            Optional.ofNullable(ClassUtils.getMethodIfAvailable(proxied, method.getName(), method.getParameterTypes()))
+                    .ifPresent(declared -> taskNames.add(ClassUtils.getQualifiedMethodName(declared)));
+        }
+    }
+
+    /** Says that a scheduled method, which is only {@link Locked}, may have been meant as a job. */
+    public static void hintIfScheduled(LockedMethod locked) {
+        if (locked.releasesAtOnce()
+                && !JobTimetable.schedulesOf(locked.method()).isEmpty()) {
+            System.getLogger(Locked.class.getName())
+                    .log(
+                            Level.INFO,
+                            "@Locked prevents overlaps, but each instance may still run the same tick; use @LockedJob"
+                                    + " to run it once. method=" + ClassUtils.getQualifiedMethodName(locked.method()));
+        }
+    }
+
+    private Optional<Duration> time(String attribute, String text) {
+        return Optional.ofNullable(beans.resolveEmbeddedValue(text))
+                .filter(StringUtils::hasText)
+                .map(time -> ScheduledJob.checkTime(attribute, DurationStyle.detectAndParse(time.strip())));
+    }
+
+    private JobTimetable newTimetable() {
+        return new JobTimetable(method, new EmbeddedValueResolver(beans), overdueAfter);
+    }
+
+    public Method method() {
+        return method;
+    }
+
+    JobName name() {
+        return name;
+    }
+
+    AcquireOptions options() {
+        return options;
+    }
+
+    Duration catchUp() {
+        return catchUp;
+    }
+
+    /** Creates the job of a new bean. */
+    public BeanJob addBean(Object bean) {
+        try {
+            BeanJob job = newJob(name.of(bean));
+            LockedMethod.require(job.name().equals(name.of(bean)), "The name of a job must not change.");
+            jobs.put(job.name(), job);
+            return job;
+        } catch (RuntimeException e) {
+            throw LockedMethod.refusal(method, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    BeanJob jobNamed(LockName jobName) {
+        return jobs.computeIfAbsent(jobName, this::newJob);
+    }
+
+    private BeanJob newJob(LockName jobName) {
+        JobTimetable timetable = newTimetable();
+        Supplier<ScheduledJob> scheduled = () -> new ScheduledJob(
+                LockJob.of(beans.getBean(Locker.class).job(jobName.value())).withOptions(options),
+                timetable,
+                context.threads().runningCalls());
+        return new BeanJob(this, jobName, timetable, SingletonSupplier.of(scheduled)::obtain);
+    }
+
+    /** Spring names a task after its method, or after the declaration in an interface if the proxy has only that. */
+    boolean isCalledBy(String taskName) {
+        return taskNames.contains(taskName);
+    }
+
+    /** Runs a call of the scheduler if it is due. The body finds the hold among those of its thread. */
+    @Nullable
+    Object runIf(Optional<RunOffer> offer, ThreadHolds holds, Body body) throws Throwable {
+        AtomicReference<@Nullable Object> result = new AtomicReference<>();
+        boolean ran = offer.isPresent() && offer.get().run(hold -> result.set(holds.lend(hold, body)));
+        return ran ? result.get() : skippedResult();
+    }
+
+    /** The scheduler ignores the result, but a proxy refuses null in place of a primitive value. */
+    private @Nullable Object skippedResult() {
+        Class<?> type = method.getReturnType();
+        return type.isPrimitive() && type != void.class ? Array.get(Array.newInstance(type, 1), 0) : null;
+    }
+
+    /** Runs and records a direct call, which has acquired the lock. */
+    @Nullable
+    Object runUnder(Hold hold, Body body) throws Throwable {
+        AtomicReference<@Nullable Object> result = new AtomicReference<>();
+        jobNamed(hold.name()).scheduled().runUnder(hold, same -> result.set(body.run()));
+        return result.get();
+    }
+}

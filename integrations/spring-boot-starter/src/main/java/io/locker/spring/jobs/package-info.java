@@ -1,0 +1,5 @@
+/** Connects jobs to Spring's scheduling. Not public API. */
+@NullMarked
+package io.locker.spring.jobs;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,35 @@
+package io.locker.spring.method;
+
+import io.locker.spring.Locked;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Logs each warning about one {@link Locked} method once. */
+public final class MethodWarnings {
+    private static final Logger LOG = System.getLogger(Locked.class.getName());
+    private static final Logger DEPRECATIONS = System.getLogger("io.locker.spring.deprecation");
+
+    private final String method;
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+    MethodWarnings(String method) {
+        this.method = method;
+    }
+
+    public void warn(String text, String fields) {
+        log(LOG, text, fields);
+    }
+
+    /** Uses a logger of its own, because applications watch the other one for updates that may be lost. */
+    void warnOfDeprecation(String text, String fields) {
+        log(DEPRECATIONS, text, fields);
+    }
+
+    private void log(Logger logger, String text, String fields) {
+        if (logged.add(text)) {
+            logger.log(Level.WARNING, (text + " method=" + method + " " + fields).strip());
+        }
+    }
+}

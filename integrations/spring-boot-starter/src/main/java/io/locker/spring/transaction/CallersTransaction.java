@@ -1,0 +1,87 @@
+package io.locker.spring.transaction;
+
+import io.locker.spring.Locked;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Warns, once for each {@link Locked} method, of a caller's transaction that can lose updates without Locker's
+ * noticing.
+ */
+public final class CallersTransaction {
+    private static final String MONGO_SESSION = "org.springframework.data.mongodb.MongoResourceHolder";
+    private static final boolean HAS_TRANSACTIONS = isPresent("org.springframework.transaction.TransactionManager");
+    private static final boolean HAS_JDBC = isPresent("org.springframework.jdbc.datasource.ConnectionHolder");
+
+    private final Consumer<String> warnings;
+    private final AtomicBoolean defaultIsolationRead = new AtomicBoolean();
+
+    public CallersTransaction(Consumer<String> warnings) {
+        this.warnings = warnings;
+    }
+
+    private static boolean isPresent(String className) {
+        return ClassUtils.isPresent(className, CallersTransaction.class.getClassLoader());
+    }
+
+    /** Returns whether the calling thread is in a transaction. */
+    public static boolean isActive() {
+        return HAS_TRANSACTIONS && TransactionSynchronizationManager.isActualTransactionActive();
+    }
+
+    public static boolean isSupported() {
+        return HAS_TRANSACTIONS;
+    }
+
+    /** Warns if the thread's transaction reads from a snapshot. The database is asked for its default only once. */
+    public void warnOfSnapshot() {
+        Integer declared = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
+        if (declared == null
+                ? HAS_JDBC && !defaultIsolationRead.getAndSet(true) && Jdbc.isRepeatableRead()
+                : declared == Connection.TRANSACTION_REPEATABLE_READ) {
+            warn("A @Locked method has joined a REPEATABLE READ transaction, so it may read rows that are older than"
+                    + " its lock. Locker can check writes through JPA entities, but not plain SQL. Put @Locked on"
+                    + " the method that begins the transaction, set guard = true, or use READ COMMITTED.");
+        }
+    }
+
+    public void warnOfReactiveTransaction() {
+        warn("A @Locked method has joined a reactive transaction, which commits after the lock is released, so updates"
+                + " can be lost. Put @Locked on the method that begins the transaction.");
+    }
+
+    /** A MongoDB transaction reads from a snapshot, and notices a conflict only on the documents that it writes. */
+    public void warnOfMongoTransaction() {
+        if (TransactionSynchronizationManager.getResourceMap().values().stream()
+                .anyMatch(resource -> resource.getClass().getName().equals(MONGO_SESSION))) {
+            warn("A @Locked method has joined a MongoDB transaction, so it may read documents that are older than its"
+                    + " lock. Put @Locked on the method that begins the transaction.");
+        }
+    }
+
+    private void warn(String text) {
+        warnings.accept(text);
+    }
+
+    /** The part that needs spring-jdbc. */
+    private static final class Jdbc {
+        static boolean isRepeatableRead() {
+            return TransactionSynchronizationManager.getResourceMap().values().stream()
+                    .anyMatch(resource -> resource instanceof ConnectionHolder holder && isRepeatableRead(holder));
+        }
+
+        private static boolean isRepeatableRead(ConnectionHolder holder) {
+            try {
+                return holder.getConnectionHandle() != null
+                        && holder.getConnection().getTransactionIsolation() == Connection.TRANSACTION_REPEATABLE_READ;
+            } catch (SQLException connectionIsBusyOrBroken) {
+                return false; // a warning must not fail the call
+            }
+        }
+    }
+}

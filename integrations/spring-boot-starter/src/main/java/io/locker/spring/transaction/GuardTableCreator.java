@@ -1,0 +1,125 @@
+package io.locker.spring.transaction;
+
+import io.locker.spring.Locked;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import javax.sql.DataSource;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.orm.jpa.EntityManagerFactoryInfo;
+import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.support.ResourceTransactionManager;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * Creates the guard's table in the primary database, and in that of each guarded method's transaction manager. It
+ * leaves the other databases and the tenants of a router alone: a check that finds no table there reports the SQL.
+ */
+public final class GuardTableCreator {
+    private static final Logger LOG = System.getLogger(Locked.class.getName());
+
+    private final ConfigurableListableBeanFactory beans;
+    private final TransactionGuard guard;
+    private final Set<GuardedMethod> known = ConcurrentHashMap.newKeySet();
+    private final Queue<GuardedMethod> pending = new ConcurrentLinkedQueue<>();
+    private final Set<DataSource> prepared = ConcurrentHashMap.newKeySet();
+    private volatile boolean started;
+
+    private record GuardedMethod(Method method, Class<?> beanClass) {}
+
+    public GuardTableCreator(ConfigurableListableBeanFactory beans, TransactionGuard guard) {
+        this.beans = beans;
+        this.guard = guard;
+    }
+
+    /** Notes a guarded method. Its table is created at once if the application has started. */
+    public void add(Method method, Class<?> beanClass) {
+        GuardedMethod guarded = new GuardedMethod(method, beanClass);
+        if (known.add(guarded)) {
+            pending.add(guarded);
+        }
+        if (started) {
+            createPending();
+        }
+    }
+
+    /** Creates the tables of the methods noted so far. Must follow the database migrations. */
+    public void start() {
+        started = true;
+        createPending();
+    }
+
+    private void createPending() {
+        for (GuardedMethod guarded = pending.poll(); guarded != null; guarded = pending.poll()) {
+            beans.getBeanProvider(DataSource.class).ifUnique(this::createIn);
+            Managers.dataSourceOf(guarded, beans).ifPresent(this::createIn);
+        }
+    }
+
+    private void createIn(DataSource source) {
+        if (!prepared.add(source)) {
+            return;
+        }
+        String script = "";
+        try (Connection connection = source.getConnection()) {
+            script = guard.scriptField(connection);
+            guard.createTable(connection);
+            if (!connection.getAutoCommit()) {
+                connection.commit();
+            }
+        } catch (SQLException | RuntimeException e) { // a router may throw anything on a thread without a tenant
+            LOG.log(
+                    Level.INFO,
+                    "Locker did not create the guard's table, and assumes that a migration creates it." + script
+                            + " why=" + e);
+        }
+    }
+
+    /** The part that needs spring-tx. */
+    private static final class Managers {
+        private static final boolean HAS_JPA = ClassUtils.isPresent(
+                        "jakarta.persistence.EntityManagerFactory", Managers.class.getClassLoader())
+                && ClassUtils.isPresent(
+                        "org.springframework.orm.jpa.EntityManagerFactoryInfo", Managers.class.getClassLoader());
+
+        static Optional<DataSource> dataSourceOf(GuardedMethod guarded, ConfigurableListableBeanFactory beans) {
+            Object resource = managerOf(guarded, beans).orElse(null) instanceof ResourceTransactionManager manager
+                    ? manager.getResourceFactory()
+                    : null;
+            if (HAS_JPA && resource instanceof EntityManagerFactoryInfo jpa) {
+                return Optional.ofNullable(jpa.getDataSource());
+            }
+            return resource instanceof DataSource source ? Optional.of(source) : Optional.empty();
+        }
+
+        private static Optional<TransactionManager> managerOf(
+                GuardedMethod guarded, ConfigurableListableBeanFactory beans) {
+            AnnotationTransactionAttributeSource attributes = new AnnotationTransactionAttributeSource(false);
+            attributes.setEmbeddedValueResolver(beans::resolveEmbeddedValue);
+            TransactionAttribute attribute = attributes.getTransactionAttribute(guarded.method(), guarded.beanClass());
+            String qualifier = attribute == null ? null : attribute.getQualifier();
+            try {
+                return Optional.ofNullable(
+                        qualifier != null && StringUtils.hasText(qualifier)
+                                ? BeanFactoryAnnotationUtils.qualifiedBeanOfType(
+                                        beans, TransactionManager.class, qualifier)
+                                : beans.getBeanProvider(TransactionManager.class)
+                                        .getIfUnique());
+            } catch (BeansException reportedBySpringAtTheCall) {
+                return Optional.empty();
+            }
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.locker.spring.transaction;
+
+import io.locker.api.Hold;
+import io.locker.guards.Offer;
+import io.locker.guards.jdbc.JdbcGuard;
+import io.locker.guards.jdbc.StaleSnapshotException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
+import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/** Checks fencing tokens and the snapshot with a {@link JdbcGuard}, on the connection of the current transaction. */
+public final class TransactionGuard {
+    /** The name of a bean that only the contexts of Spring's test framework have. */
+    public static final String TEST_MARKER = "lockerTestContextMarker";
+
+    public static final boolean AVAILABLE = ClassUtils.isPresent(
+            "org.springframework.jdbc.datasource.ConnectionHolder", TransactionGuard.class.getClassLoader());
+
+    private final ListableBeanFactory beans;
+    private final SingletonSupplier<JdbcGuard> guard;
+
+    public TransactionGuard(ListableBeanFactory beans) {
+        this.beans = beans;
+        guard = SingletonSupplier.of(
+                () -> beans.getBeanProvider(JdbcGuard.class).getIfUnique(JdbcGuard::new));
+    }
+
+    void createTable(Connection connection) throws SQLException {
+        guard.obtain().createTable(connection);
+    }
+
+    /** Returns the SQL that creates the table as a field of a message, or nothing for an unsupported database. */
+    String scriptField(Connection connection) {
+        try {
+            return " script=\""
+                    + guard.obtain().script(connection).replace('\n', ' ').strip() + '"';
+        } catch (SQLException unsupported) {
+            return "";
+        }
+    }
+
+    public void check(List<Hold> holds) {
+        new Checks(this, holds).run();
+    }
+
+    /** The part that needs spring-jdbc. */
+    private record Checks(TransactionGuard owner, List<Hold> holds) {
+        void run() {
+            boolean checked = false;
+            for (Object resource :
+                    TransactionSynchronizationManager.getResourceMap().values()) {
+                if (resource instanceof ConnectionHolder holder && holder.getConnectionHandle() != null) {
+                    checked |= checkIfInTransaction(holder.getConnection());
+                }
+            }
+            if (!checked && !isTestWithoutTransactions()) {
+                throw new IllegalStateException(
+                        "@Locked(guard = true) needs a JPA or JDBC transaction; add @Transactional." + names());
+            }
+        }
+
+        /** Spring ignores {@code @Transactional} in a slice such as {@code @WebMvcTest}, so nothing needs a guard. */
+        private boolean isTestWithoutTransactions() {
+            return owner.beans.containsBean(TEST_MARKER)
+                    && BeanFactoryUtils.beanNamesForTypeIncludingAncestors(owner.beans, TransactionManager.class).length
+                            == 0;
+        }
+
+        private boolean checkIfInTransaction(Connection connection) {
+            try {
+                if (connection.getAutoCommit()) {
+                    return false;
+                }
+                List<Offer> offers = holds.stream()
+                        .map(hold -> Offer.of(hold.name().value(), hold))
+                        .toList();
+                owner.guard.obtain().checkWithSnapshot(connection, offers);
+                return true;
+            } catch (StaleSnapshotException e) {
+                throw new OptimisticLockingFailureException(
+                        "The transaction's snapshot is older than the previous holder's commit, so the method could"
+                                + " lose an update; retry the whole transaction, put @Locked on the method that begins"
+                                + " it, or use READ COMMITTED instead of REPEATABLE READ." + names(),
+                        e);
+            } catch (SQLException e) {
+                String task = describe(e, connection) + " why=" + e.getMessage();
+                DataAccessException translated = new SQLExceptionSubclassTranslator().translate(task, null, e);
+                throw translated == null ? new UncategorizedSQLException(task, null, e) : translated;
+            }
+        }
+
+        /** A missing table or privilege has SQLSTATE class 42. SQLite and the guard itself report no state. */
+        private String describe(SQLException failure, Connection connection) {
+            String state = failure.getSQLState();
+            if (state != null && !state.matches("(42|3F).*")) {
+                return "@Locked(guard = true) cannot check the token." + names();
+            }
+            return "@Locked(guard = true) cannot use the guard's table in the transaction's database; create it in a"
+                    + " migration, and grant select, insert and update on it." + names()
+                    + owner.scriptField(connection);
+        }
+
+        private String names() {
+            return " names=" + holds.stream().map(Hold::name).toList();
+        }
+    }
+}
