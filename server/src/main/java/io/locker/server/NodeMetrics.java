@@ -5,7 +5,7 @@ import io.locker.server.engine.TableStatistics;
 import io.locker.server.grpc.GrpcEndpoint.Disk;
 import io.locker.server.grpc.GrpcEndpoint.Space;
 import io.locker.server.http.PrometheusText;
-import io.locker.server.raft.FsyncListener;
+import io.locker.server.raft.storage.FsyncListener;
 import io.locker.spi.TimeSource;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.Event;

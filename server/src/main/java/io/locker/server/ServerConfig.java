@@ -1,7 +1,7 @@
 package io.locker.server;
 
 import io.locker.server.engine.ServerLimits;
-import io.locker.server.raft.DataDirectoryCheck;
+import io.locker.server.raft.storage.DataDirectoryCheck;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -115,8 +115,16 @@ class ModuleRulesTest {
 
         /** The rooms of the server and where each may look, as ARCHITECTURE.md has them. */
         static Stream<Arguments> roomsOfTheServer() {
+            return table("| Package | What | May look into |");
+        }
+
+        static Stream<Arguments> packagesOfRaft() {
+            return table("| Package of `raft` | What | May look into |");
+        }
+
+        private static Stream<Arguments> table(String header) {
             return Repository.lines(Repository.here().root().resolve("ARCHITECTURE.md")).stream()
-                    .dropWhile(line -> !line.equals("| Package | What | May look into |"))
+                    .dropWhile(line -> !line.equals(header))
                     .skip(2)
                     .takeWhile(line -> line.startsWith("|"))
                     .map(line -> line.split("\\|", -1))
@@ -135,6 +143,23 @@ class ModuleRulesTest {
         @MethodSource("roomsOfTheServer")
         void serverPackagesImportOnlyWhatTheTableAllows(String room, List<String> seen) {
             rules.looksOnlyInto("server", room, seen).check(CLASSES);
+        }
+
+        @ParameterizedTest
+        @MethodSource("packagesOfRaft")
+        void raftPackagesImportOnlyWhatTheTableAllows(String name, List<String> seen) {
+            rules.looksOnlyInto("server.raft", name, seen).check(CLASSES);
+        }
+
+        @Test
+        void everyRaftPackageIsInTheTable() {
+            String prefix = ROOT + ".server.raft.";
+            Set<String> names = CLASSES.stream()
+                    .map(type -> type.getPackageName())
+                    .filter(name -> name.startsWith(prefix))
+                    .map(name -> name.substring(prefix.length()))
+                    .collect(Collectors.toSet());
+            assertThat(packagesOfRaft().map(row -> row.get()[0]).toList()).containsExactlyInAnyOrderElementsOf(names);
         }
 
         @Test

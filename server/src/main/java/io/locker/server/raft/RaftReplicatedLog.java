@@ -16,6 +16,29 @@ import io.locker.server.log.LogException;
 import io.locker.server.log.LogStateMachine;
 import io.locker.server.log.LogStatus;
 import io.locker.server.log.ReplicatedLog;
+import io.locker.server.raft.membership.BootstrapDecision;
+import io.locker.server.raft.membership.CatchUpTracker;
+import io.locker.server.raft.membership.ClusterIdGuard;
+import io.locker.server.raft.membership.ClusterJoin;
+import io.locker.server.raft.membership.MembershipChanges;
+import io.locker.server.raft.membership.PeerDiscoveryResponse;
+import io.locker.server.raft.membership.PeerStatusClient;
+import io.locker.server.raft.membership.ReplicaState;
+import io.locker.server.raft.membership.SecondClusterGuard;
+import io.locker.server.raft.node.PeerIds;
+import io.locker.server.raft.node.RaftCalls;
+import io.locker.server.raft.node.RaftSettings;
+import io.locker.server.raft.storage.DataDirectory;
+import io.locker.server.raft.storage.FsyncListener;
+import io.locker.server.raft.storage.OfflineLogReader;
+import io.locker.server.raft.storage.RaftStateMachine;
+import io.locker.server.raft.storage.RocksSettings;
+import io.locker.server.raft.storage.SnapshotBootstrap;
+import io.locker.server.raft.storage.SnapshotVerifier;
+import io.locker.server.raft.storage.TornRecordRepair;
+import io.locker.server.raft.transport.PeerCallFilter;
+import io.locker.server.raft.transport.PeerNodeOptions;
+import io.locker.server.raft.transport.PeerServer;
 import io.locker.server.tls.ReloadingTls;
 import io.locker.spi.TimeSource;
 import java.nio.ByteBuffer;
@@ -83,7 +106,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         members = new MembershipChanges(this::node, this::standing, statusClient);
         clusterJoin = new ClusterJoin(new JoiningRaftLog(), statusClient, settings);
         port = PeerServer.open(
-                peer(settings.address()),
+                PeerIds.parse(settings.address()),
                 settings.listen(),
                 new PeerNodeOptions(tls),
                 responder,
@@ -315,14 +338,6 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         return OfflineLogReader.read(directory, machine);
     }
 
-    static PeerId peer(String address) {
-        PeerId peer = new PeerId();
-        if (!peer.parse(address)) {
-            throw new LogException("A node address must have the form host:port. address=" + address, null);
-        }
-        return peer;
-    }
-
     @Override
     public void append(long term, byte[] entry, Consumer<AppendFailure> failed) {
         Task task = new Task(ByteBuffer.wrap(entry), status -> {
@@ -477,7 +492,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     @Override
     public CompletableFuture<Void> snapshot() {
         // Use another thread: the caller is the state machine's thread, so SOFAJRaft would deadlock.
-        return MembershipChanges.whenDone("The snapshot was not saved.", done -> {
+        return RaftCalls.whenDone("The snapshot was not saved.", done -> {
             Node open = node();
             var unused = ThreadPoolsFactory.runInThread(directory.group(), () -> open.snapshot(done));
         });
@@ -508,7 +523,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
             Status status = node().transferLeadershipTo(to.get());
             return status.isOk()
                     ? CompletableFuture.completedFuture(null)
-                    : CompletableFuture.failedFuture(MembershipChanges.failed(sentence, status));
+                    : CompletableFuture.failedFuture(RaftCalls.failed(sentence, status));
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(new LogException(sentence, e));
         }

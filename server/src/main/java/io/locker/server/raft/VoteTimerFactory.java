@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.util.SPI;
 import com.alipay.sofa.jraft.util.timer.DefaultRaftTimerFactory;
 import com.alipay.sofa.jraft.util.timer.Timer;
+import io.locker.server.raft.transport.PeerNodeOptions;
 
 /** SOFAJRaft's timers, with a {@link VoteTimer} for each node. Loaded by SOFAJRaft's service loader. */
 @SPI(priority = 1)

@@ -1,4 +1,4 @@
-/** The replicated log on SOFAJRaft. No other package depends on that library. */
+/** The replicated log on SOFAJRaft. Only this package and those below it depend on that library. */
 @NullMarked
 package io.locker.server.raft;
 

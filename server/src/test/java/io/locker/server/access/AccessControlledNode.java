@@ -4,7 +4,7 @@ import io.locker.server.engine.EngineSettings;
 import io.locker.server.engine.ServerEngine;
 import io.locker.server.engine.ServerLimits;
 import io.locker.server.raft.RaftReplicatedLog;
-import io.locker.server.raft.RaftSettings;
+import io.locker.server.raft.node.RaftSettings;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.TestServers;

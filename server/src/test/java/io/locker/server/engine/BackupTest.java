@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.server.log.LogException;
 import io.locker.server.raft.RaftReplicatedLog;
-import io.locker.server.raft.RaftSettings;
+import io.locker.server.raft.node.RaftSettings;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.TestServers;

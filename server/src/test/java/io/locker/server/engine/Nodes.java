@@ -1,10 +1,10 @@
 package io.locker.server.engine;
 
 import io.locker.server.log.ReplicatedLog;
-import io.locker.server.raft.FsyncListener;
 import io.locker.server.raft.LeaderPin;
 import io.locker.server.raft.RaftReplicatedLog;
-import io.locker.server.raft.RaftSettings;
+import io.locker.server.raft.node.RaftSettings;
+import io.locker.server.raft.storage.FsyncListener;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.TestServers;

@@ -2,6 +2,7 @@ package io.locker.server.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.server.raft.node.RaftSettings;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.TestServers;
 import java.net.InetAddress;

@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.util.timer.Timeout;
 import com.alipay.sofa.jraft.util.timer.Timer;
 import com.alipay.sofa.jraft.util.timer.TimerTask;
 import io.locker.memory.VirtualTime;
+import io.locker.server.raft.node.AdaptiveElectionTimeout;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;

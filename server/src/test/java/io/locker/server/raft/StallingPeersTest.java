@@ -3,6 +3,7 @@ package io.locker.server.raft;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.locker.server.log.LogStatus;
+import io.locker.server.raft.node.RaftSettings;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.FaultProxy;
 import io.locker.testsupport.server.TestServers;

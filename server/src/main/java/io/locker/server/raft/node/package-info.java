@@ -1,0 +1,5 @@
+/** A node's settings, identity and election timeout, which storage, transport and membership share. */
+@NullMarked
+package io.locker.server.raft.node;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,60 @@
+package io.locker.server.raft.storage;
+
+import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
+import com.alipay.sofa.jraft.util.StorageOptionsFactory;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.nio.file.Path;
+import java.util.concurrent.locks.ReentrantLock;
+import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.DBOptions;
+import org.rocksdb.InfoLogLevel;
+import org.rocksdb.WALRecoveryMode;
+
+/** The RocksDB settings for storing log entries. */
+public final class RocksSettings {
+    private static final long WAL_BYTES = 256L << 20;
+    private static final long BUFFER_BYTES = 32L << 20;
+    private static final int BUFFERS = 3;
+
+    private static final ReentrantLock MUTEX = new ReentrantLock();
+
+    @GuardedBy("MUTEX")
+    private static boolean applied;
+
+    private RocksSettings() {}
+
+    /**
+     * Applies the settings to all logs of this process. A damaged record may have been acknowledged, so it prevents the
+     * log from opening. A torn last record was not acknowledged, and {@link TornRecordRepair} has already removed it.
+     * (By default, RocksDB would open the log and silently drop everything after the damage.)
+     *
+     * @param data a data directory, in case RocksDB cannot be loaded from the temporary directory
+     */
+    public static void apply(Path data) {
+        MUTEX.lock();
+        try {
+            if (!applied) {
+                RocksLibrary.load(data);
+                register();
+                applied = true;
+            }
+        } finally {
+            MUTEX.unlock();
+        }
+    }
+
+    private static void register() {
+        DBOptions options = StorageOptionsFactory.getDefaultRocksDBOptions();
+        options.setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords);
+        options.setMaxTotalWalSize(WAL_BYTES);
+        options.setInfoLogLevel(InfoLogLevel.WARN_LEVEL);
+        options.setKeepLogFileNum(4);
+        StorageOptionsFactory.registerRocksDBOptions(RocksDBLogStorage.class, options);
+        // SOFAJRaft's defaults take 256 MB outside the heap before the first flush, and up to three times that.
+        ColumnFamilyOptions buffers = StorageOptionsFactory.getDefaultRocksDBColumnFamilyOptions();
+        buffers.setWriteBufferSize(BUFFER_BYTES);
+        buffers.setMinWriteBufferNumberToMerge(1);
+        buffers.setMaxWriteBufferNumber(BUFFERS);
+        StorageOptionsFactory.registerRocksDBColumnFamilyOptions(RocksDBLogStorage.class, buffers);
+    }
+}

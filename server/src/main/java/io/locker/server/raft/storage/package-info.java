@@ -1,0 +1,5 @@
+/** A node's data directory: its entries, its vote, its snapshots and its identity. */
+@NullMarked
+package io.locker.server.raft.storage;
+
+import org.jspecify.annotations.NullMarked;

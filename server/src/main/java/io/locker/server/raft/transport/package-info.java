@@ -1,0 +1,5 @@
+/** The connections between nodes, with their TLS and the filter for incoming calls. */
+@NullMarked
+package io.locker.server.raft.transport;
+
+import org.jspecify.annotations.NullMarked;
