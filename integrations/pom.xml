@@ -27,6 +27,10 @@
     <jakarta-servlet.version>6.0.0</jakarta-servlet.version>
     <liquibase.version>4.31.1</liquibase.version>
     <micrometer.version>1.15.7</micrometer.version>
+    <r2dbc-mariadb.version>1.3.0</r2dbc-mariadb.version>
+    <r2dbc-pool.version>1.0.2.RELEASE</r2dbc-pool.version>
+    <r2dbc-postgresql.version>1.0.9.RELEASE</r2dbc-postgresql.version>
+    <r2dbc-spi.version>1.0.0.RELEASE</r2dbc-spi.version>
     <reactor.version>3.7.14</reactor.version>
     <spring.version>6.2.19</spring.version>
     <spring-data.version>3.5.7</spring-data.version>
