@@ -9,6 +9,7 @@ import io.locker.api.LockName;
 import io.locker.spi.Capability;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
+import io.locker.testkit.SkippingTime;
 import io.locker.testkit.contract.LockSubject.Client;
 import io.locker.testkit.fault.Fault;
 import java.time.Duration;
@@ -69,6 +70,27 @@ final class ContractFixture {
         long end = clock.nanos() + time.toNanos();
         for (long left = time.toNanos(); left > 0; left = end - clock.nanos()) {
             Await.letPass(Duration.ofNanos(left));
+        }
+    }
+
+    /**
+     * Asserts that a hold stays valid for a time. A {@link SkippingTime} skips only while most of the lease is left, so
+     * that a heartbeat has about as much real time to be answered as on any other clock.
+     */
+    void staysValid(Duration during, Hold hold) {
+        if (!(clock instanceof SkippingTime skipping)) {
+            Await.staysValid(during, hold);
+            return;
+        }
+        long end = clock.nanos() + during.toNanos();
+        long lease = 0;
+        while (clock.nanos() - end < 0) {
+            long remaining = hold.remaining().toNanos();
+            lease = Math.max(lease, remaining);
+            if (remaining > lease * 3 / 5) {
+                skipping.skip(Duration.ofNanos(lease / 20));
+            }
+            Await.staysValid(Duration.ZERO, hold);
         }
     }
 

@@ -27,7 +27,7 @@ abstract class LeaseContract extends ContractPart {
         Duration lease = Duration.ofSeconds(2);
         Hold hold = take(fixture().client("a", lease));
 
-        Await.staysValid(lease.multipliedBy(10), hold);
+        fixture().staysValid(lease.multipliedBy(10), hold);
 
         assertThat(hold.release()).isEqualTo(Release.RELEASED);
     }
@@ -41,7 +41,7 @@ abstract class LeaseContract extends ContractPart {
 
         for (int i = 0; i < 2; i++) {
             client.faults().failBeats(1);
-            Await.staysValid(SHORT_LEASE, hold);
+            fixture().staysValid(SHORT_LEASE, hold);
         }
 
         assertThat(hold.lost()).isNotDone();
@@ -61,7 +61,7 @@ abstract class LeaseContract extends ContractPart {
         assertThat(Await.loss(hold).reason()).isEqualTo(Loss.Reason.BACKEND_DOWN);
         client.faults().failBeats(0);
         Hold fresh = take(client);
-        Await.staysValid(SHORT_LEASE.multipliedBy(2), fresh);
+        fixture().staysValid(SHORT_LEASE.multipliedBy(2), fresh);
         assertThat(fresh.release()).isEqualTo(Release.RELEASED);
     }
 
@@ -143,7 +143,7 @@ abstract class LeaseContract extends ContractPart {
     void aCustomLeaseIsRenewedToo() throws Exception {
         Hold hold = lockOf(fixture().client("a")).acquire(within(Await.SOON).lease(SHORT_LEASE));
 
-        Await.staysValid(SHORT_LEASE.multipliedBy(2), hold);
+        fixture().staysValid(SHORT_LEASE.multipliedBy(2), hold);
 
         assertThat(hold.remaining()).isLessThanOrEqualTo(SHORT_LEASE);
         assertThat(hold.release()).isEqualTo(Release.RELEASED);
@@ -172,7 +172,7 @@ abstract class LeaseContract extends ContractPart {
         Hold hold = take(client);
         CompletableFuture<Boolean> stillValid = new CompletableFuture<>();
         hold.onDanger(lease.dividedBy(3), () -> stillValid.complete(hold.isValid()));
-        fixture().letPass(lease.multipliedBy(2).dividedBy(3));
+        fixture().staysValid(lease.multipliedBy(2).dividedBy(3), hold);
         assertThat(stillValid).as("danger while renewed").isNotDone();
 
         client.faults().cutOff();
@@ -211,7 +211,7 @@ abstract class LeaseContract extends ContractPart {
         Await.get(began);
 
         Hold other = take(client.lock(fixture().name() + "/other"));
-        Await.staysValid(SHORT_LEASE.multipliedBy(2), other);
+        fixture().staysValid(SHORT_LEASE.multipliedBy(2), other);
         Hold third = take(client.lock(fixture().name() + "/third"));
 
         assertThat(third.release()).isEqualTo(Release.RELEASED);
@@ -230,20 +230,20 @@ abstract class LeaseContract extends ContractPart {
         for (int i = 0; i < 100; i++) {
             holds.add(take(client.lock(fixture().name() + "/" + i)));
         }
-        long begin = System.nanoTime();
+        long begin = fixture().clock().nanos();
         CallCounts before = client.faults().calls();
 
-        Await.staysValid(SHORT_LEASE.multipliedBy(3), holds.get(0));
+        fixture().staysValid(SHORT_LEASE.multipliedBy(3), holds.get(0));
         for (Hold hold : holds) {
             Await.staysValid(Duration.ZERO, hold);
         }
 
         CallCounts spent = client.faults().calls().since(before);
-        long shortLeases = 1 + (System.nanoTime() - begin) / SHORT_LEASE.toNanos();
+        long shortLeases = 1 + (fixture().clock().nanos() - begin) / SHORT_LEASE.toNanos();
         assertThat(spent.beats()).isBetween(1L, 14 * shortLeases);
         // To renew each of them would cost a request for each and heartbeat. A holder that gets no wake-ups reads
         // each of its locks every ten seconds, and the search for dead sessions reads a hundred locks a minute.
-        Duration watched = Duration.ofNanos(System.nanoTime() - begin);
+        Duration watched = Duration.ofNanos(fixture().clock().nanos() - begin);
         long polls = 1 + watched.toSeconds() / 10;
         long sweeps = 1 + watched.toMinutes();
         assertThat(spent.reads()).isLessThan(50 + 100 * (polls + sweeps));

@@ -5,7 +5,7 @@ import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
-import io.locker.testkit.PauseFreeTime;
+import io.locker.testkit.SkippingTime;
 import io.locker.testkit.contract.LockContract;
 import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.StoreLockSubject;
@@ -14,9 +14,11 @@ import java.util.concurrent.atomic.AtomicLong;
 final class MemoryLockContractTest extends LockContract {
     private static final AtomicLong STORES = new AtomicLong();
 
+    private final SkippingTime time = new SkippingTime();
+
     @Override
     protected TimeSource clock() {
-        return PauseFreeTime.INSTANCE;
+        return time;
     }
 
     @Override
@@ -25,8 +27,7 @@ final class MemoryLockContractTest extends LockContract {
         return new StoreLockSubject(options -> open(uri, options));
     }
 
-    private static StoreBackend open(BackendUri uri, LockerOptions options) {
-        return (StoreBackend) new MemoryBackendProvider()
-                .open(new OpenRequest(uri, options.requestTimeout(), PauseFreeTime.INSTANCE));
+    private StoreBackend open(BackendUri uri, LockerOptions options) {
+        return (StoreBackend) new MemoryBackendProvider().open(new OpenRequest(uri, options.requestTimeout(), time));
     }
 }

@@ -2,7 +2,7 @@ package io.locker.replica;
 
 import io.locker.memory.MemoryLog;
 import io.locker.spi.TimeSource;
-import io.locker.testkit.PauseFreeTime;
+import io.locker.testkit.SkippingTime;
 import io.locker.testkit.contract.LockContract;
 import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.LogLockSubject;
@@ -13,9 +13,11 @@ import org.junit.jupiter.api.Tag;
 @RunsReducedContract
 @Tag("slow")
 final class TimelessLogLockContractTest extends LockContract {
+    private final SkippingTime time = new SkippingTime();
+
     @Override
     protected TimeSource clock() {
-        return PauseFreeTime.INSTANCE;
+        return time;
     }
 
     @Override

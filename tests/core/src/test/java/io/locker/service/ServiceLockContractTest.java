@@ -1,7 +1,7 @@
 package io.locker.service;
 
 import io.locker.spi.TimeSource;
-import io.locker.testkit.PauseFreeTime;
+import io.locker.testkit.SkippingTime;
 import io.locker.testkit.contract.LockContract;
 import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.ServiceLockSubject;
@@ -13,11 +13,12 @@ import org.junit.jupiter.api.Tag;
 
 /** All that is promised about locks, on a service. */
 @Tag("ci")
-@Tag("each-java")
 final class ServiceLockContractTest extends LockContract {
+    private final SkippingTime time = new SkippingTime();
+
     @Override
     protected TimeSource clock() {
-        return PauseFreeTime.INSTANCE;
+        return time;
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.locker.versioned;
 
 import io.locker.spi.TimeSource;
-import io.locker.testkit.PauseFreeTime;
+import io.locker.testkit.SkippingTime;
 import io.locker.testkit.contract.LockContract;
 import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.RunsReducedContract;
@@ -13,9 +13,11 @@ import org.junit.jupiter.api.Tag;
 @Tag("slow")
 @RunsReducedContract
 final class BareVersionedLockContractTest extends LockContract {
+    private final SkippingTime time = new SkippingTime();
+
     @Override
     protected TimeSource clock() {
-        return PauseFreeTime.INSTANCE;
+        return time;
     }
 
     @Override

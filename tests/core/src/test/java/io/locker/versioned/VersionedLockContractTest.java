@@ -1,7 +1,7 @@
 package io.locker.versioned;
 
 import io.locker.spi.TimeSource;
-import io.locker.testkit.PauseFreeTime;
+import io.locker.testkit.SkippingTime;
 import io.locker.testkit.contract.LockContract;
 import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.VersionedLockSubject;
@@ -12,9 +12,11 @@ import org.junit.jupiter.api.Tag;
 /** Runs the lock contract on a versioned store with a clock in whole seconds and a change feed. */
 @Tag("ci")
 final class VersionedLockContractTest extends LockContract {
+    private final SkippingTime time = new SkippingTime();
+
     @Override
     protected TimeSource clock() {
-        return PauseFreeTime.INSTANCE;
+        return time;
     }
 
     @Override
