@@ -133,6 +133,10 @@
     <test.ci>false</test.ci>
     <test.full>false</test.full>
     <test.named>false</test.named>
+    <!-- True in the plain build, which leaves the tests of the project's own tools to CI. -->
+    <test.plain>true</test.plain>
+    <!-- What the profile "bare" leaves out in a module, unless it is tagged "each-java". -->
+    <test.notInBare>!each-java</test.notInBare>
     <!-- Seconds for all tests of one module. -->
     <test.timeout>1500</test.timeout>
     <!-- The most tests beside each other, for each core. Most of them wait for leases to end. ParallelTestThrottle in
@@ -1169,6 +1173,7 @@
       <properties>
         <test.excludedGroups>slow</test.excludedGroups>
         <test.ci>true</test.ci>
+        <test.plain>false</test.plain>
         <gates.compiler>javac-with-error-prone</gates.compiler>
         <gates.formatPhase>validate</gates.formatPhase>
       </properties>
@@ -1180,6 +1185,7 @@
         <!-- A tag that no test has. An empty value would count as unset, and exclude the tests tagged "alone". -->
         <test.excludedGroups>none</test.excludedGroups>
         <test.ci>true</test.ci>
+        <test.plain>false</test.plain>
         <gates.compiler>javac-with-error-prone</gates.compiler>
         <gates.formatPhase>validate</gates.formatPhase>
         <test.full>true</test.full>
@@ -1187,6 +1193,20 @@
         <test.methodTimeout>10 m</test.methodTimeout>
         <test.hangSeconds>3900</test.hangSeconds>
         <test.jvm.compiler />
+      </properties>
+    </profile>
+    <profile>
+      <!-- With "full": only the tests that CI does not run, or runs on a smaller scale. See ContractSelection. -->
+      <id>beyond-ci</id>
+      <properties>
+        <test.excludedGroups>!(slow | scales | lock-contract)</test.excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <!-- For CI's second JDK: the tests tagged "each-java", and the plain tests of a few modules. -->
+      <id>bare</id>
+      <properties>
+        <test.excludedGroups>slow,(${test.notInBare}) &amp; !each-java</test.excludedGroups>
       </properties>
     </profile>
     <profile>
@@ -1200,6 +1220,7 @@
       <properties>
         <test.excludedGroups>none</test.excludedGroups>
         <test.named>true</test.named>
+        <test.plain>false</test.plain>
         <test.quiet>false</test.quiet>
       </properties>
       <build>

@@ -15,6 +15,7 @@
 
   <properties>
     <test.secondRuns>1</test.secondRuns>
+    <maven.test.skip>${test.plain}</maven.test.skip>
     <module.name>io.locker.benchmarks</module.name>
     <doclint.packages>io.locker.benchmarks</doclint.packages>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -15,6 +15,7 @@
 
   <properties>
     <test.secondRuns>1</test.secondRuns>
+    <test.notInBare>ci</test.notInBare>
     <module.name>io.locker.cli</module.name>
     <doclint.packages>io.locker.cli</doclint.packages>
     <!-- Each test starts some processes. -->

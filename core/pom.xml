@@ -14,6 +14,7 @@
   <description>API, SPI, lock state machine and client engines.</description>
 
   <properties>
+    <test.notInBare>ci</test.notInBare>
     <module.name>io.locker.core</module.name>
     <kotlin-annotation.version>2.2.21</kotlin-annotation.version>
   </properties>

@@ -15,6 +15,7 @@
   <description>Any bytes for whatever reads bytes.</description>
 
   <properties>
+    <maven.test.skip>${test.plain}</maven.test.skip>
     <module.name>io.locker.fuzz</module.name>
     <doclint.packages>io.locker.fuzz</doclint.packages>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -129,6 +130,7 @@
       <id>fuzz</id>
       <properties>
         <test.jvm.compiler />
+        <test.plain>false</test.plain>
         <test.excludedGroups>slow</test.excludedGroups>
         <test.hangSeconds>0</test.hangSeconds>
       </properties>

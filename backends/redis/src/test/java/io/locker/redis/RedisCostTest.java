@@ -150,6 +150,7 @@ final class RedisCostTest {
 
     @Test
     @DetectsKnownFault({"H1", "I3", "U8"})
+    @Tag("scales")
     void manyNamesLeaveNoKeys(TestReporter reporter) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(8);
         try (RedisConsole console = RedisConsole.of(server.port())) {

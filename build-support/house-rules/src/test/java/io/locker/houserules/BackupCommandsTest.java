@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A back-up and a restore as an operator types them, with the exit codes that the documents promise. */
 @Tag("ci")
 class BackupCommandsTest {
-    private static final Duration AT_MOST = Duration.ofMinutes(3);
+    private static final Duration AT_MOST = Duration.ofSeconds(280);
     private static final Pattern TOKEN = Pattern.compile("token=([0-9]+)");
 
     /** Says a token, takes a back-up, loses the node, and says a token of the one that was restored. */

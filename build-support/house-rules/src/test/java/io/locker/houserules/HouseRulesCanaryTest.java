@@ -37,6 +37,7 @@ class HouseRulesCanaryTest {
                 arguments(rule, file, "@Tag(\"weekly\") class ATest" + body, "has the tag weekly"),
                 arguments(rule, file, "@Tag(\"alone\") class ATest" + body, "does not set test.alone"),
                 arguments(rule, file, "class ATest { @Disabled @Test void works() {} }", "has a disabled test"),
+                arguments(rule, file, "class ATest { @Test void a() { %s.of(); } }".formatted("Repetitions"), "scales"),
                 arguments(rule, file, "class ACheck" + body, "ACheck is not found by Maven"),
                 arguments(rule, file, "class B extends A {} abstract class A" + body, "B is not found by Maven"),
                 arguments(rule, file, "abstract class ATest" + body, "no test extends it"),

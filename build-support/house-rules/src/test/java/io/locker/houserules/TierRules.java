@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
@@ -20,7 +21,10 @@ import javax.lang.model.element.Modifier;
  * ways in which Maven or JUnit can overlook a test. It matches types by their simple names.
  */
 final class TierRules {
-    private static final List<String> TAGS = List.of("ci", "slow", "alone", "crowd", "each-java");
+    private static final List<String> TAGS =
+            List.of("ci", "slow", "alone", "crowd", "each-java", "scales", "lock-contract");
+    private static final Pattern GROWS_IN_FULL_TIER =
+            Pattern.compile("Repetitions\\.\\w+\\(|getBoolean\\(\"test\\.full");
     private static final Set<String> TESTS =
             Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "TestTemplate", "FuzzTest", "Nested");
     private static final String FOUND_BY_SUREFIRE = "Test.*|.*Tests?|.*TestCase";
@@ -101,9 +105,19 @@ final class TierRules {
             report(type, "is in a project that neither pom.xml nor .ci/check builds");
         }
         checkDiscovery(type, project);
+        checkGrowth(type);
         Stream.concat(Stream.of(type.tree().getModifiers()), type.members())
                 .flatMap(modifiers -> modifiers.getAnnotations().stream())
                 .forEach(annotation -> checkAnnotation(type, annotation, project));
+    }
+
+    /** The full tier repeats no test of CI unless its tag says that it then does more. */
+    private void checkGrowth(Type type) {
+        String source = type.isTopLevel() ? type.tree().toString() : "";
+        if (GROWS_IN_FULL_TIER.matcher(source).find()
+                && !source.matches("(?s).*@Tag\\((value = )?\"(scales|slow)\".*")) {
+            report(type, "does more in the full tier, which runs it only with the tag scales");
+        }
     }
 
     private void checkDiscovery(Type type, String project) {

@@ -15,7 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each way to end has its exit code, and each fault one sentence. */
-@Tag("ci")
 @Tag("each-java")
 final class ExitCodeTest extends CommandTest {
 
@@ -42,6 +41,7 @@ final class ExitCodeTest extends CommandTest {
     }
 
     @Nested
+    @Tag("ci")
     class OfABadCommandLine {
 
         @ParameterizedTest(name = "{0}")
@@ -131,6 +131,7 @@ final class ExitCodeTest extends CommandTest {
     }
 
     @Nested
+    @Tag("ci")
     class OfABadEnvironment {
 
         @Test

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a guard in Redis does, by any client. */
@@ -243,6 +244,7 @@ abstract class RedisGuardContract {
 
     @Test
     @DetectsKnownFault({"H1", "U8"})
+    @Tag("scales")
     void aCleanUpRemovesTheTokensOfOldResources() {
         if (!Boolean.getBoolean("test.full")) {
             guard = new RedisGuard(skippingUnusedSlots(client()), prefix, DAY);

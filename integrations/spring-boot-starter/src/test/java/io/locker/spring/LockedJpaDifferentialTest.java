@@ -28,6 +28,7 @@ import org.springframework.dao.ConcurrencyFailureException;
 
 /** Random programs, one test for each rule. {@code -Djpa.programs} and {@code -Djpa.seed} choose more or other ones. */
 @Tag("ci")
+@Tag("scales")
 class LockedJpaDifferentialTest {
     private static final int PROGRAMS = Integer.getInteger("jpa.programs", 150);
     private static final long FIRST_SEED = Long.getLong("jpa.seed", 1);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Runs the simulation with the production server and client, and checks that no invariant is violated. */
 @Tag("alone")
+@Tag("scales")
 final class ServerSimulationTest {
     private static final long SEEDS = Repetitions.of(100, 500, 5_000);
     private static final int SHOWN = 3;

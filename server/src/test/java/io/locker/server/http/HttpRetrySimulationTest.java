@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.server.http.HttpRetrySimulation.Bug;
 import io.locker.testsupport.Repetitions;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Late and repeated copies of HTTP requests do no harm, and the simulation notices if they do. */
+@Tag("scales")
 final class HttpRetrySimulationTest {
     private static final long SEEDS = Repetitions.of(100, 1_000, 5_000);
 

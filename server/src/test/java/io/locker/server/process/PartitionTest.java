@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 @OneAtATime
 @Timeout(400)
 @Tag("ci")
+@Tag("scales")
 final class PartitionTest {
     private static final int NODES = 3;
     private static final Duration HEALED = Duration.ofSeconds(5);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One holder at a time: granting, tokens, release, names. */
@@ -178,6 +179,7 @@ abstract class ExclusiveContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("U6")
+    @Tag("each-java")
     void virtualThreadsHoldLikeAnyOther() throws Exception {
         fixture().requiresManyWrites();
         ThreadFactory virtual = virtualThreads();

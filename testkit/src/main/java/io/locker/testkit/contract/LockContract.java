@@ -23,6 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Timeout(180)
 @ExtendWith({SkippedTestCleanupInterceptor.class, TestThreadGroup.Each.class})
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("lock-contract")
 public abstract class LockContract {
     private ContractFixture fixture;
 
@@ -38,7 +39,8 @@ public abstract class LockContract {
     protected abstract LockSubject newSubject() throws Exception;
 
     /**
-     * Returns the clock of all clients. It must keep pace with the clock of the backend.
+     * Returns the clock of all clients. It must keep pace with the clock of the backend. With a
+     * {@link io.locker.testkit.SkippingTime}, the tests of leases skip most of their waiting.
      *
      * @return the system clock, unless overridden
      */

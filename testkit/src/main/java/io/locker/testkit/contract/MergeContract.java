@@ -32,6 +32,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadFactory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whoever has the turn does the work of all that wait, each gets his own result, and nothing is lost. */
@@ -291,6 +292,7 @@ abstract class MergeContract extends ContractPart {
     }
 
     @Test
+    @Tag("each-java")
     void virtualThreadsSubmitLikeAnyOther() throws Exception {
         ThreadFactory virtual = virtualThreads();
         MergePoint<Integer, Integer> point = point(fixture().client("a"), sum);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * Marks a backend's contract test that runs only the {@link RunsOnEveryBackend} tests, because another backend of the
  * same kind (store, log or service) runs the full contract. The other tests cover the client and its protocol, which
  * all backends of the kind share. Those that start processes are costly, and need {@code -Dtest.ci=true}. With
- * {@code -Dtest.full=true}, all tests run.
+ * {@code -Dtest.full=true} or {@code -Dtest.named=true}, all tests run.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -41,7 +41,8 @@ public @interface RunsReducedContract {
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
             boolean runs = context.getTestMethod().isEmpty()
                     || isInReducedContract(context)
-                    || Boolean.getBoolean("test.full");
+                    || Boolean.getBoolean("test.full")
+                    || Boolean.getBoolean("test.named");
             return runs
                     ? ConditionEvaluationResult.enabled("The test is enabled for this backend.")
                     : ConditionEvaluationResult.disabled(

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the checks of progress on {@code -Dlocker.sim.seeds} seeds from {@code -Dlocker.sim.seed}. */
 @Tag("ci")
+@Tag("scales")
 final class ProgressSimulationTest {
     private static final long FIRST = Long.getLong("locker.sim.seed", Repetitions.firstSeed());
     private static final long SEEDS = Long.getLong("locker.sim.seeds", Repetitions.of(1, 1, 3));

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.testsupport.Repetitions;
 import io.locker.versioned.VersionedWorld.Bug;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the floor protocol in seeded worlds. {@code -Dlocker.sim.seed} replays one of them. */
+@Tag("scales")
 final class FloorSimulationTest {
     private static final long SEEDS = Repetitions.of(100, 500, 5_000);
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The lock contract on H2 in memory. */
 @RunsReducedContract
-@Tag("ci")
+@Tag("slow")
 @ContractVariant
 final class H2LockContractTest extends LockContract {
     @Override

@@ -182,6 +182,7 @@ final class PostgresCostTest {
 
         @Test
         @DetectsKnownFault("U8")
+        @Tag("scales")
         void manyNamesLeaveNoRows() throws Exception {
             int names = Repetitions.of(500, 2_000, 20_000);
             int threads = 4;

@@ -7,11 +7,13 @@ import io.locker.testkit.DetectsKnownFault;
 import io.locker.testsupport.Repetitions;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Simulates votes, logs and lost disks, and checks that committed entries survive the loss of single nodes' data. */
+@Tag("scales")
 final class LostDiskSimulationTest {
     private static final int SEEDS = Repetitions.of(200, 1_000, 5_000);
     private static final int SEEDS_TO_FIND_A_BUG = 1_000;

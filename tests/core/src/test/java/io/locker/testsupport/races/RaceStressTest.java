@@ -7,6 +7,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the matrix of races on an ordinary JVM. */
 @Tag("ci")
+@Tag("scales")
 final class RaceStressTest {
     @ParameterizedTest
     @MethodSource("io.locker.testsupport.races.Scenario#all")

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole worlds from many seeds: nothing happens in any of them that must not. */
 @Tag("alone")
+@Tag("scales")
 final class SimulationTest {
     private static final long FIRST_SEED = Repetitions.firstSeed();
     private static final long SEEDS = Repetitions.of(400, 2_000, 40_000);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Whatever arrives is a request that makes sense, or is refused in words; it is never a fault. */
 @Tag("ci")
+@Tag("scales")
 class RandomBytesTest {
     private static final int ROUNDS = 20_000;
 
