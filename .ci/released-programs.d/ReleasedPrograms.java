@@ -47,8 +47,11 @@ final class ReleasedPrograms {
                 runTests(release, suite);
             }
         }
-        if (selected.containsAll(all)) {
-            intended.unused().forEach(entry -> problems.add("This entry matches nothing; remove it: " + entry));
+        for (String entry : intended.unused()) {
+            // An entry for a test names its release. One for the API may belong to any.
+            if (selected.containsAll(all) || selected.stream().anyMatch(name -> entry.startsWith("test " + name))) {
+                problems.add("This entry matches nothing; remove it: " + entry);
+            }
         }
         return problems;
     }

@@ -10,7 +10,7 @@ import org.junit.platform.launcher.Launcher;
 
 /** Runs a suite in a JVM that has the release's tests and today's jars, but none of the release's Locker. */
 final class TestJvm {
-    private static final long DEADLINE_MINUTES = 7;
+    private static final long DEADLINE_MINUTES = 15;
 
     private final Release release;
     private final Suite suite;

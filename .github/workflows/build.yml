@@ -12,15 +12,39 @@ permissions:
   contents: read
 
 jobs:
-  linux:
+  plan:
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
+    timeout-minutes: 5
+    outputs:
+      checks: ${{ steps.list.outputs.checks }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - id: list
+        env:
+          WEEKLY: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
+        # A job that needs the step "build" runs it by itself.
+        run: |
+          checks=$(.ci/check --list | grep -vx build)
+          [ "$WEEKLY" = false ] || checks+=$'\nlint-25\nfull'
+          echo "checks=$(jq -cnR '[inputs]' <<<"$checks")" >>"$GITHUB_OUTPUT"
+
+  linux:
+    name: ${{ matrix.check }}
+    needs: plan
+    strategy:
+      fail-fast: false
+      matrix:
+        check: ${{ fromJSON(needs.plan.outputs.checks) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: ${{ matrix.check == 'full' && 240 || 60 }}
     container:
       image: debian:12
       # Tests create namespaces, and wait for orphaned processes to be reaped.
       options: --privileged --init --shm-size=1g
     env:
-      FULL: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
+      CHECK: ${{ matrix.check }}
       LANG: C.UTF-8
     steps:
       - run: apt-get update -q && apt-get install -qy bzip2 ca-certificates curl git unzip xz-utils
@@ -40,16 +64,14 @@ jobs:
             25
             17
       - run: mkdir -p /usr/lib/jvm && ln -s "$JAVA_HOME_25_X64" /usr/lib/jvm/temurin-25
-      - if: env.FULL != 'true'
-        run: .ci/run
-      - if: env.FULL == 'true'
+      - if: matrix.check != 'full'
+        run: .ci/run "$CHECK"
+      - if: matrix.check == 'full'
         run: .ci/provision --full && .ci/full
-      - if: env.FULL == 'true' && !cancelled()
-        run: .ci/check lint-25
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: logs
+          name: logs-${{ strategy.job-index }}
           include-hidden-files: true
           path: |
             .ci/target/check/*.log
