@@ -5,24 +5,40 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.persistence.Access;
 import jakarta.persistence.AccessType;
+import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.Entity;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.FetchType;
 import jakarta.persistence.Id;
+import jakarta.persistence.JoinColumn;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.Transient;
 import jakarta.persistence.Version;
 import java.sql.Blob;
+import java.sql.Clob;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
+import javax.sql.rowset.serial.SerialBlob;
+import org.hibernate.Hibernate;
+import org.hibernate.annotations.Any;
+import org.hibernate.annotations.AnyDiscriminatorValue;
+import org.hibernate.annotations.AnyKeyJavaClass;
+import org.hibernate.annotations.DynamicUpdate;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The property {@code locker.refresh-entities}, and the rules that the column copy keeps. */
 @Tag("ci")
@@ -30,7 +46,9 @@ import org.springframework.dao.OptimisticLockingFailureException;
 class LockedJpaCopyTest {
     @AutoClose
     private static final JpaApplication APPLICATION = new JpaApplication(
-            "jdbc:h2:mem:" + UUID.randomUUID(), true, List.of(Auction.class, Login.class, Scan.class, Ledger.class));
+            "jdbc:h2:mem:" + UUID.randomUUID(),
+            true,
+            List.of(Auction.class, Login.class, Scan.class, Ledger.class, Memo.class));
 
     @AutoClose
     private final LoggedWarnings deprecations = new LoggedWarnings("io.locker.spring.deprecation");
@@ -64,6 +82,33 @@ class LockedJpaCopyTest {
 
         int pages;
         Blob content;
+    }
+
+    @Embeddable
+    record Attachment(
+            int bytes,
+            Clob text,
+            @ManyToOne(fetch = FetchType.LAZY) Login author) {}
+
+    @Entity(name = "memo")
+    @DynamicUpdate
+    static class Memo {
+        @Id
+        int id;
+
+        int total;
+        Attachment attachment;
+
+        @ManyToOne(fetch = FetchType.LAZY)
+        Login editor;
+
+        @Any(fetch = FetchType.LAZY)
+        @AnyKeyJavaClass(Integer.class)
+        @AnyDiscriminatorValue(discriminator = "scan", entity = Scan.class)
+        @AnyDiscriminatorValue(discriminator = "ledger", entity = Ledger.class)
+        @Column(name = "subject_type")
+        @JoinColumn(name = "subject_id")
+        Object subject;
     }
 
     @Entity(name = "ledger")
@@ -134,6 +179,8 @@ class LockedJpaCopyTest {
                         + " values (2, 0, 'user', 0, 0, null), (1, 0, 'admin,user', 0, 0, 2)",
                 "merge into auction (id, cents, bidder_id) values (1, 10, 1)",
                 "merge into scan (id, pages, content) values (1, 1, X'01')",
+                "merge into memo (id, total, bytes, text, author_id, editor_id, subject_type, subject_id)"
+                        + " values (1, 0, 1, 'a', 1, 1, 'scan', 1)",
                 "merge into ledger (id, version) values (1, 0)");
         APPLICATION.statements.clear();
     }
@@ -208,21 +255,117 @@ class LockedJpaCopyTest {
     }
 
     @Test
-    void aRowWithAnotherForeignKeyIsNotCopied() {
-        overtaken(Auction.class, "cents = 900, bidder_id = 2", auction -> {
+    void aRowWithAnotherForeignKeyIsCopiedWhole() {
+        overtaken(
+                Auction.class,
+                "cents = 900, bidder_id = 2",
+                auction -> service.lockedTransaction(auction, () -> {
+                    assertThat(auction.bid.cents).isEqualTo(900);
+                    assertThat(auction.bidder).isSameAs(APPLICATION.entities.find(Login.class, 2));
+                }));
+        overtaken(
+                Auction.class,
+                "bidder_id = null",
+                auction -> service.lockedTransaction(
+                        auction, () -> assertThat(auction.bidder).isNull()));
+        assertThat(warnings.all()).isEmpty();
+    }
+
+    @Test
+    void theEntityBehindANewForeignKeyIsRefreshedToo() {
+        APPLICATION.anotherWriter("update auction set bidder_id = null");
+        APPLICATION.inView(() -> {
+            Auction auction = APPLICATION.entities.find(Auction.class, 1);
+            APPLICATION.entities.find(Login.class, 2);
+            APPLICATION.anotherWriter("update auction set bidder_id = 2", "update login set points = 5");
             service.lockedTransaction(
-                    auction, () -> assertThat(auction.bid.cents).isEqualTo(10));
-            assertRefused(service, auction, () -> auction.bid.cents++);
+                    auction, () -> assertThat(auction.bidder.points).isEqualTo(5));
         });
     }
 
     @Test
-    void aRowWithALocatorIsNotCopied() {
+    void aRowWithALocatorIsCopiedWhole() {
         overtaken(
                 Scan.class,
                 "pages = 2, content = X'0102'",
-                scan -> service.lockedTransaction(
-                        scan, () -> assertThat(scan.pages).isOne()));
+                scan -> service.lockedTransaction(scan, () -> {
+                    assertThat(scan.pages).isEqualTo(2);
+                    assertThat(scan.content)
+                            .extracting(LockedJpaCopyTest::length)
+                            .isEqualTo(2L);
+                }));
+        assertThat(warnings.all()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {"pages = 5, content = X'0102'; 62", "content = X'0102'; 22", "pages = 5; 61"})
+    void aWriteKeepsTheLargeObjectOfAnotherWriter(String change, int pagesAndLength) {
+        APPLICATION.inView(() -> {
+            Scan scan = APPLICATION.entities.find(Scan.class, 1);
+            APPLICATION.anotherWriter("update scan set " + change);
+            service.lockedTransaction(scan, () -> scan.pages++);
+        });
+        assertThat(APPLICATION.number("select pages * 10 + octet_length(content) from scan"))
+                .isEqualTo(pagesAndLength);
+    }
+
+    @Test
+    void aLocatorThatTheCallerHasSetIsKept() throws SQLException {
+        Blob own = new SerialBlob(new byte[3]);
+        APPLICATION.inView(() -> {
+            Scan scan = APPLICATION.entities.find(Scan.class, 1);
+            scan.content = own;
+            APPLICATION.anotherWriter("update scan set pages = 5");
+            service.lockedTransaction(scan, () -> scan.pages++);
+        });
+        assertThat(APPLICATION.number("select pages * 10 + octet_length(content) from scan"))
+                .isEqualTo(63);
+    }
+
+    @Test
+    void lazyAndEmbeddedReferencesAreCopied() {
+        String change = "total = 5, bytes = 2, text = 'ab', author_id = 2, editor_id = 2, subject_type = 'ledger'";
+        overtaken(
+                Memo.class,
+                change,
+                memo -> service.lockedTransaction(memo, () -> {
+                    assertThat(memo.total).isEqualTo(5);
+                    assertThat(memo.attachment.bytes).isEqualTo(2);
+                    assertThat(memo.attachment.text)
+                            .extracting(LockedJpaCopyTest::length)
+                            .isEqualTo(2L);
+                    assertThat(Hibernate.isInitialized(memo.editor)).isFalse();
+                    assertThat(Hibernate.unproxy(memo.editor, Login.class).id).isEqualTo(2);
+                    assertThat(memo.attachment.author).isSameAs(memo.editor);
+                    assertThat(Hibernate.unproxy(memo.subject)).isInstanceOf(Ledger.class);
+                }));
+    }
+
+    private static long length(Object locator) {
+        try {
+            return locator instanceof Blob bytes ? bytes.length() : ((Clob) locator).length();
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Test
+    void aHolderWhoseFieldDoesNotFitGetsAWarning() {
+        try (EntityManager view = APPLICATION.factory.createEntityManager();
+                EntityManager unused = APPLICATION.factory.createEntityManager()) {
+            TransactionSynchronizationManager.bindResource(APPLICATION.factory, new EntityManagerHolder(unused) {
+                @Override
+                public EntityManager getEntityManager() {
+                    return view;
+                }
+            });
+            service.locked(view.find(Ledger.class, 1), () -> {});
+        } finally {
+            TransactionSynchronizationManager.unbindResource(APPLICATION.factory);
+        }
+        assertThat(warnings.all()).singleElement().asString().contains("field=EntityManagerHolder.entityManager");
     }
 
     @Test

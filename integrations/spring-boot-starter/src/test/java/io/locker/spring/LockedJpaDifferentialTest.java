@@ -192,16 +192,16 @@ class LockedJpaDifferentialTest {
                 .toList();
     }
 
-    /** Returns the basic columns of each entity, by its id and its foreign key. */
+    /** Returns the columns of each entity, by its id. */
     private static Map<String, String> rows(List<Object> entities) {
         Map<String, String> rows = new HashMap<>();
         for (Object entity : entities) {
             if (entity instanceof Basket it) {
                 rows.put(
-                        text("basket", it.id, JpaProgram.element(it.customer)),
-                        text(it.total, it.price, it.due, it.doubled, it.address));
+                        text("basket", it.id),
+                        text(it.total, it.price, it.due, it.doubled, it.address, JpaProgram.element(it.customer)));
             } else if (entity instanceof Item it) {
-                rows.put(text("item", it.id, JpaProgram.element(it.basket)), text(it.amount, it.label));
+                rows.put(text("item", it.id), text(it.amount, it.label, JpaProgram.element(it.basket)));
             }
         }
         return rows;
@@ -212,9 +212,7 @@ class LockedJpaDifferentialTest {
         List<String> parts = new ArrayList<>();
         for (Object entity : entities) {
             if (entity instanceof Basket it) {
-                parts.add(text(it.customer, it.items, it.steps, it.tags, it.counts, it.parcels));
-            } else if (entity instanceof Item it) {
-                parts.add(text(it.basket));
+                parts.add(text(it.items, it.steps, it.tags, it.counts, it.parcels));
             } else if (entity instanceof Customer it) {
                 parts.add(text(it.version, it.balance, it.baskets, it.friends));
             } else if (entity instanceof Meter it) {

@@ -133,11 +133,23 @@ class LockedJpaRulesTest {
     }
 
     @Test
-    void aWriteThatWouldRestoreAnOldAssociationFails() {
+    void aWriteKeepsTheNewAssociationOfAnotherWriter() {
         overtaken(
                 Basket.class,
                 "update basket set customer_id = 3",
-                basket -> assertRefused("Basket", () -> basket.total++));
+                basket -> service.lockedTransaction(basket, () -> basket.total++));
+        assertThat(APPLICATION.number("select total * 10 + customer_id from basket where id = 1"))
+                .isEqualTo(13);
+    }
+
+    @Test
+    void withoutTheRefreshAWriteThatWouldRestoreAnOldAssociationFails() {
+        var checking = APPLICATION.newService(Map.of("locker.refresh-entities", "false"));
+        overtaken(
+                Basket.class,
+                "update basket set customer_id = 3",
+                basket -> assertThatThrownBy(() -> checking.lockedTransaction(basket, () -> basket.total++))
+                        .isInstanceOf(OptimisticLockingFailureException.class));
     }
 
     @Test

@@ -11,12 +11,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hibernate.HibernateException;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
+import org.hibernate.engine.FetchTiming;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.metamodel.mapping.ModelPart;
 import org.hibernate.metamodel.mapping.ModelPartContainer;
 import org.hibernate.metamodel.mapping.SelectableMapping;
 import org.hibernate.metamodel.mapping.ValuedModelPart;
 import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.sql.results.graph.Fetchable;
 import org.hibernate.type.BasicType;
 import org.hibernate.type.ComponentType;
 import org.hibernate.type.EntityType;
@@ -53,25 +55,26 @@ record Attribute(
         if (type instanceof ComponentType embedded) {
             IntStream.range(0, embedded.getSubtypes().length)
                     .forEach(at -> part(embedded, at, session).addTo(all, session));
-        } else if (isCompared(type)) {
+        } else {
             all.add(this);
         }
     }
 
-    /** Returns whether attributes cover all columns of a type. Reading a locator's content could use it up. */
-    static boolean isCompared(Type type) {
-        return type instanceof ComponentType embedded
-                ? Stream.of(embedded.getSubtypes()).allMatch(Attribute::isCompared)
-                : !type.isAnyType()
-                        && !Blob.class.isAssignableFrom(type.getReturnedClass())
-                        && !Clob.class.isAssignableFrom(type.getReturnedClass());
+    /** Returns false for an {@code @Any} reference, and for a locator, whose content a read could use up. */
+    boolean isCompared() {
+        return !type.isAnyType() && !isLocator(type);
     }
 
-    /** Returns whether a type is a basic value, or an embeddable of such values. */
+    private static boolean isLocator(Type type) {
+        return Blob.class.isAssignableFrom(type.getReturnedClass())
+                || Clob.class.isAssignableFrom(type.getReturnedClass());
+    }
+
+    /** Returns whether a type is a basic value other than a locator, or an embeddable of such values. */
     static boolean isBasic(Type type) {
         return type instanceof ComponentType embedded
                 ? Stream.of(embedded.getSubtypes()).allMatch(Attribute::isBasic)
-                : !type.isAssociationType();
+                : !type.isAssociationType() && !isLocator(type);
     }
 
     private Attribute part(ComponentType embedded, int at, SessionImplementor session) {
@@ -146,6 +149,28 @@ record Attribute(
                 ? id
                 : Objects.requireNonNullElse(
                         session.getFactory().getPersistenceUnitUtil().getIdentifier(value), value);
+    }
+
+    /** Returns the session's own object for a selected value. Throws if a reference leads to no live entity. */
+    @Nullable
+    Object attach(@Nullable Object selected, SessionImplementor session) {
+        if (selected == null || !type.isAssociationType()) {
+            return selected;
+        }
+        boolean eager = mapping instanceof Fetchable reference
+                && reference.getMappedFetchOptions().getTiming() == FetchTiming.IMMEDIATE;
+        Object target = type instanceof EntityType reference
+                ? session.internalLoad(reference.getAssociatedEntityName(), selected, eager, eager)
+                : session.internalLoad(
+                        session.bestGuessEntityName(selected),
+                        session.getFactory().getPersistenceUnitUtil().getIdentifier(selected),
+                        eager,
+                        eager);
+        LoadedEntity loaded = new EntityFinder(session).find(target);
+        if (target == null || (loaded != null && loaded.isDeleted())) {
+            throw new IllegalStateException("The referenced entity is hidden or deleted. attribute=" + path);
+        }
+        return target;
     }
 
     /** Returns a comparable value that later changes of the entity do not affect. */

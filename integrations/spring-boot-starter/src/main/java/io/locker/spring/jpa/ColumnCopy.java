@@ -1,11 +1,11 @@
 package io.locker.spring.jpa;
 
 import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hibernate.engine.spi.SelfDirtinessTracker;
 import org.hibernate.persister.entity.EntityPersister;
@@ -33,11 +33,14 @@ final class ColumnCopy {
 
     /** Returns whether it has copied the row. Otherwise, the entity is untouched. */
     boolean apply(EntityFinder finder, WriteCheck writeCheck) {
-        if (row.gone() || !row.showsAnotherWriter() || !coversWholeRow() || !prepare()) {
+        if (row.gone() || !prepare()) {
             return false;
         }
+        List<LoadedEntity> roots =
+                new ArrayList<>(finder.within(replacements.values().toArray(), other -> {}));
+        roots.add(entity);
         List<LoadedEntity> exposed = hasAccessors()
-                ? finder.reachableFrom(List.of(entity), PersistenceContexts.newIdentitySet(), other -> {}).stream()
+                ? finder.reachableFrom(roots, PersistenceContexts.newIdentitySet(), other -> {}).stream()
                         .filter(LoadedEntity::isUnchanged)
                         .toList()
                 : List.of();
@@ -59,12 +62,19 @@ final class ColumnCopy {
         return true;
     }
 
-    private boolean coversWholeRow() {
-        Object[] loaded = entity.loadedValues();
-        return IntStream.range(0, loaded.length)
-                        .allMatch(at -> Attribute.isUnfetched(loaded[at]) || Attribute.isCompared(typeOf(at)))
-                && row.differing().keySet().stream()
-                        .allMatch(column -> isBasic(column) || !column.isStored() || isUnsetMirror(column));
+    /** Returns the attributes to replace. A field that cannot be compared may be all that has changed. */
+    private Stream<Attribute> outdated() {
+        Stream<Attribute> uncompared = row.uncompared().keySet().stream();
+        if (row.isSame()) {
+            return uncompared.filter(each -> !typeOf(each.property()).isComponentType() && isField(each));
+        }
+        List<Attribute> differing = row.differing().keySet().stream()
+                .filter(each -> isBasic(each) || (each.isStored() && !isUnsetMirror(each)))
+                .toList();
+        // A read-only association also differs if the program has written its foreign key through another attribute.
+        return row.showsAnotherWriter() && differing.stream().anyMatch(each -> isBasic(each) || each.isUpdatable())
+                ? Stream.concat(differing.stream(), uncompared)
+                : Stream.empty();
     }
 
     /** A program need not set a read-only association whose foreign key it writes through another attribute. */
@@ -78,12 +88,12 @@ final class ColumnCopy {
 
     private boolean prepare() {
         try {
-            row.differing().keySet().stream()
-                    .filter(this::isBasic)
-                    .map(Attribute::property)
-                    .distinct()
-                    .forEach(at -> replacements.put(at, row.valueOf(at)));
+            outdated().map(Attribute::property).distinct().forEach(at -> replacements.put(at, row.valueOf(at)));
             return !replacements.isEmpty()
+                    && entity.attributes().stream()
+                            .noneMatch(each -> !each.isCompared()
+                                    && replacements.containsKey(each.property())
+                                    && entity.hasReplaced(each))
                     && entity.columns().allMatch(this::acceptsReplacement)
                     && (!hasAccessors() || worksOnScratchInstance());
         } catch (RuntimeException refusedByTheProgram) {
@@ -104,7 +114,11 @@ final class ColumnCopy {
     }
 
     private boolean hasAccessors() {
-        return entity.columns().anyMatch(column -> !(getterOf(column.property()).getMember() instanceof Field));
+        return entity.columns().anyMatch(column -> !isField(column));
+    }
+
+    private boolean isField(Attribute column) {
+        return getterOf(column.property()).getMember() instanceof Field;
     }
 
     /** A setter may add to the old value or change other properties, and no call of it can be undone. */
@@ -119,7 +133,10 @@ final class ColumnCopy {
                 .distinct()
                 .forEach(at -> persister.setValue(scratch, at, copy(at, loaded[at])));
         List<Integer> sizes = collectionSizes(scratch);
-        replacements.forEach((at, value) -> persister.setValue(scratch, at, copy(at, value)));
+        // The setter of a reference could add the scratch instance to a real entity.
+        replacements.keySet().stream()
+                .filter(at -> Attribute.isBasic(typeOf(at)))
+                .forEach(at -> persister.setValue(scratch, at, copy(at, replacements.get(at))));
         return sizes.equals(collectionSizes(scratch))
                 && columns.stream().allMatch(column -> {
                     int at = column.property();

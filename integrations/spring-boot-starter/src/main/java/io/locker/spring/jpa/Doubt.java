@@ -18,6 +18,8 @@ enum Doubt {
             + " effect with locker.refresh-entities=false."),
     UNCOMPARABLE("@Locked cannot compare an entity with its row, so the method may see an old state. Take the lock"
             + " before loading."),
+    UNOBSERVED("@Locked cannot see the results of queries with this version of Spring, so the method may see an old"
+            + " state. Take the lock before loading, or upgrade Locker."),
     DETACHED("A @Locked method merges a detached argument without a version, which can overwrite a newer row. Pass its"
             + " id, and load the entity inside the method."),
     CALLERS_WRITE("A flush in a @Locked method overwrites a newer row with a change that the caller made before the"

@@ -13,7 +13,7 @@ import org.springframework.core.env.Environment;
  * Protects one locked method from JPA entities that are older than its lock. This class loads without JPA.
  *
  * <ul>
- *   <li>Locker changes no version, collection or association, runs no callback, and restores nothing after the call.
+ *   <li>Locker changes no version or collection, runs no callback, and restores nothing after the call.
  *   <li>Unless {@code locker.refresh-entities} is false, it copies a newer row into an entity that the method uses, and
  *       that has no version, unflushed change or load callback.
  *   <li>Any other write that is certain to lose an update throws. Where Locker cannot tell, it warns.

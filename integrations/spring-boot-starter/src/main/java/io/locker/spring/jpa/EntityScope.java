@@ -1,10 +1,12 @@
 package io.locker.spring.jpa;
 
+import io.locker.spring.jpa.RowReader.Purpose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.hibernate.Hibernate;
 import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.SessionImplementor;
@@ -63,17 +65,31 @@ final class EntityScope {
         }
         working = true;
         try {
-            List<LoadedEntity> received = finder.within(value, this::warnIfOlderCollection);
-            List<LoadedEntity> suspects = new ArrayList<>();
-            for (LoadedEntity entity : finder.reachableFrom(received, used, this::warnIfOlderCollection)) {
-                Doubt.warnIfCached(entity.persister(), rules);
-                if (call.older().contains(entity.instance()) && entity.mayDifferFromRow() && !entity.isDeleted()) {
-                    suspects.add(entity);
-                }
-            }
-            new RowReader(session, rules, false).compare(suspects).forEach(this::refresh);
+            compare(finder.within(value, this::warnIfOlderCollection));
         } finally {
             working = false;
+        }
+    }
+
+    private void compare(List<LoadedEntity> received) {
+        List<LoadedEntity> suspects = new ArrayList<>();
+        for (LoadedEntity entity : finder.reachableFrom(received, used, this::warnIfOlderCollection)) {
+            Doubt.warnIfCached(entity.persister(), rules);
+            if (call.older().contains(entity.instance()) && entity.mayDifferFromRow() && !entity.isDeleted()) {
+                suspects.add(entity);
+            }
+        }
+        List<StoredRow> rows =
+                new RowReader(session, rules, rules.copiesColumns() ? Purpose.COPY : Purpose.CHECK).compare(suspects);
+        rows.forEach(this::refresh);
+        // A copied reference may lead to an older entity that was out of reach.
+        Object[] referenced = rows.stream()
+                .flatMap(row -> Stream.concat(row.differing().keySet().stream(), row.uncompared().keySet().stream())
+                        .filter(each -> each.type().isAssociationType())
+                        .map(each -> each.in(row.entity().values())))
+                .toArray();
+        if (referenced.length > 0) {
+            compare(finder.within(referenced, other -> {}));
         }
     }
 
@@ -86,13 +102,11 @@ final class EntityScope {
     private void refresh(StoredRow row) {
         LoadedEntity entity = row.entity();
         if (row.isSame()) {
+            boolean unused = !row.uncompared().isEmpty() && !entity.hasOptimisticLock() && copy(row);
             writeCheck.markCurrent(entity);
         } else if (entity.hasOptimisticLock()) {
             refreshVersioned(row);
-        } else if (rules.copiesColumns()
-                && entity.changedColumns().isEmpty()
-                && !entity.hasLoadCallback()
-                && new ColumnCopy(row).apply(finder, writeCheck)) {
+        } else if (copy(row)) {
             rules.afterCopy(entity.describe());
             writeCheck.markCurrent(entity);
         } else {
@@ -101,6 +115,13 @@ final class EntityScope {
         if (row.gone() && (!entity.hasOptimisticLock() || rules.refreshesVersioned())) {
             gone.add(entity.instance());
         }
+    }
+
+    private boolean copy(StoredRow row) {
+        return rules.copiesColumns()
+                && row.entity().changedColumns().isEmpty()
+                && !row.entity().hasLoadCallback()
+                && new ColumnCopy(row).apply(finder, writeCheck);
     }
 
     /** A refresh can cascade, and would then discard the unflushed changes of other entities too. */

@@ -139,7 +139,14 @@ record LoadedEntity(SessionImplementor session, Object instance, EntityEntry ent
     }
 
     Stream<Attribute> columns() {
-        return attributes.stream().filter(attribute -> !attribute.type().isCollectionType());
+        return attributes.stream()
+                .filter(each -> each.isCompared() && !each.type().isCollectionType());
+    }
+
+    /** Returns whether the program has put another object into an attribute. */
+    @SuppressWarnings("ReferenceEquality") // a locator has no other equality
+    boolean hasReplaced(Attribute attribute) {
+        return attribute.in(loadedValues()) != attribute.in(values());
     }
 
     /** Returns the columns that have unflushed changes. */

@@ -1,8 +1,8 @@
 package io.locker.spring.jpa;
 
+import io.locker.spring.reflect.PrivateField;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Query;
-import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -23,8 +23,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class QueryObserver implements InvocationHandler {
     /** A second holder would not share the transaction's state, so the existing one is changed. */
-    private static final @Nullable Field ENTITY_MANAGER =
-            ReflectionUtils.findField(EntityManagerHolder.class, "entityManager");
+    private static final PrivateField ENTITY_MANAGER = new PrivateField(EntityManagerHolder.class, "entityManager");
 
     private static final Set<String> RESULT_METHODS = Set.of(
             "findMultiple",
@@ -47,17 +46,17 @@ final class QueryObserver implements InvocationHandler {
     }
 
     /** Starts to observe, and returns the action that stops it. */
-    static Runnable observe(EntityManagerHolder holder, SessionImplementor session) {
-        Field field = ENTITY_MANAGER;
+    static Runnable observe(EntityManagerHolder holder, SessionImplementor session, EntityRules rules) {
         EntityManager bound = holder.getEntityManager();
-        if (field == null
-                || !field.trySetAccessible()
-                || (Proxy.isProxyClass(bound.getClass())
-                        && Proxy.getInvocationHandler(bound) instanceof QueryObserver)) {
+        if (Proxy.isProxyClass(bound.getClass()) && Proxy.getInvocationHandler(bound) instanceof QueryObserver) {
             return () -> {};
         }
-        ReflectionUtils.setField(field, holder, wrap(bound, session));
-        return () -> ReflectionUtils.setField(field, holder, bound);
+        if (!ENTITY_MANAGER.holds(holder, bound)) {
+            Doubt.UNOBSERVED.warn(rules, "field=" + ENTITY_MANAGER);
+            return () -> {};
+        }
+        ENTITY_MANAGER.set(holder, wrap(bound, session));
+        return () -> ENTITY_MANAGER.set(holder, bound);
     }
 
     private static Object wrap(Object target, SessionImplementor session) {

@@ -36,13 +36,20 @@ final class RowReader {
     final ColumnRounding rounding = new ColumnRounding(this);
     final EntityRules rules;
 
-    /** Whether to lock the rows, which on MySQL reads past the transaction's snapshot. */
-    private final boolean forUpdate;
+    private final Purpose purpose;
 
-    RowReader(SessionImplementor session, EntityRules rules, boolean forUpdate) {
+    enum Purpose {
+        CHECK,
+        /** Locks the rows, which on MySQL reads past the transaction's snapshot. */
+        LOCKING_CHECK,
+        /** Also reads the attributes that cannot be compared. */
+        COPY
+    }
+
+    RowReader(SessionImplementor session, EntityRules rules, Purpose purpose) {
         this.session = session;
         this.rules = rules;
-        this.forUpdate = forUpdate;
+        this.purpose = purpose;
     }
 
     /** Reads the rows of entities, with one query for each type. Warns of those that it cannot compare. */
@@ -61,7 +68,9 @@ final class RowReader {
 
     private Stream<StoredRow> compareOneType(List<LoadedEntity> entities) {
         LoadedEntity first = entities.get(0);
-        List<Attribute> columns = first.columns()
+        Stream<Attribute> uncompared =
+                first.attributes().stream().filter(each -> purpose == Purpose.COPY && !each.isCompared());
+        List<Attribute> columns = Stream.concat(first.columns(), uncompared)
                 .filter(column -> !first.persister().isVersioned() || first.isVersion(column))
                 .filter(column ->
                         !entities.stream().allMatch(each -> Attribute.isUnfetched(column.in(each.loadedValues()))))
@@ -85,24 +94,29 @@ final class RowReader {
 
     private StoredRow rowOf(LoadedEntity entity, List<Attribute> columns, Object[] row) {
         Map<Attribute, @Nullable Object> differing = new HashMap<>();
+        Map<Attribute, @Nullable Object> uncompared = new HashMap<>();
         for (int at = 0; at < columns.size(); at++) {
             Attribute column = columns.get(at);
             Object known = entity.comparable(column, entity.loadedValues());
             Object stored = row[at + 1];
-            if (!(entity.isVersion(column)
+            if (!column.isCompared()) {
+                if (!Attribute.isUnfetched(known) && !entity.hasReplaced(column)) {
+                    uncompared.put(column, stored);
+                }
+            } else if (!(entity.isVersion(column)
                     ? column.isSame(known, stored, session)
                     : rounding.isStoredAs(column, known, stored))) {
                 differing.put(column, stored);
             }
         }
-        return new StoredRow(entity, false, differing);
+        return new StoredRow(entity, false, differing, uncompared);
     }
 
     /** Hibernate's snapshot ignores restrictions, so it finds a row that the program has soft-deleted itself. */
     private Stream<StoredRow> missingRow(LoadedEntity entity) {
         Object[] stored = entity.persister().getDatabaseSnapshot(entity.entry().getId(), session);
         if (stored == null) {
-            return Stream.of(new StoredRow(entity, true, Map.of()));
+            return Stream.of(new StoredRow(entity, true, Map.of(), Map.of()));
         }
         Map<Attribute, @Nullable Object> differing = new HashMap<>();
         entity.columns()
@@ -110,9 +124,9 @@ final class RowReader {
                         && entity.persister().getPropertyTypes()[column.property()] instanceof BasicType)
                 .filter(column -> !rounding.isStoredAs(column, column.in(entity.loadedValues()), column.in(stored)))
                 .forEach(column -> differing.put(column, column.in(stored)));
-        WriterProof proof = new WriterProof(new StoredRow(entity, false, differing), this);
+        WriterProof proof = new WriterProof(new StoredRow(entity, false, differing, Map.of()), this);
         boolean gone = differing.keySet().stream().anyMatch(proof::isIn);
-        return Stream.of(new StoredRow(entity, gone, Map.of()));
+        return Stream.of(new StoredRow(entity, gone, Map.of(), Map.of()));
     }
 
     /**
@@ -203,7 +217,7 @@ final class RowReader {
         StatelessSessionBuilder builder = factory.withStatelessOptions()
                 .connection(connection)
                 .tenantIdentifier(session.getTenantIdentifierValue());
-        if (forUpdate) {
+        if (purpose == Purpose.LOCKING_CHECK) {
             // Hibernate's lock modes apply only to queries that select entities.
             StatementInspector inspector = session.getJdbcSessionContext().getStatementInspector();
             StatementInspector locking = sql -> Optional.ofNullable(inspector == null ? null : inspector.inspect(sql))

@@ -6,10 +6,8 @@ import jakarta.persistence.OptimisticLockException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
@@ -33,7 +31,7 @@ final class SessionListener {
     private static final Set<EventListenerRegistry> REGISTRIES = Collections.newSetFromMap(new WeakHashMap<>());
 
     /** The innermost call of each thread. */
-    private static final Map<Thread, Watched> CALLS = new ConcurrentHashMap<>();
+    private static final ThreadLocal<@Nullable Watched> CALLS = new ThreadLocal<>();
 
     /** A call, with its own scopes and those of the calls around it. */
     private record Watched(EntityRules rules, List<EntityScope> scopes) {}
@@ -42,7 +40,7 @@ final class SessionListener {
 
     static @Nullable Object watch(EntityRules rules, EntityRules.Call call, Object[] arguments, EntityRules.Work work)
             throws Throwable {
-        Watched outer = CALLS.get(Thread.currentThread());
+        Watched outer = CALLS.get();
         List<EntityScope> own = new ArrayList<>();
         List<Runnable> unwrap = new ArrayList<>();
         try {
@@ -50,17 +48,15 @@ final class SessionListener {
                 EntityScope scope = new EntityScope(session, rules, call, arguments);
                 if (scope.isNeeded()) {
                     register(session.getFactory());
-                    unwrap.add(QueryObserver.observe(holder, session));
+                    unwrap.add(QueryObserver.observe(holder, session, rules));
                     own.add(scope);
                 }
             });
-            CALLS.put(
-                    Thread.currentThread(),
-                    new Watched(rules, Stream.concat(scopes(), own.stream()).toList()));
+            CALLS.set(new Watched(rules, Stream.concat(scopes(), own.stream()).toList()));
             scopes().forEach(scope -> scope.use(arguments));
             return runAndCheck(work, own);
         } finally {
-            CALLS.compute(Thread.currentThread(), (thread, inner) -> outer);
+            CALLS.set(outer);
             unwrap.forEach(Runnable::run);
         }
     }
@@ -83,7 +79,7 @@ final class SessionListener {
     }
 
     private static Stream<EntityScope> scopes() {
-        return Stream.ofNullable(CALLS.get(Thread.currentThread())).flatMap(call -> call.scopes.stream());
+        return Stream.ofNullable(CALLS.get()).flatMap(call -> call.scopes.stream());
     }
 
     static void tell(SessionImplementor session, Consumer<EntityScope> event) {
@@ -149,7 +145,7 @@ final class SessionListener {
     }
 
     private static void onPostLoad(PostLoadEvent event) {
-        Watched call = CALLS.get(Thread.currentThread());
+        Watched call = CALLS.get();
         if (call != null) {
             Doubt.warnIfCached(event.getPersister(), call.rules);
         }

@@ -1,5 +1,6 @@
 package io.locker.spring.jpa;
 
+import io.locker.spring.jpa.RowReader.Purpose;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -44,7 +45,7 @@ final class WriteCheck {
         olderSnapshot = call.olderTransaction()
                 && session.isTransactionInProgress()
                 && session.getJdbcServices().getDialect() instanceof MySQLDialect;
-        reader = new RowReader(session, rules, olderSnapshot);
+        reader = new RowReader(session, rules, olderSnapshot ? Purpose.LOCKING_CHECK : Purpose.CHECK);
         suspects().forEach(this::noteCallersChanges);
     }
 
@@ -169,7 +170,7 @@ final class WriteCheck {
                     + entity.describe();
         }
         String limits = rules.copiesColumns()
-                ? " Locker refreshes no association, collection or array, no entity with unflushed changes or a load"
+                ? " Locker refreshes no collection or array, no entity with unflushed changes or a load"
                         + " callback, and no row that it cannot copy exactly."
                 : "";
         return "The @Locked method would overwrite a newer row with an entity that was loaded before the lock was"
