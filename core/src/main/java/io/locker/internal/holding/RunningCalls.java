@@ -10,12 +10,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The calls that a framework is running under locks, and the order in which every framework shuts down: {@link #stop}
- * refuses new ticks, {@link #await} lets the calls end, and {@link #finish} says whether locks may be released.
+ * refuses new ticks, {@link #awaitJobsAndRequests} lets those end while all beans exist, and {@link #finish} says
+ * whether locks may be released. Any other call may be a loop that only a destroy method stops.
  *
  * <p>A call that only waits for its lock does not count, so it does not delay the shutdown. Thread-safe.
  */
@@ -27,11 +30,15 @@ public final class RunningCalls {
     /** The time for a call that the container has interrupted just before it closes the client. */
     private static final long LAST_WAIT = 1_000_000_000L;
 
+    /** How long a wait stays silent, and how often it looks whether a call has left its thread. */
+    private static final long SILENT_WAIT = 1_000_000_000L;
+
     private final TimeSource time;
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
     private final Set<RunningCalls> children = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Long> deadline = new CompletableFuture<>();
-    private final Set<CompletableFuture<?>> writes = ConcurrentHashMap.newKeySet();
+    private volatile Consumer<String> warnings =
+            text -> System.getLogger("io.locker").log(Level.WARNING, text);
     private volatile boolean finished;
 
     /** One running call. */
@@ -40,9 +47,16 @@ public final class RunningCalls {
         private final String name;
         private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
         private volatile @Nullable Thread thread = Thread.currentThread();
+        private volatile boolean endsByItself;
+        private volatile boolean needsLock = true;
 
         private Call(String name) {
             this.name = name;
+        }
+
+        /** Notes that the call is a job or serves a request, and so ends without being told to. */
+        public void markAsJobOrRequest() {
+            endsByItself = true;
         }
 
         /** Notes that the call continues without the thread that began it. */
@@ -95,6 +109,7 @@ public final class RunningCalls {
     /** Begins an attempt to run a tick, or returns nothing if the tick must be left to the other instances. */
     public Optional<Call> beginTick(String name) {
         Call call = register(name);
+        call.markAsJobOrRequest();
         if (isStopping()) {
             call.close();
             return Optional.empty();
@@ -110,10 +125,18 @@ public final class RunningCalls {
     }
 
     /** Lets the shutdown wait, within its limit, for a write that a call has left behind. It needs no lock. */
-    @SuppressWarnings("CollectionUndefinedEquality") // a future equals only itself
     public void awaitAtShutdown(CompletableFuture<?> write) {
-        writes.add(write);
-        CompletableFuture<?> unused = write.thenRun(() -> writes.remove(write));
+        Call call = new Call("a job's record");
+        call.needsLock = false;
+        call.markAsJobOrRequest();
+        call.detach();
+        calls.add(call);
+        CompletableFuture<?> unused = write.whenComplete((result, failure) -> call.close());
+    }
+
+    /** Replaces the JDK's logger, whose handlers a shutdown hook may already have removed. */
+    public void warnThrough(Consumer<String> logger) {
+        warnings = logger;
     }
 
     /** Also waits for the calls of a child container that uses the same client. */
@@ -131,49 +154,68 @@ public final class RunningCalls {
         deadline.complete(time.nanos() + limit.toNanos());
     }
 
-    /** Waits until no call runs, or the limit has passed. Does not wait unless the shutdown has begun. */
-    public void await() {
-        long end = deadline.getNow(time.nanos());
-        awaitUntil(end);
-        boolean unused = time.await(end, CompletableFuture.allOf(writes.toArray(CompletableFuture<?>[]::new)));
+    /** Returns whether no call runs, other than one that is itself stopping the application. */
+    public boolean isIdle() {
+        return running(call -> call.needsLock).isEmpty();
     }
 
-    private void awaitUntil(long end) {
-        List<Call> running = running();
-        while (!running.isEmpty() && end - time.nanos() > 0) {
+    /** Waits for jobs and requests. As the next two methods, it waits only from the shutdown until its limit. */
+    public void awaitJobsAndRequests() {
+        await(deadline.getNow(time.nanos()), call -> call.endsByItself);
+    }
+
+    /** Also waits for each method that runs on a thread. A future or a subscription need never end. */
+    public void awaitThreads() {
+        await(deadline.getNow(time.nanos()), call -> call.endsByItself || call.thread != null);
+    }
+
+    /** Waits for all calls. */
+    public void awaitAll() {
+        await(deadline.getNow(time.nanos()), call -> true);
+    }
+
+    private void await(long end, Predicate<Call> which) {
+        long start = time.nanos();
+        boolean told = false;
+        for (List<Call> left = running(which); !left.isEmpty() && end - time.nanos() > 0; left = running(which)) {
+            long now = time.nanos();
+            if (!told && now - start >= SILENT_WAIT) {
+                told = true;
+                warnings.accept("The shutdown is waiting for locked methods to end, until locker.shutdown-timeout has"
+                        + " passed. names=" + namesOf(left) + " secondsLeft="
+                        + Duration.ofNanos(end - now).toSeconds());
+            }
             boolean unused = time.await(
-                    end,
+                    now + Math.min(end - now, SILENT_WAIT),
                     CompletableFuture.allOf(
-                            running.stream().map(call -> call.ended).toArray(CompletableFuture<?>[]::new)));
-            running = running();
+                            left.stream().map(call -> call.ended).toArray(CompletableFuture<?>[]::new)));
         }
     }
 
-    private List<Call> running() {
+    private List<Call> running(Predicate<Call> which) {
         return Stream.concat(
-                        calls.stream().filter(call -> !call.awaitsShutdown()),
-                        children.stream().flatMap(child -> child.running().stream()))
+                        calls.stream().filter(call -> which.test(call) && !call.awaitsShutdown()),
+                        children.stream().flatMap(child -> child.running(which).stream()))
                 .toList();
     }
 
+    private static List<String> namesOf(List<Call> calls) {
+        return calls.stream().map(call -> call.name).distinct().limit(20).toList();
+    }
+
     /**
-     * Waits for the calls, and refuses further ones.
+     * Refuses further calls, and gives the running ones a last second.
      *
      * @return true if the client may be closed; false if a call still runs, so that the client must be abandoned
      */
     public boolean finish() {
-        await();
         finished = true;
-        awaitUntil(time.nanos() + LAST_WAIT);
-        List<String> names =
-                running().stream().map(call -> call.name).distinct().limit(20).toList();
+        await(time.nanos() + LAST_WAIT, call -> call.needsLock);
+        List<String> names = namesOf(running(call -> call.needsLock));
         if (!names.isEmpty()) {
-            System.getLogger("io.locker")
-                    .log(
-                            Level.WARNING,
-                            "Locked methods are still running at the end of the shutdown. Their holds are lost, and"
-                                    + " their locks stay taken until the lease expires; raise locker.shutdown-timeout"
-                                    + " to let them finish. names=" + names);
+            warnings.accept("Locked methods are still running at the end of the shutdown. Their holds are lost, and"
+                    + " their locks stay taken until the lease expires; set or raise locker.shutdown-timeout to let"
+                    + " them finish. names=" + names);
         }
         return names.isEmpty();
     }

@@ -4,9 +4,14 @@ import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.internal.holding.RunningCalls;
 import io.locker.spi.TimeSource;
+import jakarta.enterprise.context.ContextNotActiveException;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.inject.spi.BeanContainer;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * The holds of the {@link Locked} methods that a thread is running. Inject this bean to read a fencing token, or to
@@ -17,7 +22,20 @@ public final class CurrentHolds {
     private final HoldsByOwner holds = new HoldsByOwner();
     private final RunningCalls runningCalls = new RunningCalls(TimeSource.system());
 
+    private BooleanSupplier inRequest = () -> false;
+
     CurrentHolds() {}
+
+    @Inject
+    void findRequestsIn(BeanContainer container) {
+        inRequest = () -> {
+            try {
+                return container.getContext(RequestScoped.class).isActive();
+            } catch (ContextNotActiveException outsideOfRequest) {
+                return false;
+            }
+        };
+    }
 
     /**
      * Returns the hold of the calling thread's innermost {@link Locked} method. No I/O.
@@ -58,6 +76,16 @@ public final class CurrentHolds {
 
     void remove(CountedHold hold) {
         holds.remove(Thread.currentThread(), hold);
+    }
+
+    /** Begins a call that has just got its lock on this thread. */
+    RunningCalls.Call begin(LockName name, boolean job) {
+        boolean endsByItself = job || inRequest.getAsBoolean();
+        RunningCalls.Call call = runningCalls.begin(name.value());
+        if (endsByItself) {
+            call.markAsJobOrRequest();
+        }
+        return call;
     }
 
     RunningCalls runningCalls() {

@@ -68,7 +68,7 @@ final class LockedInterceptor {
         boolean joins = transaction.isActive() && !runsOutsideCallersTransaction(call);
         CountedHold hold;
         try {
-            hold = enter(method, name, joins);
+            hold = enter(method, name, joins, call.getInterceptorBinding(LockedJob.class) != null);
         } catch (LockTimeoutException busy) {
             if (method.annotation().onBusy() == OnBusy.SKIP) {
                 return method.emptyResult();
@@ -85,7 +85,7 @@ final class LockedInterceptor {
     }
 
     /** Enters the hold of an outer call or of the caller's transaction, or else acquires one. */
-    private CountedHold enter(LockedMethod method, LockName name, boolean joins) {
+    private CountedHold enter(LockedMethod method, LockName name, boolean joins, boolean job) {
         Optional<CountedHold> held = current.find(name).or(() -> transaction.find(name));
         if (held.isPresent()) {
             checkMode(held.get(), method.annotation().mode());
@@ -102,8 +102,7 @@ final class LockedInterceptor {
         if (joins) {
             transaction.warnOfOlderTransaction(method);
         }
-        return new CountedHold(
-                method.acquire(locker.get(), name), current.runningCalls().begin(name.value()));
+        return new CountedHold(method.acquire(locker.get(), name), current.begin(name, job));
     }
 
     private static void checkMode(CountedHold held, LockMode wanted) {

@@ -5,10 +5,6 @@ import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.concurrent.Uninterruptibly;
 import io.locker.spi.TimeSource;
-import jakarta.annotation.Priority;
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.context.BeforeDestroyed;
-import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.Instance;
@@ -23,7 +19,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** Opens the client that the properties describe, and closes it at shutdown. */
+/** Opens the client that the properties describe. {@link GracefulShutdown} closes it. */
 @Singleton
 final class LockerFactory {
     private static final System.Logger LOG = System.getLogger(LockerFactory.class.getName());
@@ -96,11 +92,6 @@ final class LockerFactory {
                 Uninterruptibly.pause(time, RETRY_PAUSE.toNanos());
             }
         }
-    }
-
-    /** Closes the client after the application's shutdown observers, but while the data source is still open. */
-    void close(@Observes @Priority(Integer.MAX_VALUE) @BeforeDestroyed(ApplicationScoped.class) Object event) {
-        opened().ifPresent(Locker::close);
     }
 
     /** Returns the client, unless the application has its own or has failed to open it. */

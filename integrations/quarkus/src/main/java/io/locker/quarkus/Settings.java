@@ -2,7 +2,6 @@ package io.locker.quarkus;
 
 import io.locker.LockerOptions;
 import io.locker.api.LockName;
-import io.locker.internal.holding.RunningCalls;
 import io.locker.spi.DurationParser;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
@@ -33,7 +32,7 @@ final class Settings {
     /** Reports an invalid value when the application starts, if it would otherwise be read much later. */
     void check(@Observes Startup event) {
         Optional<Duration> unusedWaitTime = waitTime();
-        Duration unusedShutdownTimeout = shutdownTimeout();
+        Optional<Duration> unusedShutdownTimeout = shutdownTimeout();
         LockName unusedHealthLock = healthLock();
         boolean unusedRequired = requiredForReadiness();
     }
@@ -104,8 +103,8 @@ final class Settings {
         return duration("locker.startup-timeout").orElse(DEFAULT_STARTUP_TIMEOUT);
     }
 
-    Duration shutdownTimeout() {
-        return duration("locker.shutdown-timeout").orElse(RunningCalls.DEFAULT_TIMEOUT);
+    Optional<Duration> shutdownTimeout() {
+        return duration("locker.shutdown-timeout");
     }
 
     LockName healthLock() {

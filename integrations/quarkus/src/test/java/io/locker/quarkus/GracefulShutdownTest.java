@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.Locker;
 import io.locker.api.Hold;
 import io.locker.api.Loss;
+import io.locker.internal.holding.RunningCalls;
 import io.locker.testkit.Await;
+import jakarta.enterprise.context.ContextNotActiveException;
+import jakarta.enterprise.context.spi.Context;
 import jakarta.enterprise.event.Shutdown;
+import jakarta.enterprise.inject.spi.BeanContainer;
+import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -14,6 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The container shuts down while a method runs, and another client watches its lock. */
 class GracefulShutdownTest {
@@ -22,6 +29,9 @@ class GracefulShutdownTest {
     private final Locker other = Locker.open(address);
     private final CompletableFuture<Hold> started = new CompletableFuture<>();
     private final CompletableFuture<Boolean> finish = new CompletableFuture<>();
+
+    private final CompletableFuture<Boolean> beansDestroyed = new CompletableFuture<>();
+    private boolean inRequest;
 
     static class Service {
         @Locked("a")
@@ -42,6 +52,7 @@ class GracefulShutdownTest {
             throw new AssertionError("The address needs no data source.");
         });
         Calls calls = new Calls(Service.class, factory.open(), properties);
+        calls.holds.findRequestsIn(container());
         new Thread(new FutureTask<>(
                         () -> calls.call("work", () -> started.complete(calls.holds.get()) && finish.join())))
                 .start();
@@ -50,20 +61,51 @@ class GracefulShutdownTest {
         Thread container = new Thread(() -> {
             shutdown.stop(new Shutdown());
             shutdown.await("event");
-            shutdown.finish("event");
-            factory.close("event");
+            shutdown.closeIfIdle("event");
+            beansDestroyed.complete(true);
+            shutdown.close();
         });
         container.start();
         return container;
     }
 
+    private BeanContainer container() {
+        return (BeanContainer) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {BeanContainer.class, Context.class},
+                (proxy, method, arguments) -> {
+                    if (!inRequest) {
+                        throw new ContextNotActiveException();
+                    }
+                    return method.getName().equals("getContext") ? proxy : true;
+                });
+    }
+
     @Test
-    void aRunningCallKeepsItsLockUntilItEnds() throws Exception {
-        Thread container = shutDownDuringCall("1h");
+    void aLoopIsStoppedByADestroyMethodUnderItsLock() throws Exception {
+        CompletableFuture<Boolean> heldAtDestruction = beansDestroyed.thenApply(destroyed -> {
+            boolean held = started.join().isValid();
+            finish.complete(true);
+            return held;
+        });
+
+        Thread container = shutDownDuringCall("");
+
+        assertThat(Await.get(heldAtDestruction, RunningCalls.DEFAULT_TIMEOUT.minusSeconds(2)))
+                .isTrue();
+        container.join();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1h, false", "'', true"})
+    void aRequestOrACallWithALimitKeepsItsLockAndItsBeans(String limit, boolean request) throws Exception {
+        inRequest = request;
+        Thread container = shutDownDuringCall(limit);
         Await.until(
                 "the shutdown waits or has ended",
                 () -> !container.isAlive() || container.getState() == Thread.State.TIMED_WAITING);
 
+        assertThat(beansDestroyed).isNotDone();
         assertThat(started.join().isValid()).isTrue();
         finish.complete(true);
         container.join();

@@ -119,7 +119,7 @@ final class JtaDataSourceTest {
         Narayana.MANAGER.begin();
 
         factory.open().lock("order").acquire().close();
-        factory.close("shutdown");
+        factory.opened().orElseThrow().close();
 
         Await.until("no connection is enlisted", () -> pool.getMetrics().activeCount() == 0);
         Narayana.MANAGER.commit();

@@ -12,6 +12,7 @@ import io.locker.testkit.Await;
 import jakarta.enterprise.event.Startup;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +43,7 @@ final class LockerFactoryTest {
         assertThat(hold.remaining()).isGreaterThan(Duration.ofMinutes(30));
         assertThat(locker.lock("order").inspect().holders().get(0).holder()).startsWith("warehouse");
 
-        factory.close("shutdown");
+        new GracefulShutdown(new Settings(name -> Optional.empty()), new CurrentHolds(), factory).closeIfIdle("event");
 
         assertThat(Await.loss(hold).reason()).isEqualTo(Loss.Reason.CLOSED);
     }

@@ -6,7 +6,10 @@ import io.locker.spring.method.LockedMethod;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
@@ -19,19 +22,26 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ObjectUtils;
 
 /**
- * Places the steps of {@link RunningCalls} in Spring's shutdown. The calls end before any bean is destroyed. One that
- * passes the limit keeps its hold until Spring closes the client, because an executor may wait longer for it.
+ * Places the steps of {@link RunningCalls} in Spring's shutdown. Jobs and requests end before any bean is destroyed.
+ * Other calls end before the database and the client close, and after the destroy methods that may stop them. If the
+ * application has set the limit, they also end before their own bean is destroyed.
+ *
+ * <p>A call that passes the limit keeps its hold until Spring closes the client, because an executor may wait longer.
  */
 final class GracefulShutdown implements DestructionAwareBeanPostProcessor {
 
     private final ConfigurableListableBeanFactory beans;
     private final Duration limit;
+    private final boolean limitIsSet;
+    private final AtomicBoolean reordered = new AtomicBoolean();
     private volatile @Nullable RunningCalls calls;
     private volatile @Nullable Locker used;
 
     GracefulShutdown(ConfigurableListableBeanFactory beans, Environment environment) {
         this.beans = beans;
-        limit = LockedMethod.time("${locker.shutdown-timeout:}", environment).orElse(RunningCalls.DEFAULT_TIMEOUT);
+        Optional<Duration> property = LockedMethod.time("${locker.shutdown-timeout:}", environment);
+        limit = property.orElse(RunningCalls.DEFAULT_TIMEOUT);
+        limitIsSet = property.isPresent();
         LockedMethod.require(!limit.isNegative(), "locker.shutdown-timeout must not be negative. found=" + limit);
     }
 
@@ -52,6 +62,7 @@ final class GracefulShutdown implements DestructionAwareBeanPostProcessor {
 
     void start(RunningCalls running) {
         calls = running;
+        running.warnThrough(LogFactory.getLog("io.locker")::warn);
         parent().map(owner -> owner.calls)
                 .filter(owners -> owners != running)
                 .ifPresent(owners -> owners.include(running));
@@ -63,17 +74,34 @@ final class GracefulShutdown implements DestructionAwareBeanPostProcessor {
 
     @Override
     public boolean requiresDestruction(Object bean) {
-        return bean instanceof Locker;
+        return DestructionOrder.isResource(bean)
+                || (limitIsSet && AopUtils.canApply(LockedPostProcessor.ANNOTATED, bean.getClass()));
     }
 
     @Override
     public void postProcessBeforeDestruction(Object bean, String beanName) {
         RunningCalls running = calls;
-        if (running != null && bean instanceof Locker locker && locker.equals(used) && isClosedBySpring(beanName)) {
+        if (running == null) {
+            return;
+        }
+        Locker closing =
+                bean instanceof Locker locker && locker.equals(used) && isClosedBySpring(beanName) ? locker : null;
+        if (closing != null) {
             running.stop(limit); // a context that fails to start sends no event
-            if (!running.finish()) {
-                locker.abandon();
-            }
+        }
+        if (running.isStopping()
+                && !running.isIdle()
+                && DestructionOrder.isResource(bean)
+                && !reordered.getAndSet(true)) {
+            DestructionOrder.destroyAllButResources(beans, beanName);
+        }
+        if (limitIsSet) {
+            running.awaitAll();
+        } else {
+            running.awaitThreads();
+        }
+        if (closing != null && !running.finish()) {
+            closing.abandon();
         }
     }
 
@@ -122,7 +150,7 @@ final class GracefulShutdown implements DestructionAwareBeanPostProcessor {
 
         @Override
         public void stop() {
-            running.await();
+            running.awaitJobsAndRequests();
         }
 
         /** Calls can run even in a stopped context. */

@@ -62,7 +62,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     /** The name of a bean that only the contexts of Spring's test framework have. */
     public static final String TEST_MARKER = TransactionGuard.TEST_MARKER;
 
-    private static final Pointcut ANNOTATED = new AnnotationMatchingPointcut(null, Locked.class, true);
+    static final Pointcut ANNOTATED = new AnnotationMatchingPointcut(null, Locked.class, true);
     private static final Pattern RETRY_ADVICE =
             Pattern.compile("org\\.springframework\\.(retry|resilience)\\..*Retry.*");
     private static final String TRANSACTION_ADVICE =

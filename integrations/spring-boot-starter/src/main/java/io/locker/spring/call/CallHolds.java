@@ -179,6 +179,7 @@ public final class CallHolds {
             awaited = request.name();
             ReentrantHold held = threadHolds.acquire(request);
             awaited = null;
+            method.tellShutdown(held.call());
             acquired++;
             own.add(held.hold());
             return held;

@@ -102,7 +102,9 @@ public final class ReentrantHold {
 
     private synchronized boolean countDown() {
         if (--entries == 0) {
-            call.detach();
+            if (!futures.isEmpty()) {
+                call.detach();
+            }
             whenThreadLeaves.accept(this);
         }
         return entries == 0 && futures.isEmpty();

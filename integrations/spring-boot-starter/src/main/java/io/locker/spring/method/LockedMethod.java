@@ -7,6 +7,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
+import io.locker.internal.holding.RunningCalls;
 import io.locker.spring.Locked;
 import io.locker.spring.LockedJob;
 import io.locker.spring.OnBusy;
@@ -51,6 +52,7 @@ public final class LockedMethod {
     private final EntityRules entityRules;
     private final MethodWarnings warnings;
     private final boolean transactional;
+    private final CallOrigin origin;
     private final @Nullable String jobName;
 
     /** Throws an {@link IllegalStateException} that names the method if the annotation cannot work there. */
@@ -63,6 +65,7 @@ public final class LockedMethod {
         this.method = method;
         this.beanClass = beanClass;
         this.locked = locked;
+        origin = new CallOrigin(method, beanClass);
         warnings = new MethodWarnings(ClassUtils.getQualifiedMethodName(method, beanClass));
         callersTransaction = new CallersTransaction(text -> warnings.warn(text, ""));
         entityRules = new EntityRules(warnings::warn, warnings::warnOfDeprecation, beans, environment);
@@ -209,6 +212,17 @@ public final class LockedMethod {
 
     public boolean suspendsTransaction() {
         return suspendsTransaction;
+    }
+
+    public boolean isHandler() {
+        return origin.isHandler();
+    }
+
+    /** Lets the shutdown wait for a call that has just begun on this thread, if that is a job or serves a request. */
+    public void tellShutdown(RunningCalls.Call call) {
+        if (origin.isJobOrRequest()) {
+            call.markAsJobOrRequest();
+        }
     }
 
     public boolean isTransactional() {

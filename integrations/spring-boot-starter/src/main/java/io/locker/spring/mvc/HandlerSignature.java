@@ -4,7 +4,6 @@ import io.locker.spring.Locked;
 import io.locker.spring.method.LockedMethod;
 import io.locker.spring.method.ReturnKind;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.security.Principal;
 import java.util.List;
 import java.util.Set;
@@ -12,11 +11,9 @@ import java.util.stream.Stream;
 import org.springframework.beans.BeanUtils;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
-import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotatedMethod;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
-import org.springframework.stereotype.Controller;
 
 /** What the signature of a {@link Locked} method says about its use as a web handler. Spring Web may be missing. */
 public final class HandlerSignature {
@@ -49,10 +46,7 @@ public final class HandlerSignature {
         Method method = locked.method();
         Class<?> beanClass = locked.beanClass();
         nameParameters = locked.nameParameters();
-        // The interface of an HTTP client has the same annotations.
-        boolean handler = Stream.of(WEB + "RequestMapping", "org.springframework.web.service.annotation.HttpExchange")
-                        .anyMatch(MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)::isPresent)
-                && (!Proxy.isProxyClass(beanClass) || AnnotatedElementUtils.hasAnnotation(beanClass, Controller.class));
+        boolean handler = locked.isHandler();
         List<MethodParameter> parameters = Stream.of(new AnnotatedMethod(method).getMethodParameters())
                 .map(parameter -> parameter.withContainingClass(beanClass))
                 .toList();

@@ -111,6 +111,7 @@ record ReactiveCall(LockedMethod method, ProxyMethodInvocation call, List<LockRe
     private RunningCalls.Call begin() {
         RunningCalls.Call begun = running.begin(call.getMethod().getName());
         begun.detach();
+        method.tellShutdown(begun);
         return begun;
     }
 

@@ -1,0 +1,70 @@
+package io.locker.internal.holding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.spi.TimeSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What a shutdown waits for, on a clock that jumps to the end of each wait. */
+class RunningCallsTest implements TimeSource {
+    private final RunningCalls calls = new RunningCalls(this);
+    private final List<String> warnings = new ArrayList<>();
+    private long now;
+
+    @Override
+    public long nanos() {
+        return now;
+    }
+
+    @Override
+    public Timer at(long atNanos, Runnable task) {
+        now = atNanos;
+        task.run();
+        return () -> {};
+    }
+
+    @BeforeEach
+    void collectWarnings() {
+        calls.warnThrough(warnings::add);
+    }
+
+    @Test
+    void aWaitOfOverASecondSaysOnceWhatItWaitsFor() {
+        calls.beginTick("report").orElseThrow().detach();
+        calls.begin("outbox").detach();
+        calls.stop(Duration.ofSeconds(20));
+
+        calls.awaitJobsAndRequests();
+
+        assertThat(Duration.ofNanos(now)).hasSeconds(20);
+        assertThat(warnings).singleElement().asString().endsWith("names=[report] secondsLeft=19");
+    }
+
+    @Test
+    void aPendingFutureGetsOnlyTheLastSecond() {
+        calls.begin("outbox").detach();
+        calls.stop(Duration.ofSeconds(20));
+
+        calls.awaitThreads();
+
+        assertThat(calls.finish()).isFalse();
+        assertThat(Duration.ofNanos(now)).hasSeconds(1);
+        assertThat(warnings).singleElement().asString().endsWith("names=[outbox]");
+    }
+
+    @Test
+    void aDelayedRecordIsAwaitedButKeepsNoLockTaken() {
+        calls.awaitAtShutdown(new CompletableFuture<>());
+        calls.stop(Duration.ofSeconds(20));
+
+        calls.awaitJobsAndRequests();
+
+        assertThat(Duration.ofNanos(now)).hasSeconds(20);
+        assertThat(calls.finish()).isTrue();
+    }
+}

@@ -1,0 +1,41 @@
+package io.locker.spring.method;
+
+import io.locker.spring.LockedJob;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.stream.Stream;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Controller;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.context.request.RequestContextHolder;
+
+/** Tells whether a method is called for a schedule or for a web request. Spring Web may be missing. */
+final class CallOrigin {
+    private static final boolean HAS_SERVLETS = Stream.of(
+                    "org.springframework.web.context.request.RequestContextHolder", "jakarta.servlet.Servlet")
+            .allMatch(name -> ClassUtils.isPresent(name, CallOrigin.class.getClassLoader()));
+
+    private final boolean handler;
+    private final boolean job;
+
+    CallOrigin(Method method, Class<?> beanClass) {
+        MergedAnnotations annotations = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
+        // The interface of an HTTP client has the same annotations as a handler.
+        handler = (annotations.isPresent("org.springframework.web.bind.annotation.RequestMapping")
+                        || annotations.isPresent("org.springframework.web.service.annotation.HttpExchange"))
+                && (!Proxy.isProxyClass(beanClass) || AnnotatedElementUtils.hasAnnotation(beanClass, Controller.class));
+        job = annotations.isPresent(LockedJob.class) || annotations.isPresent(Scheduled.class);
+    }
+
+    boolean isHandler() {
+        return handler;
+    }
+
+    /** Also returns true for a method that the calling thread runs on behalf of a servlet request. */
+    boolean isJobOrRequest() {
+        return job || handler || (HAS_SERVLETS && RequestContextHolder.getRequestAttributes() != null);
+    }
+}
