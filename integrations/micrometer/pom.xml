@@ -15,6 +15,8 @@
 
   <properties>
     <module.name>io.locker.micrometer</module.name>
+    <opentelemetry.version>1.49.0</opentelemetry.version>
+    <opentelemetry-agent.version>2.34.0</opentelemetry-agent.version>
   </properties>
 
   <dependencies>
@@ -35,6 +37,18 @@
       <groupId>io.locker</groupId>
       <artifactId>locker-test</artifactId>
       <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-api</artifactId>
+      <version>${opentelemetry.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.opentelemetry.javaagent</groupId>
+      <artifactId>opentelemetry-javaagent</artifactId>
+      <version>${opentelemetry-agent.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

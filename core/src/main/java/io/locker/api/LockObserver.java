@@ -2,7 +2,8 @@ package io.locker.api;
 
 /**
  * Observes the claims of one client, for metrics and tracing. It sees locks, semaphores, tickets and elections, but not
- * the holds that merge points take. It never sees the name of a lock, which may contain a customer's key.
+ * the holds that merge points take. The name of a lock may contain a customer's key, so an observer sees it only if it
+ * overrides {@link #claimed(ObservedClaim)}.
  */
 @FunctionalInterface
 public interface LockObserver {
@@ -17,4 +18,15 @@ public interface LockObserver {
      * @return the observer for the remaining events of this claim
      */
     ClaimObserver claimed(String nameTemplate, LockMode mode);
+
+    /**
+     * Called when the program requests a lock, by the same rules as {@link #claimed(String, LockMode)}. The client
+     * calls only this method, which by default calls the other one.
+     *
+     * @param claim the claim
+     * @return the observer for the remaining events of this claim
+     */
+    default ClaimObserver claimed(ObservedClaim claim) {
+        return claimed(claim.nameTemplate(), claim.mode());
+    }
 }

@@ -2,6 +2,7 @@ package io.locker.client;
 
 import io.locker.api.AcquireOptions;
 import io.locker.api.LockName;
+import io.locker.api.ObservedClaim;
 import io.locker.api.Waiting;
 import io.locker.driver.ClientContext;
 import io.locker.hold.HoldContext;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param together the other locks of the same claim
  * @param keeping the link to the kept lock that asks for the grant; null for an ordinary grant
  * @param isCandidate whether the claim is marked as that of a candidate in an election
+ * @param isOfJob whether a job claims the lock, for a run or for one of its records
  */
 record AcquireParameters(
         LockName name,
@@ -40,7 +42,8 @@ record AcquireParameters(
         WaitMode waitMode,
         List<LockName> together,
         @Nullable Keeping keeping,
-        boolean isCandidate) {
+        boolean isCandidate,
+        boolean isOfJob) {
 
     /** Longer than any limit, and short enough to add to a time. */
     static final long UNLIMITED = Long.MAX_VALUE / 4;
@@ -52,7 +55,7 @@ record AcquireParameters(
     }
 
     AcquireParameters(LockName name, Demand demand, AcquireOptions options, WaitMode waitMode) {
-        this(name, demand, options, waitMode, List.of(), null, false);
+        this(name, demand, options, waitMode, List.of(), null, false, false);
     }
 
     /** Returns the maximum wait in nanoseconds, or {@link #UNLIMITED}. */
@@ -85,7 +88,7 @@ record AcquireParameters(
 
     /** Returns a copy that asks for a grant that is kept between holds. */
     AcquireParameters keptBy(Keeping keeper) {
-        return new AcquireParameters(name, demand, options, waitMode, together, keeper, isCandidate);
+        return new AcquireParameters(name, demand, options, waitMode, together, keeper, isCandidate, isOfJob);
     }
 
     /** Returns the context for the hold that this acquire creates. */
@@ -95,14 +98,27 @@ record AcquireParameters(
 
     /** Returns a copy whose claim is marked as that of a candidate. */
     AcquireParameters asCandidate() {
-        return new AcquireParameters(name, demand, options, waitMode, together, keeping, true);
+        return new AcquireParameters(name, demand, options, waitMode, together, keeping, true, isOfJob);
+    }
+
+    /** Returns a copy that observers see as the claim of a job. */
+    AcquireParameters ofJob() {
+        return new AcquireParameters(name, demand, options, waitMode, together, keeping, isCandidate, true);
+    }
+
+    /** Describes this acquire to observers. */
+    ObservedClaim observed() {
+        String template = options.nameTemplate();
+        ObservedClaim.Kind ofJob =
+                template.startsWith("{job}~") ? ObservedClaim.Kind.JOB_RECORD : ObservedClaim.Kind.JOB;
+        return new ObservedClaim(name, template, demand.mode(), isOfJob ? ofJob : ObservedClaim.Kind.LOCK);
     }
 
     /** Returns a copy that does not wait. */
     AcquireParameters once() {
         return waitMode == WaitMode.TICKET
                 ? queuingFor(Duration.ZERO)
-                : new AcquireParameters(name, demand, options, WaitMode.TRY, together, keeping, isCandidate);
+                : new AcquireParameters(name, demand, options, WaitMode.TRY, together, keeping, isCandidate, isOfJob);
     }
 
     /** Returns a copy that waits in the queue for at most the given time. */
@@ -114,7 +130,8 @@ record AcquireParameters(
                 waitMode == WaitMode.TICKET ? waitMode : WaitMode.QUEUE,
                 together,
                 keeping,
-                isCandidate);
+                isCandidate,
+                isOfJob);
     }
 
     /** Returns a copy whose maximum wait is reduced by the elapsed time. */
@@ -123,7 +140,8 @@ record AcquireParameters(
             return this;
         }
         Duration left = Duration.ofNanos(Math.max(1, longestWait() - nanos));
-        return new AcquireParameters(name, demand, options.waitAtMost(left), waitMode, together, keeping, isCandidate);
+        return new AcquireParameters(
+                name, demand, options.waitAtMost(left), waitMode, together, keeping, isCandidate, isOfJob);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.locker.hold.AcquiredHold;
 import io.locker.hold.ClaimWaits;
 import io.locker.hold.LeakDetectingHold;
 import io.locker.hold.LockFailureTranslator;
+import io.locker.internal.concurrent.CallerTrace;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -95,7 +96,7 @@ final class Acquirer implements BlockingAcquirer {
         };
         Thread asking = Thread.currentThread();
         ClientThreads threads = client.threads();
-        attempt.whenDone(threads.callbacks(), (hold, failure) -> {
+        attempt.whenDone(CallerTrace.on(threads.callbacks()), (hold, failure) -> {
             if (failure != null) {
                 promise.completeExceptionally(failure);
             } else if (hold.isEmpty()) {

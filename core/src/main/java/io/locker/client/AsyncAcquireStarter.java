@@ -2,6 +2,7 @@ package io.locker.client;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.driver.ClientContext;
+import io.locker.internal.concurrent.CallerTrace;
 import io.locker.spi.TimeSource;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
@@ -26,7 +27,7 @@ final class AsyncAcquireStarter {
 
     void submit() {
         attempt.giveUpAt().ifPresent(at -> timer = client.time().at(at, this::watch));
-        client.threads().requestOrRun(() -> {
+        CallerTrace.on(client.threads()::requestOrRun).execute(() -> {
             if (decided.compareAndSet(false, true)) {
                 timer.cancel();
                 attempt.start();

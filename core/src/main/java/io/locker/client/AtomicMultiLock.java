@@ -56,6 +56,7 @@ final class AtomicMultiLock implements MultiLock {
                 waitMode,
                 names.subList(1, names.size()),
                 null,
+                false,
                 false));
     }
 

@@ -4,6 +4,7 @@ import io.locker.api.ClaimObserver;
 import io.locker.api.LockException;
 import io.locker.api.LockObserver;
 import io.locker.api.Loss;
+import io.locker.api.ObservedClaim;
 import io.locker.driver.ClientContext;
 import io.locker.hold.ClientHold;
 import java.lang.System.Logger.Level;
@@ -55,9 +56,9 @@ final class ClaimReporter {
     /** Announces a claim to the observers, on the calling thread. */
     Report begin(AcquireParameters target) {
         List<ClaimObserver> audience = new ArrayList<>();
+        ObservedClaim claim = target.observed();
         for (LockObserver observer : observers) {
-            runCatching(() -> audience.add(observer.claimed(
-                    target.options().nameTemplate(), target.demand().mode())));
+            runCatching(() -> audience.add(observer.claimed(claim)));
         }
         return new Report(target, audience);
     }

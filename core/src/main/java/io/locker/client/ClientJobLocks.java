@@ -2,7 +2,6 @@ package io.locker.client;
 
 import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
-import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
 import io.locker.jobs.JobBacklog;
@@ -16,7 +15,7 @@ record ClientJobLocks(LockClient client, boolean recoversFromOutages, JobBacklog
 
     @Override
     public DistributedLock lock(LockName name) {
-        return client.lock(name, LockMode.EXCLUSIVE);
+        return client.lockOfJob(name);
     }
 
     @Override

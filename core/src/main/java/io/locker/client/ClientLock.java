@@ -34,6 +34,7 @@ final class ClientLock implements DistributedLock {
     private final Services services;
     private final LockName name;
     private final LockMode mode;
+    private final boolean isOfJob;
 
     /** What the locks of one client share. */
     record Services(
@@ -45,6 +46,16 @@ final class ClientLock implements DistributedLock {
             TimeSource time) {}
 
     ClientLock(Services services, LockName name, LockMode mode) {
+        this(services, name, mode, false);
+    }
+
+    /** Returns an exclusive lock whose claims observers see as those of a job. */
+    static ClientLock ofJob(Services services, LockName name) {
+        return new ClientLock(services, name, LockMode.EXCLUSIVE, true);
+    }
+
+    private ClientLock(Services services, LockName name, LockMode mode, boolean isOfJob) {
+        this.isOfJob = isOfJob;
         this.services = services;
         this.name = name;
         this.mode = mode;
@@ -71,7 +82,9 @@ final class ClientLock implements DistributedLock {
     }
 
     private AcquireParameters target(AcquireOptions options, LockOperation.WaitMode waitMode) {
-        return new AcquireParameters(name, Demand.of(mode), AcquireOptionValidation.check(options, waitMode), waitMode);
+        AcquireParameters target = new AcquireParameters(
+                name, Demand.of(mode), AcquireOptionValidation.check(options, waitMode), waitMode);
+        return isOfJob ? target.ofJob() : target;
     }
 
     @Override

@@ -168,6 +168,10 @@ public final class LockClient implements AutoCloseable {
         return new ClientLock(lockServices, name, mode);
     }
 
+    DistributedLock lockOfJob(LockName name) {
+        return ClientLock.ofJob(lockServices, name);
+    }
+
     /** Returns the re-entrant lock with the given name. No I/O. */
     public ReentrantDistributedLock reentrantLock(LockName name) {
         return reentrantLocks.viewOf(lock(name, LockMode.EXCLUSIVE), context.threads()::isCallbackThread);

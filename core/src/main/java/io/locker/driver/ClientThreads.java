@@ -1,11 +1,12 @@
 package io.locker.driver;
 
+import io.locker.internal.concurrent.BackgroundPool;
+import io.locker.internal.concurrent.CallerTrace;
 import io.locker.internal.concurrent.DaemonThreads;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -16,10 +17,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The daemon threads of one client. Their number does not depend on how many locks the client holds or awaits, and they
- * end when idle.
+ * end when idle. Their tasks belong to no trace, unless a {@link CallerTrace} carries one.
  */
 public final class ClientThreads {
     private static final int IO_THREADS = 4;
+    private static final Duration IDLE = Duration.ofSeconds(5);
 
     /** The class loader of the thread that opened the client, not of the caller that happens to start a thread. */
     private final @Nullable ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
@@ -38,16 +40,11 @@ public final class ClientThreads {
     private volatile @Nullable Thread callbackThread;
 
     private ThreadPoolExecutor pool(String name, int size) {
-        ThreadPoolExecutor pool =
-                new ThreadPoolExecutor(size, size, 5, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons(name));
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
+        return BackgroundPool.bounded(size, IDLE, daemons(name));
     }
 
-    /** Starts a thread whenever none is idle. */
     private ThreadPoolExecutor onDemand(String name) {
-        return new ThreadPoolExecutor(
-                0, Integer.MAX_VALUE, 5, TimeUnit.SECONDS, new SynchronousQueue<>(), daemons(name));
+        return BackgroundPool.onDemand(IDLE, daemons(name));
     }
 
     private ThreadFactory daemons(String name) {
@@ -111,9 +108,10 @@ public final class ClientThreads {
      * Fails a program's future with a timeout. Building the message may take a request, which must not delay callbacks.
      */
     public void timeOut(CompletableFuture<?> promise, Supplier<? extends RuntimeException> explained) {
+        Executor callback = CallerTrace.on(callbacks());
         executeAlways(timeouts, "locker-timeout-after-close", () -> {
             RuntimeException why = explained.get();
-            callbacks().execute(() -> promise.completeExceptionally(why));
+            callback.execute(() -> promise.completeExceptionally(why));
         });
     }
 
@@ -166,7 +164,7 @@ public final class ClientThreads {
                         completeWith(promise, () -> meaning.apply(value));
                     }
                 },
-                callbacks());
+                CallerTrace.on(callbacks()));
         return promise;
     }
 
@@ -182,7 +180,7 @@ public final class ClientThreads {
     public <R> CompletableFuture<R> later(Supplier<R> request) {
         CompletableFuture<R> result = new CompletableFuture<>();
         CompletableFuture<R> promise = promise(result, value -> value);
-        requestOrRun(() -> completeWith(result, request));
+        CallerTrace.on(this::requestOrRun).execute(() -> completeWith(result, request));
         return promise;
     }
 

@@ -3,30 +3,22 @@ package io.locker.election;
 import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.Election;
+import io.locker.internal.concurrent.BackgroundPool;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.failure.LogThrottle;
+import java.time.Duration;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The threads and the poller that all elections of one client share. Idle threads end, so there is nothing to close.
  */
 public final class ElectionRuntime {
-    private static final long IDLE_MILLIS = 1_500;
+    private static final Duration IDLE = Duration.ofMillis(1_500);
 
     private final ElectionLocks locks;
     private final LockElection.Settings defaults;
     private final Executor candidates = boundedPool("locker-election");
-    private final Executor listeners = new ThreadPoolExecutor(
-            0,
-            Integer.MAX_VALUE,
-            IDLE_MILLIS,
-            TimeUnit.MILLISECONDS,
-            new SynchronousQueue<>(),
-            DaemonThreads.factory("locker-election-listener"));
+    private final Executor listeners = BackgroundPool.onDemand(IDLE, DaemonThreads.factory("locker-election-listener"));
     private final LogThrottle campaignWarnings = new LogThrottle();
     private final ObserverPoller poller;
 
@@ -44,10 +36,7 @@ public final class ElectionRuntime {
     }
 
     private static Executor boundedPool(String name) {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                4, 4, IDLE_MILLIS, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), DaemonThreads.factory(name));
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
+        return BackgroundPool.bounded(4, IDLE, DaemonThreads.factory(name));
     }
 
     /** Returns the election on a lock, which must be in update mode. */

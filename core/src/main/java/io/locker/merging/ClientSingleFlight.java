@@ -5,6 +5,7 @@ import io.locker.api.MergeOptions;
 import io.locker.api.SingleFlight;
 import io.locker.api.TextCodec;
 import io.locker.api.WorkerOptions;
+import io.locker.internal.concurrent.CallerTrace;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -73,7 +74,7 @@ public final class ClientSingleFlight<T> implements SingleFlight<T> {
     private InFlightComputations.Caller caller(Callable<? extends T> computation, @Nullable CallerMailbox mailbox) {
         Objects.requireNonNull(computation, "computation");
         return new InFlightComputations.Caller(
-                () -> compute(computation),
+                CallerTrace.around(() -> compute(computation)),
                 Thread.currentThread().getContextClassLoader(),
                 maxRunTime,
                 mailbox,

@@ -3,6 +3,7 @@ package io.locker.merging;
 import io.locker.api.LockName;
 import io.locker.api.OperationFailedException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.concurrent.CallerTrace;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -109,7 +110,7 @@ record ResultWaiter(
                         promise.completeExceptionally(e);
                     }
                 },
-                context.claims().callbacks());
+                CallerTrace.on(context.claims().callbacks()));
         return promise;
     }
 

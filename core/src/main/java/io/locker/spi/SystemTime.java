@@ -1,10 +1,14 @@
 package io.locker.spi;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The system's monotonic clock, with one daemon thread for timers. The thread ends after a short idle time, because it
@@ -15,14 +19,9 @@ final class SystemTime implements TimeSource {
 
     static final SystemTime INSTANCE = new SystemTime();
 
-    private final ScheduledThreadPoolExecutor timers;
+    private final ScheduledThreadPoolExecutor timers = new Timers();
 
     private SystemTime() {
-        timers = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread thread = new Thread(null, task, "locker-timer", 0, false);
-            thread.setDaemon(true);
-            return thread;
-        });
         timers.setRemoveOnCancelPolicy(true);
         timers.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
         timers.allowCoreThreadTimeOut(true);
@@ -40,7 +39,7 @@ final class SystemTime implements TimeSource {
 
     @Override
     public Timer at(long atNanos, Runnable task) {
-        ScheduledFuture<?> future = timers.schedule(task, Math.max(0, atNanos - nanos()), TimeUnit.NANOSECONDS);
+        ScheduledFuture<?> future = timers.schedule(() -> task, Math.max(0, atNanos - nanos()), TimeUnit.NANOSECONDS);
         return () -> future.cancel(false);
     }
 
@@ -61,5 +60,32 @@ final class SystemTime implements TimeSource {
             waiting.interrupt();
         }
         return done.isDone();
+    }
+
+    /**
+     * Runs each task outside the trace of the thread that set its timer. A tracing agent resumes that trace inside what
+     * was scheduled, so that only returns the task, which runs afterwards.
+     */
+    private static final class Timers extends ScheduledThreadPoolExecutor {
+        Timers() {
+            super(1, task -> {
+                Thread thread = new Thread(null, task, "locker-timer", 0, false);
+                thread.setDaemon(true);
+                return thread;
+            });
+        }
+
+        @Override
+        protected void afterExecute(Runnable fired, @Nullable Throwable failure) {
+            if (fired instanceof Future<?> timer && timer.isDone() && !timer.isCancelled()) {
+                // Like any scheduled task, one that fails must not end the thread.
+                new FutureTask<>(() -> run(timer)).run();
+            }
+        }
+
+        private static boolean run(Future<?> timer) throws ExecutionException, InterruptedException {
+            ((Runnable) timer.get()).run();
+            return true;
+        }
     }
 }

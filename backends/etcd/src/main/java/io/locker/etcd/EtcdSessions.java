@@ -11,6 +11,7 @@ import io.locker.etcd.proto.Operation;
 import io.locker.etcd.proto.RangeResponse;
 import io.locker.etcd.proto.TxnRequest;
 import io.locker.etcd.proto.TxnResponse;
+import io.locker.internal.concurrent.BackgroundPool;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.StoreSessions;
 import io.locker.spi.TimeSource;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 
 /**
@@ -36,7 +36,7 @@ final class EtcdSessions implements StoreSessions {
     private final TimeSource time;
     private final Map<String, OwnSession> own = new ConcurrentHashMap<>();
     private final ExecutorService watchThread =
-            Executors.newSingleThreadExecutor(DaemonThreads.factory("locker-etcd-watch"));
+            BackgroundPool.bounded(1, Duration.ofMinutes(1), DaemonThreads.factory("locker-etcd-watch"));
 
     /** A lease that was granted in the given Raft term or later. */
     private record Lease(long id, long seconds, long term) {}

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
+import io.locker.internal.concurrent.BackgroundPool;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
@@ -19,7 +20,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 
 /** Locks in ZooKeeper: one connection, and one thread for wake-ups and the sweep of dead sessions. */
@@ -47,7 +47,7 @@ final class ZooKeeperBackend implements StoreBackend {
     private final ZooKeeperRecordStore store;
     private final ZooKeeperSessions sessions;
     private final ExecutorService background =
-            Executors.newSingleThreadExecutor(task -> DaemonThreads.create("locker-zookeeper", task));
+            BackgroundPool.bounded(1, Duration.ofMinutes(1), task -> DaemonThreads.create("locker-zookeeper", task));
     private volatile TimeSource.Timer nextSweep = () -> {};
 
     private ZooKeeperBackend(ZooKeeperAddress address, Duration timeout, TimeSource time, boolean mayCreate) {

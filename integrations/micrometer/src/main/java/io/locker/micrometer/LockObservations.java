@@ -2,9 +2,11 @@ package io.locker.micrometer;
 
 import io.locker.Locker;
 import io.locker.api.ClaimObserver;
+import io.locker.api.DurationText;
 import io.locker.api.LockMode;
 import io.locker.api.LockObserver;
 import io.locker.api.Loss;
+import io.locker.api.ObservedClaim;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
@@ -14,8 +16,14 @@ import java.util.Objects;
  * Creates the observations {@code locker.acquire} and {@code locker.hold}, which a tracer turns into spans. Both are
  * children of the observation that was current when the program requested the lock. They end when the observer's thread
  * receives the event, a moment after it happened; {@link LockMetrics} has the exact times.
+ *
+ * <p>The lock's name is the high-cardinality value {@code lock.name}. A timeout, a failure of the backend and a loss
+ * mark the span as failed. The run of a job makes only one observation: its hold, or the acquire if that failed.
  */
 public final class LockObservations implements LockObserver {
+    private static final String ACQUIRE = "locker.acquire";
+    private static final String HOLD = "locker.hold";
+
     private final ObservationRegistry registry;
     private final TagValues tagValues = new TagValues();
 
@@ -30,16 +38,30 @@ public final class LockObservations implements LockObserver {
 
     @Override
     public ClaimObserver claimed(String nameTemplate, LockMode mode) {
-        String template = tagValues.ofTemplate(nameTemplate);
-        // An observation takes its parent from the thread that creates it.
-        Observation hold = create("locker.hold", template);
-        return new ClaimObservations(create("locker.acquire", template).start(), hold);
+        return new ClaimObservations(create(ACQUIRE, nameTemplate).start(), create(HOLD, nameTemplate));
     }
 
+    @Override
+    public ClaimObserver claimed(ObservedClaim claim) {
+        return switch (claim.kind()) {
+            case LOCK -> new ClaimObservations(create(ACQUIRE, claim).start(), create(HOLD, claim));
+            case JOB -> new JobObservation(create(ACQUIRE, claim), create(HOLD, claim));
+            case JOB_RECORD -> new ClaimObserver() {};
+        };
+    }
+
+    private Observation create(String name, ObservedClaim claim) {
+        return create(name, claim.nameTemplate())
+                .highCardinalityKeyValue("lock.name", claim.name().value());
+    }
+
+    /** An observation takes its parent from the thread that creates it, so both are created at the request. */
     private Observation create(String name, String template) {
-        return Observation.createNotStarted(name, registry).lowCardinalityKeyValue("lock", template);
+        return Observation.createNotStarted(name, registry)
+                .lowCardinalityKeyValue("lock", tagValues.ofTemplate(template));
     }
 
+    /** Reports the wait, which has been started, and then the hold. */
     private record ClaimObservations(Observation acquire, Observation hold) implements ClaimObserver {
         @Override
         public void granted(Duration waited, boolean handedOver) {
@@ -49,7 +71,7 @@ public final class LockObservations implements LockObserver {
 
         @Override
         public void notGranted(Duration waited, Outcome outcome) {
-            stop(acquire, TagValues.of(outcome));
+            stopUngranted(acquire, outcome);
         }
 
         @Override
@@ -59,11 +81,67 @@ public final class LockObservations implements LockObserver {
 
         @Override
         public void lost(Duration held, Loss.Reason reason) {
-            stop(hold.highCardinalityKeyValue("reason", TagValues.of(reason)), "lost");
+            stopLost(hold, reason);
+        }
+    }
+
+    /** Reports the hold of a job, or else the fact that there was none. */
+    private record JobObservation(Observation acquire, Observation hold) implements ClaimObserver {
+        @Override
+        public void granted(Duration waited, boolean handedOver) {
+            start(hold, waited);
         }
 
-        private static void stop(Observation observation, String outcome) {
-            observation.lowCardinalityKeyValue("outcome", outcome).stop();
+        @Override
+        public void notGranted(Duration waited, Outcome outcome) {
+            start(acquire, waited);
+            stopUngranted(acquire, outcome);
+        }
+
+        @Override
+        public void released(Duration held) {
+            stop(hold, "released");
+        }
+
+        @Override
+        public void lost(Duration held, Loss.Reason reason) {
+            stopLost(hold, reason);
+        }
+
+        private static void start(Observation observation, Duration waited) {
+            observation
+                    .highCardinalityKeyValue("waited", DurationText.of(waited))
+                    .start();
+        }
+    }
+
+    private static void stopUngranted(Observation acquire, ClaimObserver.Outcome outcome) {
+        if (outcome == ClaimObserver.Outcome.TIMEOUT || outcome == ClaimObserver.Outcome.ERROR) {
+            failSpan(acquire, "The lock was not granted. outcome=" + TagValues.of(outcome));
+        }
+        stop(acquire, TagValues.of(outcome));
+    }
+
+    private static void stopLost(Observation hold, Loss.Reason reason) {
+        failSpan(hold, "The hold was lost. reason=" + TagValues.of(reason));
+        stop(hold.highCardinalityKeyValue("reason", TagValues.of(reason)), "lost");
+    }
+
+    /** A tracer marks its span at once. An error that stayed would also move the timer to another {@code error} tag. */
+    private static void failSpan(Observation observation, String message) {
+        observation.error(new ClaimFailure(message)).getContext().setError(null);
+    }
+
+    private static void stop(Observation observation, String outcome) {
+        observation.lowCardinalityKeyValue("outcome", outcome).stop();
+    }
+
+    /** Has no stack, because that of the observer's thread would tell nothing. */
+    private static final class ClaimFailure extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        ClaimFailure(String message) {
+            super(message, null, false, false);
         }
     }
 }
