@@ -21,14 +21,17 @@ import org.springframework.aot.hint.annotation.Reflective;
  *   <li>A Spring MVC handler takes the lock before {@code @ModelAttribute} methods and argument binding run, if these
  *       can load data and the name needs only the path, request parameters or headers.
  *   <li>With {@code @Async}, the task's thread takes the lock. If the method returns a {@code CompletionStage}, the
- *       lock is held until that completes. A {@code Mono} or {@code Flux} takes it for each subscription, without
- *       blocking.
+ *       lock is held until that completes.
+ *   <li>A {@code Mono}, a {@code Flux} or a Kotlin {@code Flow} takes the lock for each subscription, and a suspending
+ *       function for each call, without blocking. After a cancellation, the lock is held until their transactions,
+ *       threads and coroutines have ended. It also covers the body of a functional {@code ServerResponse}.
  *   <li>If the hold is lost, the call ends with a {@link LockLostException}. A future or a subscription is cancelled; a
  *       thread is interrupted only with {@link #interruptOnLoss()}; other long-running work should call
  *       {@link Hold#check()}.
  *   <li>A parameter of type {@link Hold} or {@link FencingToken} receives this call's hold or token, whatever the
  *       caller passes.
- *   <li>A thread that holds the lock through this annotation re-enters under the same hold. A subscription does not.
+ *   <li>A thread that holds the lock through this annotation re-enters under the same hold. So do the nested calls of a
+ *       subscription or a coroutine, and those of one reactive transaction; parallel ones take turns.
  * </ul>
  *
  * <p>As with {@code @Transactional}, a call on {@code this} bypasses the proxy, and takes no lock.
@@ -64,7 +67,7 @@ public @interface Locked {
     /** {@return how many of the semaphore's permits one call takes} */
     int permits() default 1;
 
-    /** {@return whether the database checks the fencing token at the start of the method's JPA or JDBC transaction} */
+    /** {@return whether the database checks the fencing token at the start of the method's transaction} */
     boolean guard() default false;
 
     /**
@@ -87,7 +90,7 @@ public @interface Locked {
      */
     boolean returnConnection() default false;
 
-    /** {@return whether the loss of the hold interrupts the thread that runs the method} */
+    /** {@return whether the loss of the hold interrupts the thread that runs the method or its coroutine} */
     boolean interruptOnLoss() default false;
 
     /** {@return how long to wait; by default {@code locker.wait-time} for {@link OnBusy#THROW}, and otherwise zero} */

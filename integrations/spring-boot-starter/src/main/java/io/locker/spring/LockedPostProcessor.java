@@ -2,7 +2,6 @@ package io.locker.spring;
 
 import io.locker.Locker;
 import io.locker.api.DistributedJob;
-import io.locker.spring.call.BlockingCall;
 import io.locker.spring.call.CallContext;
 import io.locker.spring.call.CallHolds;
 import io.locker.spring.call.CallStyle;
@@ -11,6 +10,7 @@ import io.locker.spring.jobs.JobStyle;
 import io.locker.spring.jobs.ScheduledJobs;
 import io.locker.spring.jpa.EntityRules;
 import io.locker.spring.method.LockedMethod;
+import io.locker.spring.method.MethodSecurity;
 import io.locker.spring.method.UnproxiedCalls;
 import io.locker.spring.mvc.EarlyHolds;
 import io.locker.spring.mvc.HandlerSignature;
@@ -74,8 +74,10 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     private final transient ScheduledJobs jobs = new ScheduledJobs();
     private final transient Map<String, Object> earlyProxies = new ConcurrentHashMap<>();
     private final transient Advisor locking = advisorOf(call -> invoke(call, false));
-    private final transient Advisor beforeTransaction = advisorOf(BlockingCall::beforeTransaction);
-    private final transient Advisor afterTransactionBegan = advisorOf(BlockingCall::afterTransactionBegan);
+    private final transient Advisor beforeTransaction =
+            advisorOf(call -> parsed(call).style().beforeTransaction(call));
+    private final transient Advisor afterTransactionBegan =
+            advisorOf(call -> parsed(call).style().afterTransactionBegan(call));
     private final transient Advisor lockingPerAttempt = advisorOf(call -> invoke(call, true));
     private final transient Advisor joining;
     private final transient TransactionGuard guard;
@@ -101,7 +103,10 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
                 () -> beans.getBean(CurrentHolds.class).threads());
         guard = new TransactionGuard(beans);
         guardTables = new GuardTableCreator(beans, guard);
-        joining = advisorOf(call -> BlockingCall.joinTransaction(call, guard));
+        joining = advisorOf(call -> {
+            MethodSecurity.notePermitted(call);
+            return parsed(call).style().beforeMethod(call, guard);
+        });
         advisor = locking;
         setBeforeExistingAdvisors(true);
         setProxyTargetClass(true);
@@ -193,7 +198,10 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
             forEachLockedMethod(beanClass, method -> {
                 Optional.ofNullable(parsed(method, beanClass).job()).ifPresent(jobMethods::add);
                 if (parsed(method, beanClass).locked().annotation().guard()) {
-                    guardTables.add(method, beanClass);
+                    guardTables.add(
+                            method,
+                            beanClass,
+                            parsed(method, beanClass).locked().returnKind().isReactive());
                 }
             });
             Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(result), bean);
@@ -268,7 +276,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
             CallStyle style = switch (method.returnKind()) {
                 case VALUE -> CallStyle.blocking(method, locks);
                 case FUTURE -> CallStyle.future(method, locks);
-                case MONO, FLUX -> new ReactiveStyle(method, calls);
+                case MONO, FLUX, FLOW -> new ReactiveStyle(method, calls);
             };
             return new AdvisedMethod(method, style, handler, null);
         } catch (RuntimeException e) {
@@ -276,10 +284,14 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         }
     }
 
+    private AdvisedMethod parsed(MethodInvocation call) {
+        Object bean = Objects.requireNonNullElse(call.getThis(), ((ProxyMethodInvocation) call).getProxy());
+        return parsed(call.getMethod(), ClassUtils.getUserClass(bean));
+    }
+
     private @Nullable Object invoke(MethodInvocation invocation, boolean insideRetry) throws Throwable {
         ProxyMethodInvocation call = (ProxyMethodInvocation) invocation;
-        AdvisedMethod method = parsed(
-                call.getMethod(), ClassUtils.getUserClass(Objects.requireNonNullElse(call.getThis(), call.getProxy())));
+        AdvisedMethod method = parsed(call);
         return method.locked().acquiresPerAttempt() == insideRetry
                 ? method.style().call(call)
                 : call.proceed();

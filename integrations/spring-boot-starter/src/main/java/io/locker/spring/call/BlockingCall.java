@@ -3,12 +3,10 @@ package io.locker.spring.call;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.api.LockTimeoutException;
-import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.holding.LossCheck;
 import io.locker.spring.Locked;
 import io.locker.spring.hold.Body;
 import io.locker.spring.hold.InterruptScope;
-import io.locker.spring.hold.PoolDeadlocks;
 import io.locker.spring.hold.ReentrantHold;
 import io.locker.spring.method.LockedMethod;
 import io.locker.spring.method.MethodSecurity;
@@ -24,9 +22,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
@@ -36,18 +31,6 @@ import org.springframework.util.ReflectionUtils;
 @SuppressWarnings("FutureReturnValueIgnored") // advice returns a future as an Object
 public final class BlockingCall {
     private static final String ATTRIBUTE = BlockingCall.class.getName();
-
-    /**
-     * Runs the application's stages, which must not block the client's only callback thread. The common pool would give
-     * them the class loader of the system, and the thread-local values of an earlier caller. Idle threads end soon.
-     */
-    private static final Executor STAGES = new ThreadPoolExecutor(
-            0,
-            Integer.MAX_VALUE,
-            2,
-            TimeUnit.SECONDS,
-            new SynchronousQueue<>(),
-            DaemonThreads.factory("locker-future"));
 
     static final Recorder UNRECORDED = (hold, body) -> body.run();
 
@@ -74,16 +57,12 @@ public final class BlockingCall {
         this.recorder = recorder;
     }
 
-    static PoolDeadlocks newPoolDeadlocks() {
-        return new PoolDeadlocks(STAGES);
-    }
-
     private static @Nullable BlockingCall of(MethodInvocation inner) {
         return ((ProxyMethodInvocation) inner).getUserAttribute(ATTRIBUTE) instanceof BlockingCall outer ? outer : null;
     }
 
     /** The advice just outside the method's {@code @Transactional}, which may have to wait for a connection. */
-    public static @Nullable Object beforeTransaction(MethodInvocation inner) throws Throwable {
+    static @Nullable Object beforeTransaction(MethodInvocation inner) throws Throwable {
         BlockingCall outer = of(inner);
         if (outer == null || outer.started) {
             return inner.proceed();
@@ -97,7 +76,7 @@ public final class BlockingCall {
     }
 
     /** The advice just inside the method's {@code @Transactional}. */
-    public static @Nullable Object afterTransactionBegan(MethodInvocation inner) throws Throwable {
+    static @Nullable Object afterTransactionBegan(MethodInvocation inner) throws Throwable {
         BlockingCall outer = of(inner);
         if (outer != null) {
             outer.locks.stopConnecting();
@@ -113,8 +92,7 @@ public final class BlockingCall {
     }
 
     /** The innermost advice: it runs inside the transaction that the method's own annotation has begun. */
-    public static @Nullable Object joinTransaction(MethodInvocation inner, TransactionGuard guard) throws Throwable {
-        MethodSecurity.notePermitted(inner);
+    static @Nullable Object joinTransaction(MethodInvocation inner, TransactionGuard guard) throws Throwable {
         BlockingCall outer = of(inner);
         return outer == null ? inner.proceed() : outer.runInTransaction(inner, guard);
     }
@@ -137,10 +115,18 @@ public final class BlockingCall {
             method.callersTransaction().warnOfSnapshot();
         }
         Object result = method.annotation().refresh() ? proceedWithCurrentEntities(inner) : proceed(inner);
-        if (result instanceof Future<?> || result instanceof CompletionStage<?>) {
+        if (result instanceof CompletionStage<?> work) {
+            work.thenAccept(method.lazyResults()::check);
+            return result;
+        }
+        if (result instanceof Future<?>) {
+            if (method.returnKind() == ReturnKind.VALUE) {
+                method.lazyResults().check(result);
+            }
             return result;
         }
         ReturnKind.checkValue(result);
+        method.lazyResults().check(result);
         return TransactionHoldBinder.commitsUnseen() ? outcome(LossCheck.atEndOfWork(holds()), result, null) : result;
     }
 
@@ -262,7 +248,7 @@ public final class BlockingCall {
     private CompletableFuture<?> holdUntilDone(CompletableFuture<?> work) {
         CompletableFuture<@Nullable Object> outcome = new CompletableFuture<>();
         locks.entered().forEach(held -> held.keepFor(work));
-        Executor stages = withCallersClassLoader();
+        Executor stages = Stages.forCaller();
         holds().forEach(hold -> hold.lost().thenRunAsync(() -> work.cancel(true), stages));
         work.whenComplete((result, failure) -> {
             LossCheck check = LossCheck.atEndOfWork(holds());
@@ -275,13 +261,5 @@ public final class BlockingCall {
                     stages);
         });
         return outcome;
-    }
-
-    private static Executor withCallersClassLoader() {
-        ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        return task -> STAGES.execute(() -> {
-            Thread.currentThread().setContextClassLoader(loader);
-            task.run();
-        });
     }
 }

@@ -14,7 +14,7 @@ import org.springframework.util.function.SingletonSupplier;
 public final class CallContext {
     private final SingletonSupplier<Locker> locker;
     private final SingletonSupplier<ThreadHolds> threads;
-    private final PoolDeadlocks poolDeadlocks = BlockingCall.newPoolDeadlocks();
+    private final PoolDeadlocks poolDeadlocks = new PoolDeadlocks(Stages.THREADS);
 
     public CallContext(Supplier<Locker> locker, Supplier<ThreadHolds> threads) {
         this.locker = SingletonSupplier.of(locker);

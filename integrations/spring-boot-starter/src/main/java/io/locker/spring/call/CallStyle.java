@@ -1,7 +1,9 @@
 package io.locker.spring.call;
 
 import io.locker.spring.method.LockedMethod;
+import io.locker.spring.transaction.TransactionGuard;
 import java.util.function.Function;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 
@@ -10,6 +12,21 @@ public interface CallStyle {
     /** Runs the rest of a call under its locks, or returns what will do so. */
     @Nullable
     Object call(ProxyMethodInvocation call) throws Throwable;
+
+    /** Continues a call just outside the method's {@code @Transactional}. */
+    default @Nullable Object beforeTransaction(MethodInvocation inner) throws Throwable {
+        return BlockingCall.beforeTransaction(inner);
+    }
+
+    /** Continues a call just inside the method's {@code @Transactional}. */
+    default @Nullable Object afterTransactionBegan(MethodInvocation inner) throws Throwable {
+        return BlockingCall.afterTransactionBegan(inner);
+    }
+
+    /** Continues a call inside all other advice. */
+    default @Nullable Object beforeMethod(MethodInvocation inner, TransactionGuard guard) throws Throwable {
+        return BlockingCall.joinTransaction(inner, guard);
+    }
 
     /** Returns the style of a method whose work is over when it returns. */
     static CallStyle blocking(LockedMethod method, Function<ProxyMethodInvocation, CallHolds> locks) {

@@ -20,6 +20,10 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ends a deadlock between {@link Locked} calls, in one process or across several.
@@ -29,19 +33,18 @@ import java.util.concurrent.TimeUnit;
  * of other threads. Of the waits in a cycle, only the one with the greatest id fails. Short waits cost no request.
  * Semaphores are left out, because any holder may return a permit.
  */
-final class DeadlockWatch {
+public final class DeadlockWatch {
     private static final Logger LOG = System.getLogger(Locked.class.getName());
     private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final String MARKER = "/locker-wait-";
     private static final int LONGEST_PREFIX = 50;
 
     private final LockRequest request;
-    private final List<Hold> held;
+    private final Supplier<List<Hold>> held;
     private final String id = UUID.randomUUID().toString();
     private final Edge own;
-    private final InterruptScope waiter = new InterruptScope();
+    private final Consumer<DeadlockException> endWait;
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
-    private volatile List<Edge> deadlock = List.of();
 
     /** The purpose of a marker: the holder of the marked lock waits for the lock that has {@code wantedMarker}. */
     private record Edge(String id, LockMode heldMode, LockMode wantedMode, String wantedMarker) {
@@ -59,10 +62,11 @@ final class DeadlockWatch {
         }
     }
 
-    private DeadlockWatch(LockRequest request, List<Hold> held) {
+    private DeadlockWatch(LockRequest request, Supplier<List<Hold>> held, Consumer<DeadlockException> endWait) {
         this.request = request;
         this.held = held;
-        own = edgeFrom(held.get(0));
+        this.endWait = endWait;
+        own = edgeFrom(LockMode.EXCLUSIVE);
     }
 
     /** Acquires a lock for a thread that has the given holds; throws {@link DeadlockException} to end a cycle. */
@@ -71,26 +75,53 @@ final class DeadlockWatch {
                 .filter(held -> !held.isSemaphore())
                 .map(ReentrantHold::hold)
                 .toList();
-        return locks.isEmpty() || request.permits() > 0
-                ? request.acquire()
-                : new DeadlockWatch(request, locks).acquireWatched();
-    }
-
-    private Hold acquireWatched() throws InterruptedException {
-        TimeSource time = TimeSource.system();
-        TimeSource.Timer timer = time.at(
-                time.nanos() + INTERVAL_NANOS, () -> DaemonThreads.start("locker-deadlock-watch", () -> watch(time)));
+        if (locks.isEmpty() || request.permits() > 0) {
+            return request.acquire();
+        }
+        AtomicReference<@Nullable DeadlockException> deadlock = new AtomicReference<>();
+        InterruptScope waiter = new InterruptScope();
+        DeadlockWatch watch = new DeadlockWatch(request, () -> locks, found -> {
+            deadlock.set(found);
+            waiter.interrupt();
+        });
+        watch.start();
         try (waiter) {
             return request.acquire();
         } catch (InterruptedException e) {
-            if (deadlock.isEmpty()) {
+            DeadlockException found = deadlock.get();
+            if (found == null) {
                 throw e;
             }
-            throw new DeadlockException(deadlock.stream().map(Edge::describe).toList());
+            found.fillInStackTrace();
+            throw found;
         } finally {
-            timer.cancel();
-            ended.complete(true);
+            watch.ended.complete(true);
         }
+    }
+
+    /**
+     * Watches a wait that occupies no thread, and completes it with a {@link DeadlockException} to end a cycle.
+     *
+     * @param held the locks that are not released before the wait ends; more may join them meanwhile
+     */
+    public static void watch(LockRequest request, Supplier<List<Hold>> held, CompletableFuture<?> wait) {
+        if (request.permits() == 0) {
+            DeadlockWatch watch = new DeadlockWatch(request, held, wait::completeExceptionally);
+            CompletableFuture<?> unused = wait.whenComplete((hold, failure) -> watch.ended.complete(true));
+            watch.start();
+        }
+    }
+
+    private void start() {
+        TimeSource time = TimeSource.system();
+        TimeSource.Timer timer = time.at(time.nanos() + INTERVAL_NANOS, () -> {
+            if (held.get().isEmpty()) {
+                start();
+            } else {
+                DaemonThreads.start("locker-deadlock-watch", () -> watch(time));
+            }
+        });
+        CompletableFuture<?> unused = ended.thenRun(timer::cancel);
     }
 
     private void watch(TimeSource time) {
@@ -100,8 +131,8 @@ final class DeadlockWatch {
             do {
                 List<Edge> cycle = publishAndSearch(markers, cycles);
                 if (!cycle.isEmpty()) {
-                    deadlock = cycle;
-                    waiter.interrupt();
+                    endWait.accept(new DeadlockException(
+                            cycle.stream().map(Edge::describe).toList()));
                 }
             } while (!time.await(time.nanos() + INTERVAL_NANOS, ended));
         } catch (RuntimeException e) {
@@ -116,11 +147,11 @@ final class DeadlockWatch {
 
     private List<Edge> publishAndSearch(Map<LockName, Hold> markers, WaitCycleSearch<Edge> cycles) {
         try {
-            for (Hold hold : held) {
+            for (Hold hold : held.get()) {
                 Hold marker = markers.get(hold.name());
                 if (marker == null && hold.isValid()) {
                     AcquireOptions options = AcquireOptions.defaults()
-                            .purpose(edgeFrom(hold).purpose())
+                            .purpose(edgeFrom(hold.mode()).purpose())
                             .nameTemplate("locker-wait");
                     request.locker()
                             .lock(markerOf(hold.name()))
@@ -138,8 +169,8 @@ final class DeadlockWatch {
         }
     }
 
-    private Edge edgeFrom(Hold hold) {
-        return new Edge(id, hold.mode(), request.locked().mode(), markerOf(request.name()));
+    private Edge edgeFrom(LockMode heldMode) {
+        return new Edge(id, heldMode, request.locked().mode(), markerOf(request.name()));
     }
 
     /** Follows only smaller ids, so that the wait with the greatest id is the one that finds the cycle. */

@@ -32,6 +32,8 @@ import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.convert.DurationStyle;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
@@ -53,7 +55,11 @@ public final class LockedMethod {
     private final MethodWarnings warnings;
     private final boolean transactional;
     private final CallOrigin origin;
+    private final boolean suspending;
+    private final LazyResults lazyResults;
     private final @Nullable String jobName;
+
+    private volatile boolean hadTransaction;
 
     /** Throws an {@link IllegalStateException} that names the method if the annotation cannot work there. */
     public LockedMethod(
@@ -74,13 +80,10 @@ public final class LockedMethod {
                     (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0,
                     "A proxy cannot intercept a private, static or final method.");
             returnKind = ReturnKind.of(method, beanClass);
-            Class<?> type = method.getReturnType();
-            require(
-                    locked.onBusy() != OnBusy.SKIP
-                            || returnKind != ReturnKind.VALUE
-                            || type == void.class
-                            || type == Optional.class,
-                    "A skipped call has no result; return void or an Optional, or name a fallback.");
+            suspending = ReturnKind.isSuspending(method);
+            ResolvableType declared = ResolvableType.forMethodReturnType(method, beanClass);
+            lazyResults = new LazyResults(
+                    suspending || returnKind == ReturnKind.VALUE ? declared : declared.getGeneric(), warnings);
             checkAttributes();
             options = readTimes(locked, environment)
                     .purpose(StringUtils.truncate(beanClass.getSimpleName() + "." + method.getName()));
@@ -116,7 +119,7 @@ public final class LockedMethod {
 
     private void checkAttributes() {
         boolean several = locked.all().length > 0;
-        boolean reactive = returnKind == ReturnKind.MONO || returnKind == ReturnKind.FLUX;
+        checkSkipping();
         require(!isJob(method) || locked.onBusy() != OnBusy.FALLBACK, "A job has no fallback; use THROW or SKIP.");
         require(!several || locked.value().isEmpty(), "The attributes value and all must not both be set.");
         require(
@@ -133,11 +136,26 @@ public final class LockedMethod {
                 !locked.guard() || (locked.limit() == 0 && locked.mode() != LockMode.SHARED),
                 "A guard cannot check a shared hold or a semaphore.");
         require(
-                !locked.guard() || (!reactive && TransactionGuard.AVAILABLE),
+                !locked.guard() || returnKind.isReactive() || TransactionGuard.AVAILABLE,
                 "A guard needs a JPA or JDBC transaction on the calling thread.");
         require(
-                !locked.interruptOnLoss() || !reactive,
+                !locked.guard() || !returnKind.isReactive() || TransactionGuard.HAS_R2DBC,
+                "The guard of a reactive or suspending method needs an R2DBC transaction; add spring-r2dbc.");
+        require(
+                !locked.interruptOnLoss() || !returnKind.isReactive() || suspending || returnKind == ReturnKind.FLOW,
                 "interruptOnLoss must not be set for a Mono or Flux, which is cancelled when the lock is lost.");
+    }
+
+    private void checkSkipping() {
+        MethodParameter result = new MethodParameter(method, -1);
+        Class<?> type = result.getParameterType();
+        boolean skips = locked.onBusy() == OnBusy.SKIP;
+        require(
+                !skips || returnKind != ReturnKind.VALUE || type == void.class || type == Optional.class,
+                "A skipped call has no result; return void or an Optional, or name a fallback.");
+        require(
+                !skips || !suspending || returnKind == ReturnKind.FLUX || type == void.class || result.isOptional(),
+                "A skipped call has no result; return Unit or a nullable type, or name a fallback.");
     }
 
     private static AcquireOptions readTimes(Locked locked, Environment environment) {
@@ -225,8 +243,26 @@ public final class LockedMethod {
         }
     }
 
+    /** Returns whether the method is a suspending function of Kotlin. */
+    public boolean isSuspending() {
+        return suspending;
+    }
+
+    public LazyResults lazyResults() {
+        return lazyResults;
+    }
+
     public boolean isTransactional() {
         return transactional;
+    }
+
+    /** Returns whether the method declares a transaction, or any of its calls has had one. */
+    public boolean hasHadTransaction() {
+        return transactional || hadTransaction;
+    }
+
+    public void noteTransaction() {
+        hadTransaction = true;
     }
 
     public EntityRules entityRules() {
@@ -300,15 +336,21 @@ public final class LockedMethod {
         if (locked.onBusy() == OnBusy.THROW) {
             throw busy;
         }
-        return method.getReturnType() == Optional.class ? Optional.empty() : null;
+        return new MethodParameter(method, -1).getParameterType() == Optional.class ? Optional.empty() : null;
     }
 
     /** Calls the fallback through the proxy if the proxy can intercept it, so that its own advice applies. */
-    private static @Nullable Object invokeFallback(Method fallback, ProxyMethodInvocation call) throws Throwable {
+    private @Nullable Object invokeFallback(Method fallback, ProxyMethodInvocation call) throws Throwable {
         Class<?> proxyClass = call.getProxy().getClass();
         Method proxied = ReflectionUtils.findMethod(proxyClass, fallback.getName(), fallback.getParameterTypes());
-        return proxied != null && proxied.getDeclaringClass() == proxyClass
-                ? AopUtils.invokeJoinpointUsingReflection(call.getProxy(), proxied, call.getArguments())
-                : AopUtils.invokeJoinpointUsingReflection(call.getThis(), fallback, call.getArguments());
+        if (proxied == null || proxied.getDeclaringClass() != proxyClass) {
+            return AopUtils.invokeJoinpointUsingReflection(call.getThis(), fallback, call.getArguments());
+        }
+        // Kotlin's reflection does not know the methods of a proxy.
+        Method declared = fallback.getDeclaringClass().isInstance(call.getProxy())
+                ? fallback
+                : ClassUtils.getInterfaceMethodIfPossible(fallback, beanClass);
+        return AopUtils.invokeJoinpointUsingReflection(
+                call.getProxy(), suspending ? declared : proxied, call.getArguments());
     }
 }

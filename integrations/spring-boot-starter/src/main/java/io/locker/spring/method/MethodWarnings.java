@@ -5,6 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 
 /** Logs each warning about one {@link Locked} method once. */
 public final class MethodWarnings {
@@ -20,6 +21,13 @@ public final class MethodWarnings {
 
     public void warn(String text, String fields) {
         log(LOG, text, fields);
+    }
+
+    /** As {@link #warn(String, String)}, on another thread, because an event loop must not write to a log. */
+    public void warn(String text, String fields, Executor logging) {
+        if (!logged.contains(text)) {
+            logging.execute(() -> warn(text, fields));
+        }
     }
 
     /** Uses a logger of its own, because applications watch the other one for updates that may be lost. */

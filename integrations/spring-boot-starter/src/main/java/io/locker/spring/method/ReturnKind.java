@@ -14,19 +14,27 @@ import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import java.util.stream.BaseStream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.http.HttpEntity;
 import org.springframework.scheduling.annotation.Async;
+import org.springframework.util.ClassUtils;
 
 /** What a {@link Locked} method returns, which says when its work is over. */
 public enum ReturnKind {
     /** The work is over when the method returns. */
     VALUE,
     FUTURE,
+    /** A {@code Mono}, or the value of a suspending function, which Spring's advice sees as one. */
     MONO,
-    FLUX;
+    /** A {@code Flux}, or the {@code Flow} of a suspending function, which Spring's advice sees as one. */
+    FLUX,
+    /** The {@code Flow} of a function that does not suspend. */
+    FLOW;
+
+    private static final String KOTLIN_FLOW = "kotlinx.coroutines.flow.Flow";
 
     /** Types whose work goes on after the return, with no end that could be awaited. */
     private static final List<Class<?>> LAZY =
@@ -40,9 +48,8 @@ public enum ReturnKind {
 
     /** Refuses a method whose lock would be released before its work is done. */
     public static ReturnKind of(Method method, Class<?> beanClass) {
-        if (Arrays.stream(method.getParameterTypes())
-                .anyMatch(type -> type.getName().equals("kotlin.coroutines.Continuation"))) {
-            throw new IllegalArgumentException("A suspending function must use withLock from locker-kotlin instead.");
+        if (isSuspending(method)) {
+            return ofSuspending(method, beanClass);
         }
         Class<?> type = method.getReturnType();
         refuseLazyContent(ResolvableType.forMethodReturnType(method, beanClass));
@@ -55,8 +62,43 @@ public enum ReturnKind {
         return switch (type.getName()) {
             case "reactor.core.publisher.Mono" -> MONO;
             case "reactor.core.publisher.Flux" -> FLUX;
+            case KOTLIN_FLOW -> {
+                requireKotlinSupport();
+                yield FLOW;
+            }
             default -> valueUnlessLazy(type);
         };
+    }
+
+    /** Returns whether the work starts with a subscription, rather than with the call. */
+    public boolean isReactive() {
+        return this != VALUE && this != FUTURE;
+    }
+
+    static boolean isSuspending(Method method) {
+        return Arrays.stream(method.getParameterTypes())
+                .anyMatch(type -> type.getName().equals("kotlin.coroutines.Continuation"));
+    }
+
+    private static ReturnKind ofSuspending(Method method, Class<?> beanClass) {
+        requireKotlinSupport();
+        ResolvableType result = ResolvableType.forMethodReturnType(method, beanClass);
+        refuseLazyContent(result);
+        if (result.toClass().getName().equals(KOTLIN_FLOW)) {
+            return FLUX;
+        }
+        if (runsOnSubscription(result.toClass())) {
+            throw outlastsLock(result.toString());
+        }
+        return MONO;
+    }
+
+    /** Without these libraries, Spring does not show its advice when a coroutine ends. */
+    private static void requireKotlinSupport() {
+        LockedMethod.require(
+                KotlinDetector.isKotlinReflectPresent()
+                        && ClassUtils.isPresent("kotlinx.coroutines.reactor.MonoKt", ReturnKind.class.getClassLoader()),
+                "A suspending function or a Flow needs the libraries kotlinx-coroutines-reactor and kotlin-reflect.");
     }
 
     private static boolean isAsync(Method method, Class<?> beanClass) {
@@ -86,11 +128,15 @@ public enum ReturnKind {
 
     /** Refuses a result that has not run yet, where the declared type, such as {@code Object}, did not show that. */
     public static void checkValue(@Nullable Object result) {
-        if (result != null && HTTP_ENTITIES.contains(result.getClass().getName())) {
+        if (result != null && isHttpEntity(result.getClass())) {
             checkValue(((HttpEntity<?>) result).getBody());
         } else if (result != null && runsOnSubscription(result.getClass())) {
             throw outlastsLock(result.getClass().getName());
         }
+    }
+
+    static boolean isHttpEntity(Class<?> type) {
+        return HTTP_ENTITIES.contains(type.getName());
     }
 
     private static ReturnKind valueUnlessLazy(Class<?> type) {
@@ -112,7 +158,7 @@ public enum ReturnKind {
 
     private static IllegalArgumentException outlastsLock(String type) {
         return new IllegalArgumentException(
-                "The work would outlast the lock; declare a value, a CompletableFuture, a Mono or a Flux as the"
-                        + " result of the @Locked method. returns=" + type);
+                "The work would outlast the lock; declare a value, a CompletableFuture, a Mono, a Flux or a Flow as"
+                        + " the result of the @Locked method. returns=" + type);
     }
 }

@@ -1,18 +1,133 @@
 package io.locker.spring.reactive;
 
+import io.locker.api.Hold;
+import io.locker.api.LockTimeoutException;
 import io.locker.spring.call.CallContext;
 import io.locker.spring.call.CallStyle;
+import io.locker.spring.call.Stages;
 import io.locker.spring.hold.LockRequest;
 import io.locker.spring.method.LockedMethod;
+import io.locker.spring.method.MethodSecurity;
+import io.locker.spring.method.ReturnKind;
+import io.locker.spring.transaction.CallersTransaction;
+import io.locker.spring.transaction.R2dbcGuard;
+import io.locker.spring.transaction.TransactionGuard;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
+import reactor.core.publisher.Flux;
+import reactor.util.context.ContextView;
 
-/** The style of a method whose work starts with each subscription to its result. */
-public record ReactiveStyle(LockedMethod method, CallContext context) implements CallStyle {
+/** The style of a method whose work starts with each subscription: a Mono, a Flux, a Flow or a suspending function. */
+public final class ReactiveStyle implements CallStyle {
+    private final LockedMethod method;
+    private final CallContext context;
 
+    public ReactiveStyle(LockedMethod method, CallContext context) {
+        this.method = method;
+        this.context = context;
+        SubscriptionHook.install();
+    }
+
+    /** Returns the publisher. A Mono gives its value after the release, unless abandoned work delays that. */
     @Override
     public Object call(ProxyMethodInvocation call) {
         List<LockRequest> requests = method.requestsFor(call.getArguments(), context.locker());
-        return new ReactiveCall(method, call, requests, context.threads().runningCalls()).assemble();
+        Flux<Object> locked = new ReactiveCall.Assembly(
+                        method, call, requests, context.threads().runningCalls(), Stages.forCaller())
+                .locked(scope -> proceed(call, scope))
+                .onErrorResume(ScopeLocks.Busy.class, busy -> whenBusy(call, busy.timeout));
+        return toResult(locked);
+    }
+
+    /**
+     * Returns a publisher, for one subscription, that runs the rest of a call under a hold which the caller has
+     * acquired and will release. It cancels the work at a loss, and then fails.
+     *
+     * @param unused runs when the work, its threads and its transactions have ended, which can be after a cancellation
+     */
+    public Flux<Object> runUnder(Hold hold, ProxyMethodInvocation call, Runnable unused) {
+        Executor stages = Stages.forCaller();
+        return Flux.deferContextual(subscriber -> {
+            HoldScope scope = new HoldScope(HoldScope.in(subscriber), null);
+            scope.add(ScopedHold.of(hold, 0, stages));
+            scope.atEnd(() -> CompletableFuture.runAsync(unused, stages));
+            LockedWork work = new LockedWork(method, scope, stages);
+            return work.endingWith(work.watch(proceed(call, scope)));
+        });
+    }
+
+    /** Returns a publisher as the type that the method's proxy must get. */
+    public Object toResult(Flux<Object> work) {
+        return Publishers.toResult(method, work);
+    }
+
+    private Flux<Object> proceed(ProxyMethodInvocation call, HoldScope scope) {
+        return Publishers.deferred(() -> method.proceed(
+                method.isSuspending() ? Coroutines.counted(method, call, scope) : call, scope.plainHolds()));
+    }
+
+    private Flux<Object> whenBusy(ProxyMethodInvocation call, LockTimeoutException busy) {
+        return Publishers.deferred(() -> MethodSecurity.checkBeforeFallback(call, method.annotation(), busy))
+                .onErrorResume(busy::equals, permitted -> Publishers.deferred(() -> method.whenBusy(call, busy)));
+    }
+
+    @Override
+    public @Nullable Object beforeTransaction(MethodInvocation inner) throws Throwable {
+        if (!method.isTransactional()) {
+            return inner.proceed();
+        }
+        Flux<Object> transaction = Publishers.toFlux(inner.proceed());
+        // The caller's transaction does not begin here, and its rollback must follow that of this method.
+        return toResult(Flux.deferContextual(subscriber -> scopeIn(subscriber).transaction() == null
+                ? TransactionStart.around(transaction)
+                : transaction.contextWrite(outer -> outer.delete(TransactionStart.class))));
+    }
+
+    @Override
+    public @Nullable Object afterTransactionBegan(MethodInvocation inner) throws Throwable {
+        if (!method.isTransactional()) {
+            return inner.proceed();
+        }
+        // A blocking transaction manager covers only the call itself, which therefore must not be deferred.
+        Flux<Object> work = CallersTransaction.isActive()
+                ? Publishers.toFlux(inner.proceed())
+                : Publishers.deferred(
+                        () -> ((ProxyMethodInvocation) inner).invocableClone().proceed());
+        return toResult(TransactionStart.inside(Flux.deferContextual(subscriber -> {
+            HoldScope scope = scopeIn(subscriber);
+            ReactiveTransactions.joinInner(scope, subscriber);
+            if (scope.transaction() != null && method.suspendsTransaction()) {
+                ReactiveTransactions.joinSuspending(scope, subscriber);
+            }
+            return RunningTasks.track(scope, work);
+        })));
+    }
+
+    @Override
+    public @Nullable Object beforeMethod(MethodInvocation inner, TransactionGuard guard) throws Throwable {
+        boolean isFlow = method.returnKind() == ReturnKind.FLOW;
+        if (!method.annotation().guard() && !isFlow) {
+            return inner.proceed();
+        }
+        return toResult(Flux.deferContextual(subscriber -> {
+            HoldScope scope = scopeIn(subscriber);
+            Flux<Object> work = RunningTasks.track(scope, Publishers.deferred(() -> {
+                Object result = ((ProxyMethodInvocation) inner).invocableClone().proceed();
+                return isFlow ? Coroutines.counted(method, result, scope) : result;
+            }));
+            return method.annotation().guard()
+                    ? R2dbcGuard.check(guard, scope.plainHolds(), Stages.forCaller())
+                            .thenMany(work)
+                    : work;
+        }));
+    }
+
+    private static HoldScope scopeIn(ContextView subscriber) {
+        return Objects.requireNonNull(HoldScope.in(subscriber), "Other advice has dropped the subscriber's context.");
     }
 }

@@ -1,83 +1,83 @@
 package io.locker.spring.reactive;
 
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Counts the threads that run the code of one subscription. Cancelling a subscription does not stop blocking code, so
- * the lock must outlast these threads. A hook in Reactor's schedulers follows the work across {@code subscribeOn}.
+ * Counts the threads that run the code of a subscription as users of its scope, because a cancellation does not stop
+ * blocking code. A hook in Reactor's schedulers follows the work across {@code subscribeOn}.
  */
 final class RunningTasks {
-    private static final Map<Thread, List<RunningTasks>> BY_THREAD = new ConcurrentHashMap<>();
+    private static final ThreadLocal<@Nullable List<Use>> USES = new ThreadLocal<>();
 
     static {
-        Schedulers.onScheduleHook(RunningTasks.class.getName(), task -> countFor(ofThisThread(), task));
-    }
-
-    private final CompletableFuture<Boolean> idle = new CompletableFuture<>();
-    private final AtomicInteger running = new AtomicInteger();
-    private volatile boolean finishing;
-
-    private static List<RunningTasks> ofThisThread() {
-        return BY_THREAD.getOrDefault(Thread.currentThread(), List.of());
-    }
-
-    private static Runnable countFor(List<RunningTasks> owners, Runnable task) {
-        Runnable counted = task;
-        for (RunningTasks owner : owners) {
-            Runnable inner = counted;
-            counted = owner.idle.isDone() ? inner : () -> owner.run(inner);
-        }
-        return counted;
-    }
-
-    /** Counts the thread that subscribes to the work, and the tasks that it schedules, also for enclosing calls. */
-    Flux<Object> track(Flux<Object> work) {
-        Flux<Object> unlessCancelled = Flux.defer(() -> finishing ? Flux.never() : work);
-        return Flux.deferContextual(context -> {
-            List<RunningTasks> enclosing =
-                    context.<List<RunningTasks>>getOrEmpty(RunningTasks.class).orElse(List.of());
-            List<RunningTasks> owners =
-                    Stream.concat(enclosing.stream(), Stream.of(this)).toList();
-            Flux<Object> owned = unlessCancelled.contextWrite(inner -> inner.put(RunningTasks.class, owners));
-            return Flux.from(subscriber ->
-                    countFor(owners, () -> owned.subscribe(subscriber)).run());
+        Schedulers.onScheduleHook(RunningTasks.class.getName(), task -> {
+            List<Use> uses = USES.get();
+            return uses == null
+                    ? task
+                    : countedFor(
+                            uses.stream()
+                                    .filter(use -> !use.ended)
+                                    .map(use -> use.scope)
+                                    .distinct()
+                                    .toList(),
+                            task);
         });
     }
 
-    private void run(Runnable task) {
-        List<RunningTasks> outer = ofThisThread();
-        BY_THREAD.put(
-                Thread.currentThread(),
-                Stream.concat(outer.stream(), Stream.of(this)).distinct().toList());
-        running.incrementAndGet();
-        try {
-            task.run();
-        } finally {
-            BY_THREAD.compute(Thread.currentThread(), (thread, own) -> outer.isEmpty() ? null : outer);
-            if (running.decrementAndGet() == 0 && finishing) {
-                idle.complete(true);
+    private RunningTasks() {}
+
+    /** One task's use of a scope. Confined to the task's thread. */
+    private static final class Use {
+        private final HoldScope scope;
+        private boolean ended;
+
+        Use(HoldScope scope) {
+            this.scope = scope;
+        }
+
+        void end() {
+            if (!ended) {
+                ended = true;
+                scope.leaveAtOnce();
             }
         }
     }
 
-    /** Returns whether a thread other than the calling one runs the subscription's code. */
-    boolean runElsewhere() {
-        return running.get() > (ofThisThread().contains(this) ? 1 : 0);
+    /** Counts the thread that subscribes to the work, and the tasks that it schedules, also for enclosing calls. */
+    static Flux<Object> track(HoldScope scope, Flux<Object> work) {
+        Flux<Object> unlessEnded = Flux.defer(() -> scope.hasEnded() ? Flux.never() : work);
+        return Flux.from(
+                subscriber -> countedFor(scope.withEnclosing().toList(), () -> unlessEnded.subscribe(subscriber))
+                        .run());
     }
 
-    /** Returns a future that completes once no task runs. */
-    CompletableFuture<Boolean> finish() {
-        finishing = true;
-        if (running.get() == 0) {
-            idle.complete(true);
+    private static Runnable countedFor(List<HoldScope> scopes, Runnable task) {
+        return () -> {
+            List<Use> outer = USES.get();
+            List<Use> own =
+                    scopes.stream().filter(HoldScope::join).map(Use::new).toList();
+            USES.set(
+                    outer == null
+                            ? own
+                            : Stream.concat(outer.stream(), own.stream()).toList());
+            try {
+                task.run();
+            } finally {
+                USES.set(outer);
+                own.forEach(Use::end);
+            }
+        };
+    }
+
+    /** Stops counting the calling thread, which has delivered the end of the work, and now runs the subscriber. */
+    static void leaveOnThisThread(HoldScope scope) {
+        List<Use> uses = USES.get();
+        if (uses != null) {
+            uses.stream().filter(use -> use.scope.equals(scope)).forEach(Use::end);
         }
-        return idle;
     }
 }

@@ -3,8 +3,10 @@ package io.locker.spring.transaction;
 import io.locker.spring.Locked;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -15,6 +17,7 @@ import org.springframework.util.ClassUtils;
  */
 public final class CallersTransaction {
     private static final String MONGO_SESSION = "org.springframework.data.mongodb.MongoResourceHolder";
+    private static final String REACTIVE_MONGO_SESSION = "org.springframework.data.mongodb.ReactiveMongoResourceHolder";
     private static final boolean HAS_TRANSACTIONS = isPresent("org.springframework.transaction.TransactionManager");
     private static final boolean HAS_JDBC = isPresent("org.springframework.jdbc.datasource.ConnectionHolder");
 
@@ -50,6 +53,20 @@ public final class CallersTransaction {
         }
     }
 
+    /** Warns if a reactive transaction reads from a snapshot, given its resources and the level that it declares. */
+    public void warnOfReactiveSnapshot(List<Object> resources, @Nullable Integer declared) {
+        boolean snapshot = declared == null
+                ? TransactionGuard.HAS_R2DBC && resources.stream().anyMatch(each -> R2dbcGuard.isRepeatableRead(each))
+                : declared == Connection.TRANSACTION_REPEATABLE_READ;
+        if (snapshot
+                || resources.stream().anyMatch(each -> each.getClass().getName().equals(REACTIVE_MONGO_SESSION))) {
+            warn("A @Locked method has joined a reactive transaction that reads from a snapshot, so it may read data"
+                    + " that are older than its lock. Put @Locked on the method that begins the transaction. With"
+                    + " R2DBC, you can set guard = true or use READ COMMITTED instead.");
+        }
+    }
+
+    /** Warns of a reactive transaction whose manager reports neither its commit nor its end. */
     public void warnOfReactiveTransaction() {
         warn("A @Locked method has joined a reactive transaction, which commits after the lock is released, so updates"
                 + " can be lost. Put @Locked on the method that begins the transaction.");

@@ -34,10 +34,15 @@ public final class GuardTableCreator {
     private final TransactionGuard guard;
     private final Set<GuardedMethod> known = ConcurrentHashMap.newKeySet();
     private final Queue<GuardedMethod> pending = new ConcurrentLinkedQueue<>();
-    private final Set<DataSource> prepared = ConcurrentHashMap.newKeySet();
+    private final Set<Object> prepared = ConcurrentHashMap.newKeySet();
     private volatile boolean started;
 
-    private record GuardedMethod(Method method, Class<?> beanClass) {}
+    private record GuardedMethod(Method method, Class<?> beanClass, boolean reactive) {}
+
+    /** Works with a connection that it does not close. */
+    interface Use {
+        void accept(Connection connection) throws SQLException;
+    }
 
     public GuardTableCreator(ConfigurableListableBeanFactory beans, TransactionGuard guard) {
         this.beans = beans;
@@ -45,8 +50,8 @@ public final class GuardTableCreator {
     }
 
     /** Notes a guarded method. Its table is created at once if the application has started. */
-    public void add(Method method, Class<?> beanClass) {
-        GuardedMethod guarded = new GuardedMethod(method, beanClass);
+    public void add(Method method, Class<?> beanClass, boolean reactive) {
+        GuardedMethod guarded = new GuardedMethod(method, beanClass, reactive);
         if (known.add(guarded)) {
             pending.add(guarded);
         }
@@ -63,21 +68,40 @@ public final class GuardTableCreator {
 
     private void createPending() {
         for (GuardedMethod guarded = pending.poll(); guarded != null; guarded = pending.poll()) {
-            beans.getBeanProvider(DataSource.class).ifUnique(this::createIn);
-            Managers.dataSourceOf(guarded, beans).ifPresent(this::createIn);
+            if (guarded.reactive()) {
+                R2dbcGuard.factoryOf(Managers.managerOf(guarded, beans).orElse(null), beans)
+                        .ifPresent(this::createIn);
+            } else {
+                beans.getBeanProvider(DataSource.class).ifUnique(this::createIn);
+                Managers.dataSourceOf(guarded, beans).ifPresent(this::createIn);
+            }
         }
     }
 
-    private void createIn(DataSource source) {
+    private static void withConnection(DataSource source, Use use) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            use.accept(connection);
+            if (!connection.getAutoCommit()) {
+                connection.commit();
+            }
+        }
+    }
+
+    /** Takes a data source, or a connection factory of R2DBC. */
+    private void createIn(Object source) {
         if (!prepared.add(source)) {
             return;
         }
-        String script = "";
-        try (Connection connection = source.getConnection()) {
-            script = guard.scriptField(connection);
+        StringBuilder script = new StringBuilder();
+        Use create = connection -> {
+            script.append(guard.scriptField(connection));
             guard.createTable(connection);
-            if (!connection.getAutoCommit()) {
-                connection.commit();
+        };
+        try {
+            if (source instanceof DataSource jdbc) {
+                withConnection(jdbc, create);
+            } else {
+                R2dbcGuard.withConnection(source, create);
             }
         } catch (SQLException | RuntimeException e) { // a router may throw anything on a thread without a tenant
             LOG.log(

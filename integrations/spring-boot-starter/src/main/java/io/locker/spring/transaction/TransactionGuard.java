@@ -27,6 +27,14 @@ public final class TransactionGuard {
     public static final boolean AVAILABLE = ClassUtils.isPresent(
             "org.springframework.jdbc.datasource.ConnectionHolder", TransactionGuard.class.getClassLoader());
 
+    public static final boolean HAS_R2DBC = ClassUtils.isPresent(
+            "org.springframework.r2dbc.connection.ConnectionHolder", TransactionGuard.class.getClassLoader());
+
+    static final String STALE_SNAPSHOT =
+            "The transaction's snapshot is older than the previous holder's commit, so the method could lose an"
+                    + " update; retry the whole transaction, put @Locked on the method that begins it, or use READ"
+                    + " COMMITTED instead of REPEATABLE READ.";
+
     private final ListableBeanFactory beans;
     private final SingletonSupplier<JdbcGuard> guard;
 
@@ -54,6 +62,35 @@ public final class TransactionGuard {
         new Checks(this, holds).run();
     }
 
+    /** Checks the tokens in the transaction of a connection. */
+    void check(Connection connection, List<Hold> holds) throws SQLException {
+        List<Offer> offers =
+                holds.stream().map(hold -> Offer.of(hold.name().value(), hold)).toList();
+        guard.obtain().checkWithSnapshot(connection, offers);
+    }
+
+    /** Spring ignores {@code @Transactional} in a slice such as {@code @WebMvcTest}, so nothing needs a guard. */
+    boolean isTestWithoutTransactions() {
+        return beans.containsBean(TEST_MARKER)
+                && BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, TransactionManager.class).length == 0;
+    }
+
+    /** A missing table or privilege has SQLSTATE class 42. SQLite and the guard itself report no state. */
+    String describe(SQLException failure, Connection connection, List<Hold> holds) {
+        String state = failure.getSQLState();
+        String why = " why=" + failure.getMessage();
+        if (state != null && !state.matches("(42|3F).*")) {
+            return "@Locked(guard = true) cannot check the token." + names(holds) + why;
+        }
+        return "@Locked(guard = true) cannot use the guard's table in the transaction's database; create it in a"
+                + " migration, and grant select, insert and update on it." + names(holds) + scriptField(connection)
+                + why;
+    }
+
+    static String names(List<Hold> holds) {
+        return " names=" + holds.stream().map(Hold::name).toList();
+    }
+
     /** The part that needs spring-jdbc. */
     private record Checks(TransactionGuard owner, List<Hold> holds) {
         void run() {
@@ -64,17 +101,10 @@ public final class TransactionGuard {
                     checked |= checkIfInTransaction(holder.getConnection());
                 }
             }
-            if (!checked && !isTestWithoutTransactions()) {
+            if (!checked && !owner.isTestWithoutTransactions()) {
                 throw new IllegalStateException(
-                        "@Locked(guard = true) needs a JPA or JDBC transaction; add @Transactional." + names());
+                        "@Locked(guard = true) needs a JPA or JDBC transaction; add @Transactional." + names(holds));
             }
-        }
-
-        /** Spring ignores {@code @Transactional} in a slice such as {@code @WebMvcTest}, so nothing needs a guard. */
-        private boolean isTestWithoutTransactions() {
-            return owner.beans.containsBean(TEST_MARKER)
-                    && BeanFactoryUtils.beanNamesForTypeIncludingAncestors(owner.beans, TransactionManager.class).length
-                            == 0;
         }
 
         private boolean checkIfInTransaction(Connection connection) {
@@ -82,37 +112,15 @@ public final class TransactionGuard {
                 if (connection.getAutoCommit()) {
                     return false;
                 }
-                List<Offer> offers = holds.stream()
-                        .map(hold -> Offer.of(hold.name().value(), hold))
-                        .toList();
-                owner.guard.obtain().checkWithSnapshot(connection, offers);
+                owner.check(connection, holds);
                 return true;
             } catch (StaleSnapshotException e) {
-                throw new OptimisticLockingFailureException(
-                        "The transaction's snapshot is older than the previous holder's commit, so the method could"
-                                + " lose an update; retry the whole transaction, put @Locked on the method that begins"
-                                + " it, or use READ COMMITTED instead of REPEATABLE READ." + names(),
-                        e);
+                throw new OptimisticLockingFailureException(STALE_SNAPSHOT + names(holds), e);
             } catch (SQLException e) {
-                String task = describe(e, connection) + " why=" + e.getMessage();
+                String task = owner.describe(e, connection, holds);
                 DataAccessException translated = new SQLExceptionSubclassTranslator().translate(task, null, e);
                 throw translated == null ? new UncategorizedSQLException(task, null, e) : translated;
             }
-        }
-
-        /** A missing table or privilege has SQLSTATE class 42. SQLite and the guard itself report no state. */
-        private String describe(SQLException failure, Connection connection) {
-            String state = failure.getSQLState();
-            if (state != null && !state.matches("(42|3F).*")) {
-                return "@Locked(guard = true) cannot check the token." + names();
-            }
-            return "@Locked(guard = true) cannot use the guard's table in the transaction's database; create it in a"
-                    + " migration, and grant select, insert and update on it." + names()
-                    + owner.scriptField(connection);
-        }
-
-        private String names() {
-            return " names=" + holds.stream().map(Hold::name).toList();
         }
     }
 }

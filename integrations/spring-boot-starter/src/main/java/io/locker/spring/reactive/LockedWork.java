@@ -1,0 +1,105 @@
+package io.locker.spring.reactive;
+
+import io.locker.api.Hold;
+import io.locker.internal.holding.LossCheck;
+import io.locker.spring.method.LockedMethod;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** One piece of reactive work that is a user of a scope, from its creation until it ends or is cancelled. */
+final class LockedWork {
+    /** How long the outcome waits for other users, which usually only have to return from Reactor's own code. */
+    private static final long GRACE_MILLIS = 250;
+
+    private final LockedMethod method;
+    private final HoldScope scope;
+    private final Executor stages;
+    private final AtomicBoolean left = new AtomicBoolean();
+    private volatile boolean begun;
+    private volatile boolean handedOver;
+
+    /** Takes over one use of the scope. */
+    LockedWork(LockedMethod method, HoldScope scope, Executor stages) {
+        this.method = method;
+        this.scope = scope;
+        this.stages = stages;
+    }
+
+    /** Runs the work under the scope's holds, until one of them is lost. */
+    Flux<Object> watch(Flux<Object> work) {
+        Flux<Object> checked = Flux.defer(() -> {
+            scope.plainHolds().forEach(Hold::check);
+            begun = true;
+            return work;
+        });
+        return RunningTasks.track(scope, checked.contextWrite(context -> context.put(HoldScope.class, scope)))
+                .takeUntilOther(Flux.merge(
+                        scope.holds().map(hold -> hold.lost().thenReturn(true)).toList()));
+    }
+
+    /** A transaction rolls back what a cancelled call has sent. Without one, nothing says when a request has ended. */
+    private void warnIfUnprotected() {
+        if (begun && !left.get() && !scope.hasHadTransaction() && !method.hasHadTransaction()) {
+            method.warnings()
+                    .warn(
+                            "A @Locked method was cancelled outside of a transaction. A write that it had already"
+                                    + " sent can take effect after the release. If the method writes, add @Transactional,"
+                                    + " or check the fencing token where it writes.",
+                            "",
+                            ReactiveThreads::log);
+        }
+    }
+
+    /** Leaves the scope at the end of the work, and reports that end after the release, or else the loss. */
+    Flux<Object> endingWith(Flux<Object> work) {
+        Flux<Object> ending = work.onErrorResume(this::finish).concatWith(Mono.defer(() -> finish(null)));
+        // Not eager: a cancellation reaches the work, which starts its rollback, before the scope is left.
+        return Flux.using(() -> this, same -> ending, LockedWork::leaveIfCancelled, false);
+    }
+
+    private void leaveIfCancelled() {
+        warnIfUnprotected();
+        leave();
+    }
+
+    /** Notes that other work continues under the holds, so that the end of this one waits for no release. */
+    void handOver() {
+        handedOver = true;
+    }
+
+    boolean hasLeft() {
+        return left.get();
+    }
+
+    void leave() {
+        if (scope.hasHadTransaction()) {
+            method.noteTransaction();
+        }
+        if (!left.getAndSet(true)) {
+            scope.leaveAtOnce();
+        }
+    }
+
+    /**
+     * An operator such as {@code timeout} may have abandoned code or a commit that still runs, whatever the outcome is.
+     * That keeps the lock, but the subscriber does not wait for it.
+     */
+    private Mono<Object> finish(@Nullable Throwable failure) {
+        LossCheck check = LossCheck.atEndOfWork(scope.plainHolds());
+        RunningTasks.leaveOnThisThread(scope);
+        leave();
+        long grace = handedOver || failure instanceof TimeoutException ? 0 : GRACE_MILLIS;
+        CompletableFuture<Boolean> ended = ReactiveThreads.offEventLoop(
+                        () -> scope.idle().copy().completeOnTimeout(false, grace, TimeUnit.MILLISECONDS))
+                .thenCompose(inTime -> inTime ? scope.released() : CompletableFuture.completedFuture(false));
+        return ReactiveThreads.await(ended, stages)
+                .then(Mono.defer(
+                        () -> check.failureOf(null, failure).map(Mono::error).orElse(Mono.empty())));
+    }
+}

@@ -1,0 +1,49 @@
+package io.locker.spring.reactive;
+
+import io.locker.spring.hold.Body;
+import io.locker.spring.method.LockedMethod;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+import org.springframework.core.ReactiveAdapter;
+import org.springframework.core.ReactiveAdapterRegistry;
+import reactor.core.publisher.Flux;
+
+/** Converts between a {@code Flux} and what the advice of a reactive method passes on. */
+final class Publishers {
+    private Publishers() {}
+
+    /** Runs the body for each subscription. Its result is a publisher, a flow, or null for none. */
+    static Flux<Object> deferred(Body body) {
+        return Flux.defer(() -> {
+            try {
+                return toFlux(body.run());
+            } catch (Throwable e) {
+                return Flux.error(e);
+            }
+        });
+    }
+
+    /** A plain value is the answer of other advice in place of a suspending function. */
+    static Flux<Object> toFlux(@Nullable Object result) {
+        if (result instanceof Publisher<?> publisher) {
+            return Flux.<Object>from(publisher);
+        }
+        if (result == null) {
+            return Flux.empty();
+        }
+        ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.getClass());
+        return adapter == null ? Flux.just(result) : Flux.from(adapter.toPublisher(result));
+    }
+
+    static Object toResult(LockedMethod method, Flux<Object> work) {
+        return switch (method.returnKind()) {
+            case MONO -> work.singleOrEmpty();
+            case FLOW ->
+                Objects.requireNonNull(ReactiveAdapterRegistry.getSharedInstance()
+                                .getAdapter(method.method().getReturnType()))
+                        .fromPublisher(work);
+            default -> work;
+        };
+    }
+}

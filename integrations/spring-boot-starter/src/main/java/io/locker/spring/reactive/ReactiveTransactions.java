@@ -1,0 +1,170 @@
+package io.locker.spring.reactive;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.locker.api.Hold;
+import io.locker.spring.call.Stages;
+import io.locker.spring.method.LockedMethod;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.reactive.TransactionContext;
+import org.springframework.transaction.reactive.TransactionSynchronization;
+import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
+
+/**
+ * Makes reactive transactions users of scopes, and checks the scopes' holds just before each commit. Needs spring-tx.
+ *
+ * <p>Spring keeps one context for a transaction and all that it suspends. A transaction that the work begins is in a
+ * context that only the work can see, so {@link SubscriptionHook} reports it.
+ */
+final class ReactiveTransactions {
+    private static final Map<TransactionContext, HoldScope> CALLERS = new ConcurrentHashMap<>();
+
+    private ReactiveTransactions() {}
+
+    private static @Nullable TransactionContext activeIn(ContextView context) {
+        TransactionContext transaction = context.getOrDefault(TransactionContext.class, null);
+        return transaction != null && transaction.isActualTransactionActive() ? transaction : null;
+    }
+
+    static boolean isActive(ContextView context) {
+        return activeIn(context) != null;
+    }
+
+    /** Creates the scope of a subscription, which becomes a user of the scope of its caller's transaction. */
+    static HoldScope newScope(LockedMethod method, ContextView context) {
+        TransactionContext callers = context.getOrDefault(TransactionContext.class, null);
+        // A suspended transaction is not active, but still keeps its holds.
+        if (callers == null || !(callers.isActualTransactionActive() || CALLERS.containsKey(callers))) {
+            return new HoldScope(HoldScope.in(context), null);
+        }
+        HoldScope kept = joinScopeOf(callers);
+        HoldScope scope = new HoldScope(HoldScope.in(context), kept);
+        scope.atEnd(kept::leave);
+        if (callers.isActualTransactionActive()) {
+            scope.noteTransaction();
+            // Were it a user of this scope, the transaction would keep the call's turn from its later calls.
+            scope.transactions().put(callers, kept);
+            if (!method.suspendsTransaction() && !join(kept, callers, callers)) {
+                ReactiveThreads.log(method.callersTransaction()::warnOfReactiveTransaction);
+            }
+        }
+        return scope;
+    }
+
+    private static HoldScope joinScopeOf(TransactionContext transaction) {
+        return CALLERS.compute(transaction, (same, existing) -> {
+            if (existing != null && existing.join()) {
+                return existing;
+            }
+            HoldScope created = new HoldScope(null, null);
+            created.atEnd(() -> CompletableFuture.completedFuture(CALLERS.remove(transaction, created)));
+            return created;
+        });
+    }
+
+    /** Warns if the caller's transaction may read what is older than the locks. */
+    static void warnOfSnapshot(LockedMethod method, ContextView context) {
+        TransactionContext callers = activeIn(context);
+        if (callers != null) {
+            method.callersTransaction()
+                    .warnOfReactiveSnapshot(
+                            List.copyOf(callers.getResources().values()),
+                            callers.getCurrentTransactionIsolationLevel());
+        }
+    }
+
+    /** Lets a transaction that began inside the work of some calls use their scopes. */
+    static void joinInner(HoldScope innermost, ContextView context) {
+        TransactionContext transaction = activeIn(context);
+        if (transaction != null) {
+            innermost.withEnclosing().forEach(scope -> join(scope, transaction, transaction));
+        }
+    }
+
+    /** Lets a transaction for which a method has suspended its caller's use the method's scope. */
+    static void joinSuspending(HoldScope scope, ContextView context) {
+        TransactionContext transaction = activeIn(context);
+        if (transaction != null) {
+            join(scope, transaction, scope);
+        }
+    }
+
+    /** Returns false if the transaction calls no synchronizations. */
+    private static boolean join(HoldScope scope, TransactionContext transaction, Object key) {
+        Set<TransactionSynchronization> registered = transaction.getSynchronizations();
+        if (registered != null
+                && scope.transactions().computeIfAbsent(key, same -> new Synchronization(scope, key))
+                        instanceof Synchronization own
+                && own.use()) {
+            registered.add(own);
+            scope.noteTransaction();
+        }
+        return registered != null;
+    }
+
+    /** Uses a scope until the outermost of the transactions that it is registered in has ended. */
+    private static final class Synchronization implements TransactionSynchronization {
+        private final HoldScope scope;
+        private final Object key;
+
+        @GuardedBy("this")
+        private boolean isUser;
+
+        @GuardedBy("this")
+        private int suspensions;
+
+        Synchronization(HoldScope scope, Object key) {
+            this.scope = scope;
+            this.key = key;
+        }
+
+        synchronized boolean use() {
+            isUser = isUser || scope.join();
+            return isUser;
+        }
+
+        @Override
+        public Mono<Void> suspend() {
+            return Mono.fromRunnable(() -> count(1));
+        }
+
+        @Override
+        public Mono<Void> resume() {
+            return Mono.fromRunnable(() -> count(-1));
+        }
+
+        private synchronized void count(int change) {
+            suspensions += change;
+        }
+
+        @Override
+        public Mono<Void> beforeCommit(boolean readOnly) {
+            return Mono.fromRunnable(() -> scope.plainHolds().forEach(Hold::check));
+        }
+
+        @Override
+        public Mono<Void> afterCompletion(int status) {
+            return Mono.defer(() -> {
+                if (!endUse()) {
+                    return Mono.empty();
+                }
+                scope.transactions().remove(key, this);
+                CompletableFuture<Boolean> left = scope.leave();
+                return left.isDone()
+                        ? Mono.empty()
+                        : ReactiveThreads.await(left, Stages.forCaller()).then();
+            });
+        }
+
+        private synchronized boolean endUse() {
+            boolean ends = isUser && suspensions == 0;
+            isUser = isUser && !ends;
+            return ends;
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.locker.spring.transaction;
+
+import io.locker.api.Hold;
+import io.locker.guards.jdbc.StaleSnapshotException;
+import io.r2dbc.spi.ConnectionFactory;
+import io.r2dbc.spi.IsolationLevel;
+import io.r2dbc.spi.R2dbcException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.dao.OptimisticLockingFailureException;
+import org.springframework.r2dbc.connection.ConnectionFactoryUtils;
+import org.springframework.r2dbc.connection.ConnectionHolder;
+import org.springframework.r2dbc.connection.R2dbcTransactionManager;
+import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.reactive.TransactionContext;
+import reactor.core.publisher.Mono;
+
+/** Runs a {@link TransactionGuard} on the connections of a reactive transaction. Needs spring-r2dbc. */
+public final class R2dbcGuard {
+    private R2dbcGuard() {}
+
+    /**
+     * Checks the tokens in the subscriber's transaction.
+     *
+     * @param threads runs the check, which blocks while the transaction of an earlier holder is open
+     */
+    public static Mono<Void> check(TransactionGuard guard, List<Hold> holds, Executor threads) {
+        return Mono.deferContextual(context -> {
+            List<R2dbcView> views = new ArrayList<>();
+            context.<TransactionContext>getOrEmpty(TransactionContext.class)
+                    .filter(TransactionContext::isActualTransactionActive)
+                    .ifPresent(transaction -> transaction.getResources().forEach((key, resource) -> {
+                        if (key instanceof ConnectionFactory factory && resource instanceof ConnectionHolder holder) {
+                            views.add(new R2dbcView(factory, holder.getConnection()));
+                        }
+                    }));
+            if (views.isEmpty() && !guard.isTestWithoutTransactions()) {
+                throw new IllegalStateException("@Locked(guard = true) needs an R2DBC transaction; add @Transactional."
+                        + TransactionGuard.names(holds));
+            }
+            return Mono.fromFuture(CompletableFuture.runAsync(
+                            () -> views.forEach(view -> check(guard, view.asJdbc(), holds)), threads))
+                    .doOnCancel(() -> views.forEach(R2dbcView::cancel));
+        });
+    }
+
+    private static void check(TransactionGuard guard, Connection connection, List<Hold> holds) {
+        try {
+            guard.check(connection, holds);
+        } catch (StaleSnapshotException e) {
+            throw new OptimisticLockingFailureException(
+                    TransactionGuard.STALE_SNAPSHOT + TransactionGuard.names(holds), e);
+        } catch (SQLException e) {
+            String task = guard.describe(e, connection, holds);
+            throw e.getCause() instanceof R2dbcException cause
+                    ? ConnectionFactoryUtils.convertR2dbcException(task, null, cause)
+                    : new DataAccessResourceFailureException(task, e);
+        }
+    }
+
+    /** Returns whether a resource of a transaction is a connection that reads from a snapshot. */
+    static boolean isRepeatableRead(Object resource) {
+        return resource instanceof ConnectionHolder holder
+                && IsolationLevel.REPEATABLE_READ.equals(holder.getConnection().getTransactionIsolationLevel());
+    }
+
+    /** Returns the connection factory of a transaction manager, or else the only one of the application. */
+    static Optional<Object> factoryOf(@Nullable TransactionManager manager, BeanFactory beans) {
+        return Optional.ofNullable(
+                manager instanceof R2dbcTransactionManager r2dbc
+                        ? r2dbc.getConnectionFactory()
+                        : beans.getBeanProvider(ConnectionFactory.class).getIfUnique());
+    }
+
+    /** Lends a connection of a factory, in auto-commit mode, and blocks meanwhile. */
+    static void withConnection(Object source, GuardTableCreator.Use use) throws SQLException {
+        ConnectionFactory factory = (ConnectionFactory) source;
+        io.r2dbc.spi.Connection connection =
+                Mono.from(factory.create()).toFuture().join();
+        try {
+            Mono.from(connection.setAutoCommit(true)).toFuture().join();
+            use.accept(new R2dbcView(factory, connection).asJdbc());
+        } finally {
+            Mono.from(connection.close()).toFuture().join();
+        }
+    }
+}
