@@ -49,10 +49,20 @@ final class ActiveInstance {
      * @return the candidate, to be closed
      */
     Candidate joinWith(Runnable start, Consumer<LeadershipEnd> stop) {
+        // region body-right
         Candidate candidate = election.join("node-7", leadership -> {
             start.run();
-            stop.accept(leadership.awaitEnd()); // how the lead ended: resigned, handed over, left or lost
+            stop.accept(leadership.awaitEnd()); // right: stays the leader until the lead ends
         });
+        // endregion
+        return candidate;
+    }
+
+    /** Joins with a body that only starts the work, and so gives up the lead at once. */
+    Candidate joinWithoutWaiting(Runnable start) {
+        // region body-wrong
+        Candidate candidate = election.join("node-7", leadership -> start.run()); // wrong: gives up the lead at once
+        // endregion
         return candidate;
     }
 

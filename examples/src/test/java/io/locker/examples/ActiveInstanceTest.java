@@ -46,6 +46,20 @@ class ActiveInstanceTest {
     }
 
     @Test
+    void aBodyThatOnlyStartsTheWorkGivesUpTheLead() {
+        AtomicInteger started = new AtomicInteger();
+        Candidate candidate = instance.joinWithoutWaiting(started::incrementAndGet);
+        Await.until("the work has started", () -> started.get() > 0);
+
+        Candidate other = testStore.client().election("billing").join("node-8");
+
+        Await.until("the other one leads", () -> other.leadership().isPresent());
+        assertThat(candidate.leadership()).isEmpty();
+        candidate.close();
+        other.close();
+    }
+
+    @Test
     void leadershipIsHandedOver() throws Exception {
         CompletableFuture<LeadershipEnd> stopped = new CompletableFuture<>();
         AtomicInteger started = new AtomicInteger();

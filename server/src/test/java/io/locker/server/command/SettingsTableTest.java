@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that the documented settings match the program's. {@code -Ddocs.update} updates the documentation. */
 final class SettingsTableTest {
-    private static final Path PAGE = Path.of("..", "docs", "operate", "server.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "server.md");
     private static final String BEGIN = "<!-- settings -->\n";
     private static final String END = "<!-- end of settings -->\n";
 
