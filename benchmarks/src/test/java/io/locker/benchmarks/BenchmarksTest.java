@@ -34,7 +34,9 @@ class BenchmarksTest {
 
     @Test
     void aLibraryThatFailsIsShownOnThePageBesideTheOthers() throws Exception {
-        Path page = Files.copy(Path.of("..", "docs", "evidence", "performance.md"), temp.resolve("page.md"));
+        Path page = Files.writeString(
+                temp.resolve("page.md"),
+                "<!-- generated: speedups -->\n<!-- end -->\n<!-- generated: warm -->\n<!-- end -->\n");
 
         assertThatThrownBy(() -> BenchmarkOutput.of(
                         temp,

@@ -24,7 +24,7 @@ class MergedTotalTest {
     }
 
     /** Submits 100, and then 5 and -1 while the lock is held, so that those two share a batch. */
-    private void submitWithABadAmount(Consumer<MergeBatch<Integer, String>> worker) throws InterruptedException {
+    private void submitWithABadAmount(Consumer<MergeBatch<Integer, String>> worker) throws Exception {
         TextCodec<Integer> number = TextCodec.of(String::valueOf, Integer::valueOf);
         TextCodec<String> text = TextCodec.of(value -> value, value -> value);
         MergePoint<Integer, String> point =

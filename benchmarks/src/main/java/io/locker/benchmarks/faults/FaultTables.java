@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Formats the three tables of {@code docs/evidence/fault-matrix.md}. */
+/** Formats the three tables that {@code docs/evidence/fault-matrix.md} summarizes. */
 final class FaultTables {
     private static final List<Fault> SINGLE_FAULTS = Stream.of(Fault.values())
             .filter(fault -> fault.target != Fault.Target.CLUSTER)
