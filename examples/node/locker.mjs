@@ -85,6 +85,10 @@ export class LockerClient {
     this.#options = { lease: leaseMillis, holder, token, credentials, openMillis, silence };
     this.#opening.promise.catch(() => {}); // told to whoever opens
     const services = grpc.loadPackageDefinition(loader.loadSync(proto, SHAPE)).locker.v1;
+    if (!services.Cluster?.service.Identify) {
+      throw new Error("The file locker.proto is older than locker.mjs; replace it with the one of the same release,"
+        + ` which the tarball has in share/locker. file=${proto}`);
+    }
     this.#Locks = services.Locks;
     this.#Cluster = services.Cluster;
   }

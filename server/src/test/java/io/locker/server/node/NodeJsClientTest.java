@@ -133,6 +133,19 @@ class NodeJsClientTest {
     }
 
     @Test
+    void anOlderSchemaIsNamedAsTheFileToReplace() throws IOException {
+        String schema = Files.readString(scripts.resolve("locker.proto"));
+        Path older = Files.writeString(root.resolve("older.proto"), schema.replaceFirst("rpc Identify.*", ""));
+        String program = "import { LockerClient } from './locker.mjs'; new LockerClient([], process.argv[1]);";
+
+        TestProcess.Result result = TestProcess.command(node, "--input-type=module", "-e", program, older.toString())
+                .directory(scripts)
+                .run();
+
+        assertThat(result.output()).contains("Error: The file locker.proto is older than locker.mjs; replace it");
+    }
+
+    @Test
     void theClientIsNotLedToAnotherCluster() {
         try (MisroutedCluster own = new MisroutedCluster(root.resolve("own"), cluster.address(0))) {
             long grants = cluster.table().grants();
