@@ -1,4 +1,4 @@
-"""The build hooks of PEP 517. With them, pip needs no network, and writes nothing into this directory."""
+"""The build hooks of PEP 517 and 660. With them, pip needs no network, and writes nothing into this directory."""
 
 import base64
 import email
@@ -14,7 +14,14 @@ WHEEL = b"Wheel-Version: 1.0\nGenerator: locker\nRoot-Is-Purelib: true\nTag: py3
 
 
 def build_wheel(wheel_directory: str, config_settings: object = None, metadata_directory: object = None) -> str:
-    files = {path.relative_to("src").as_posix(): path.read_bytes() for path in SOURCES}
+    return _write_wheel(wheel_directory, {path.relative_to("src").as_posix(): path.read_bytes() for path in SOURCES})
+
+
+def build_editable(wheel_directory: str, config_settings: object = None, metadata_directory: object = None) -> str:
+    return _write_wheel(wheel_directory, {"locker_client.pth": bytes(Path("src").resolve()) + b"\n"})
+
+
+def _write_wheel(wheel_directory: str, files: dict[str, bytes]) -> str:
     files[f"{STEM}.dist-info/METADATA"] = METADATA
     files[f"{STEM}.dist-info/WHEEL"] = WHEEL
     name = f"{STEM}-py3-none-any.whl"

@@ -1,4 +1,11 @@
-/** A client of one cluster. It keeps nothing open between holds, and needs no closing. */
+declare global {
+    /** Also for programs whose `lib` lacks `esnext.disposable`. */
+    interface SymbolConstructor {
+        readonly asyncDispose: unique symbol;
+    }
+}
+
+/** A client of one cluster. It needs no closing: only waits and holds keep the process running. */
 export class Client {
     /** @param urls the HTTP URLs of all nodes, as an array or separated by commas */
     constructor(urls: string | readonly string[], options?: ClientOptions);
@@ -12,6 +19,22 @@ export class Client {
      * @throws {LockerError} if the lock could not be requested, so that the body has not run
      */
     withLock<T>(name: string, body: (hold: Hold) => T | PromiseLike<T>, options?: LockOptions): Promise<T>;
+
+    /**
+     * Waits for a lock. The hold is renewed, and keeps the process running, until it is released or lost.
+     *
+     * @throws {BusyError} if others held the lock for the whole wait
+     * @throws {LockerError} if the lock could not be requested
+     */
+    acquire(name: string, options?: LockOptions): Promise<Hold>;
+
+    /**
+     * Rejects all waits and later calls with {@link LockerError}, and aborts the signals of all holds. Their work has a
+     * second to stop, and then the locks are released. It never rejects.
+     */
+    close(): Promise<void>;
+
+    [Symbol.asyncDispose](): Promise<void>;
 }
 
 export interface ClientOptions {
@@ -21,6 +44,12 @@ export interface ClientOptions {
     tls?: { ca?: string | Uint8Array; cert?: string | Uint8Array; key?: string | Uint8Array; passphrase?: string };
     /** How long a step looks for a serving node, beyond the wait for the lock. The default is 10 seconds. */
     failoverTimeoutMillis?: number;
+    /** Receives the warnings of an unlimited wait during an outage. The default is the console. */
+    logger?: Logger;
+}
+
+export interface Logger {
+    warn(message: string): void;
 }
 
 export interface LockOptions {
@@ -34,6 +63,10 @@ export interface LockOptions {
     limit?: number;
     /** How many permits of the semaphore to take. The default is 1. */
     permits?: number;
+    /** What those who inspect the lock see of this claim. */
+    purpose?: string;
+    /** Ends the wait: the call leaves the queue, and rejects with the signal's reason. It has no effect on a hold. */
+    signal?: AbortSignal;
 }
 
 /** A grant of a lock. The event loop renews it, so a body that blocks the loop for most of a lease loses it. */
@@ -44,9 +77,12 @@ export interface Hold {
     readonly signal: AbortSignal;
     /** Throws {@link LostError} unless the hold is valid. It may end right after, so a resource must check tokens. */
     check(): void;
+    /** Releases the lock. The first call rejects with {@link LostError} if the hold was lost before. */
+    release(): Promise<void>;
+    [Symbol.asyncDispose](): Promise<void>;
 }
 
-/** The base of all failures. It is thrown itself for untrusted certificates, and for URLs of several clusters. */
+/** The base of all failures. It is thrown itself if the client is closed, or its URLs or certificates are wrong. */
 export class LockerError extends Error {}
 
 /** Others held the lock for the whole wait. The body has not run. */
@@ -59,7 +95,7 @@ export class LostError extends LockerError {
     name: 'LostError';
 }
 
-/** No node has served a request in time. The body has not run, so a retry is safe. */
+/** No node has served in time, or the server's tokens have decreased. The body has not run, so a retry is safe. */
 export class UnavailableError extends LockerError {
     name: 'UnavailableError';
 }

@@ -1,82 +1,110 @@
-import { hostname } from 'node:os';
-import { Cluster } from './cluster.js';
-import { isClaimGone } from './errors.js';
-import { Lease } from './lease.js';
-import { Node } from './node.js';
-import { Session } from './session.js';
+'use strict';
+
+const { ASYNC_DISPOSE, Claim } = require('./claim.js');
+const { Cluster } = require('./cluster.js');
+const { LockerError } = require('./errors.js');
+const { Node } = require('./node.js');
+const { SessionPool } = require('./pool.js');
+const { atMost } = require('./time.js');
+const { HighestTokens } = require('./tokens.js');
 
 /** @import * as api from './api.js' */
 
 const DAY_MILLIS = 86_400_000;
+/** How long a call that `close` ends waits for the other releases, because its rejection may end the process. */
+const CLOSING_MILLIS = 2_000;
 
 /** @implements {api.Client} */
-export class Client {
-    #cluster;
-    #failoverTimeout;
+class Client {
+    /** @type {import('./claim.js').ClientState} */
+    #state;
+    /** @type {Promise<void> | undefined} */
+    #closing;
 
     /**
      * @param {string | readonly string[]} urls
      * @param {api.ClientOptions} options
      */
-    constructor(urls, { bearer, tls, failoverTimeoutMillis = 10_000, ...unknown } = {}) {
+    constructor(urls, { bearer, tls, failoverTimeoutMillis = 10_000, logger = console, ...unknown } = {}) {
         refuseOptions(unknown);
         checkRange('failoverTimeoutMillis', failoverTimeoutMillis, 1, Infinity);
-        const listed = typeof urls === 'string' ? urls.split(',') : urls;
-        this.#cluster = new Cluster(listed.map(url => new Node(url, tls)), bearer);
-        this.#failoverTimeout = failoverTimeoutMillis;
+        if (typeof logger?.warn !== 'function') {
+            throw new TypeError('The option logger must have a method warn, as the console has.');
+        }
+        const nodes = (typeof urls === 'string' ? urls.split(',') : urls).map(url => new Node(url, tls));
+        const cluster = new Cluster(nodes, { bearer, failoverTimeout: failoverTimeoutMillis, logger });
+        this.#state = { pool: new SessionPool(cluster), tokens: new HighestTokens(), claims: new Set() };
     }
 
     /**
      * @template T
      * @param {string} name
      * @param {(hold: api.Hold) => T | PromiseLike<T>} body
-     * @param {api.LockOptions} options
+     * @param {api.LockOptions} [options]
      */
-    async withLock(name, body, { waitMillis = 1_000, ttlMillis = 30_000, ...kind } = {}) {
-        if (typeof name !== 'string' || name === '' || typeof body !== 'function') {
+    async withLock(name, body, options) {
+        if (typeof body !== 'function') {
             throw new TypeError('The arguments must be the name of a lock, a function, and then any options.');
         }
-        checkRange('waitMillis', waitMillis, 0, Infinity);
-        checkRange('ttlMillis', ttlMillis, 100, DAY_MILLIS);
-        const { session, lease } = await this.#acquire(name, ttlMillis, demandOf(kind), performance.now() + waitMillis);
+        const hold = await this.acquire(name, options);
         try {
-            const result = await body(lease.hold);
-            await lease.confirm(this.#deadline());
+            const result = await body(hold);
+            await hold.release();
             return result;
-        } finally {
-            lease.stop();
-            await session.close(this.#deadline());
+        } catch (error) {
+            await hold.release().catch(() => {});
+            await this.#awaitClosing();
+            throw error;
         }
     }
 
     /**
-     * Queues again with a new session if one ends during the wait, as after a pause of this process.
      * @param {string} name
-     * @param {number} ttl
-     * @param {object} demand
-     * @param {number} giveUp
+     * @param {api.LockOptions} options
      */
-    async #acquire(name, ttl, demand, giveUp) {
-        const holder = `${hostname()}:${process.pid}`;
-        const deadline = giveUp + this.#failoverTimeout;
-        while (true) {
-            const session = new Session(this.#cluster, name, ttl);
-            try {
-                await session.open(holder, deadline);
-                const grant = await session.acquire({ ...demand, holder }, giveUp, deadline);
-                return { session, lease: new Lease(session, grant) };
-            } catch (error) {
-                await session.close(this.#deadline());
-                if (!isClaimGone(error)) {
-                    throw error;
-                }
+    async acquire(name, { waitMillis = 1_000, ttlMillis = 30_000, purpose, signal, ...kind } = {}) {
+        if (typeof name !== 'string' || name === '') {
+            throw new TypeError('The name of a lock must be a string that is not empty.');
+        }
+        checkRange('waitMillis', waitMillis, 0, Infinity);
+        checkRange('ttlMillis', ttlMillis, 100, DAY_MILLIS);
+        if (typeof (purpose ?? '') !== 'string' || (signal && typeof signal.throwIfAborted !== 'function')) {
+            throw new TypeError('The option purpose must be a string, and signal an AbortSignal.');
+        }
+        const request = { name, ttl: ttlMillis, fields: { ...demandOf(kind), purpose } };
+        signal?.throwIfAborted();
+        try {
+            if (this.#closing) {
+                throw closedError();
             }
+            return await new Claim(this.#state, request).acquire(waitMillis, signal);
+        } catch (error) {
+            await this.#awaitClosing();
+            throw error;
         }
     }
 
-    #deadline() {
-        return performance.now() + this.#failoverTimeout;
+    close() {
+        // The listeners of a hold's signal run later, so that they already find the client closed.
+        return this.#closing ??= Promise.resolve().then(async () => {
+            await Promise.all([...this.#state.claims].map(claim => claim.close(closedError())));
+            await this.#state.pool.drain();
+        });
     }
+
+    [ASYNC_DISPOSE]() {
+        return this.close();
+    }
+
+    async #awaitClosing() {
+        if (this.#closing) {
+            await atMost(CLOSING_MILLIS, this.#closing);
+        }
+    }
+}
+
+function closedError() {
+    return new LockerError('The client was closed.');
 }
 
 /** @param {api.LockOptions} kind */
@@ -110,3 +138,5 @@ function checkRange(option, value, min, max) {
         throw new RangeError(`An option must be a number in its range. ${option}=${value} min=${min} max=${max}`);
     }
 }
+
+module.exports = { Client };

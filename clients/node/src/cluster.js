@@ -1,6 +1,8 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-import { describe, LockerError, RefusedError, UnavailableError } from './errors.js';
-import { CLUSTER_ID, UntrustedError } from './node.js';
+'use strict';
+
+const { describe, LockerError, RefusedError, UnavailableError } = require('./errors.js');
+const { CLUSTER_ID, UntrustedError, WrongPortError } = require('./node.js');
+const { sleep } = require('./time.js');
 
 /** @import { Node, Request, Response } from './node.js' */
 /**
@@ -10,11 +12,17 @@ import { CLUSTER_ID, UntrustedError } from './node.js';
 
 const RETRY_PAUSE_MILLIS = 100;
 const SURVEY_MILLIS = 1_000;
+/** An outage is logged once it has lasted a second, and then twice a minute. */
+const LOG_DELAY_MILLIS = 1_000;
+const LOG_INTERVAL_MILLIS = 30_000;
 
 /** The listed nodes. It follows no redirect, and ignores what a node of another cluster answers. */
-export class Cluster {
+class Cluster {
     #nodes;
+    #logger;
     #preferred = 0;
+    #hasAnswered = false;
+    #nextLog = 0;
     #id = '';
     /** @type {Set<Node>} */
     #members = new Set();
@@ -23,19 +31,31 @@ export class Cluster {
 
     /**
      * @param {Node[]} nodes
-     * @param {string} [bearer]
+     * @param {{bearer?: string, failoverTimeout: number, logger: import('./api.js').Logger}} options
      */
-    constructor(nodes, bearer) {
+    constructor(nodes, { bearer, failoverTimeout, logger }) {
         if (nodes.length === 0) {
             throw new TypeError('The client needs at least one URL, such as http://127.0.0.1:7421.');
         }
         this.#nodes = nodes;
+        this.#logger = logger;
+        this.failoverTimeout = failoverTimeout;
         if (bearer !== undefined) {
             if (typeof bearer !== 'string' || !/^[ -~]+$/.test(bearer.trim())) {
                 throw new TypeError('The bearer token must be a string with one line of ASCII characters.');
             }
             this.#headers.authorization = `Bearer ${bearer.trim()}`;
         }
+    }
+
+    /** Returns the deadline of a request that does not wait for a lock. */
+    deadline() {
+        return performance.now() + this.failoverTimeout;
+    }
+
+    /** Closes the idle connections. */
+    disconnect() {
+        this.#nodes.forEach(node => node.disconnect());
     }
 
     /**
@@ -49,7 +69,8 @@ export class Cluster {
         /** @type {Map<Node, unknown>} */
         const failures = new Map();
         let index = this.#preferred;
-        for (let sent = performance.now(); sent < deadline; sent = performance.now()) {
+        const began = performance.now();
+        for (let sent = began; sent < deadline; sent = performance.now()) {
             const node = this.#nodes[index];
             const headers = this.#id ? { ...this.#headers, [CLUSTER_ID]: this.#id } : this.#headers;
             try {
@@ -57,20 +78,45 @@ export class Cluster {
                 await this.#checkId(node, response.clusterId, deadline);
                 const body = read(response);
                 this.#preferred = index;
+                this.#hasAnswered = true;
+                this.#nextLog = 0;
                 return { ...body, sent };
             } catch (error) {
-                if (request.signal?.aborted || (error instanceof LockerError && !(error instanceof UnavailableError))) {
+                request.signal?.throwIfAborted();
+                if (error instanceof LockerError && !(error instanceof UnavailableError)) {
                     throw error;
                 }
                 failures.set(node, error);
             }
-            if (this.#nodes.every(each => failures.get(each) instanceof UntrustedError)) {
-                throw new LockerError(`No node has a trusted certificate; check the option tls. ${list(failures)}`);
+            if (failures.size === this.#nodes.length) {
+                this.#allFailed(failures, performance.now() - began, deadline === Infinity);
             }
             index = this.#preferred = (index + 1) % this.#nodes.length;
-            await sleep(Math.max(0, Math.min(RETRY_PAUSE_MILLIS, deadline - performance.now())));
+            await sleep(Math.min(RETRY_PAUSE_MILLIS, deadline - performance.now()), request.signal);
         }
         throw new UnavailableError(`No node has served the request in time. ${list(failures)}`);
+    }
+
+    /**
+     * Throws an error if further tries cannot help. Otherwise it logs the outage, if no time limit will report it.
+     * @param {Map<Node, unknown>} failures
+     * @param {number} elapsed
+     * @param {boolean} isUnlimited
+     */
+    #allFailed(failures, elapsed, isUnlimited) {
+        if ([...failures.values()].every(error => error instanceof UntrustedError)) {
+            throw new LockerError(`No node has a trusted certificate; check the option tls. ${list(failures)}`);
+        }
+        if ([...failures.values()].every(error => error instanceof WrongPortError)) {
+            throw new UnavailableError(`No URL names an HTTP port. ${list(failures)}`);
+        }
+        if (isUnlimited && !this.#hasAnswered && elapsed >= this.failoverTimeout) {
+            throw new UnavailableError(`No node has ever answered; check the URLs. ${list(failures)}`);
+        }
+        if (isUnlimited && elapsed >= LOG_DELAY_MILLIS && performance.now() >= this.#nextLog) {
+            this.#nextLog = performance.now() + LOG_INTERVAL_MILLIS;
+            this.#logger.warn(`No node of the lock server serves; the client keeps trying. ${list(failures)}`);
+        }
     }
 
     /**
@@ -82,6 +128,7 @@ export class Cluster {
         if (!found) {
             return;
         }
+        this.#hasAnswered = true;
         const reports = found === this.#id ? new Map() : await this.#survey(node, deadline);
         reports.set(node, found);
         const ids = [...new Set(reports.values())].sort();
@@ -140,3 +187,5 @@ function read({ status, content }) {
 function list(failures) {
     return `failures=${JSON.stringify([...failures].map(([node, error]) => `${node.url}: ${describe(error)}`))}`;
 }
+
+module.exports = { Cluster };

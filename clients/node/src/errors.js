@@ -1,22 +1,24 @@
+'use strict';
+
 // The failures that a client reports; api.d.ts says what each means.
 
-export class LockerError extends Error {
+class LockerError extends Error {
     name = 'LockerError';
 }
 
-export class BusyError extends LockerError {
+class BusyError extends LockerError {
     name = 'BusyError';
 }
 
-export class LostError extends LockerError {
+class LostError extends LockerError {
     name = 'LostError';
 }
 
-export class UnavailableError extends LockerError {
+class UnavailableError extends LockerError {
     name = 'UnavailableError';
 }
 
-export class RefusedError extends LockerError {
+class RefusedError extends LockerError {
     name = 'RefusedError';
 
     /**
@@ -33,7 +35,7 @@ export class RefusedError extends LockerError {
  * Returns whether the server has said that a hold, or a place in the queue, no longer exists.
  * @param {unknown} error
  */
-export function isClaimGone(error) {
+function isClaimGone(error) {
     return error instanceof RefusedError && ['broken', 'not-held', 'session-ended'].includes(error.code);
 }
 
@@ -41,9 +43,10 @@ export function isClaimGone(error) {
  * @param {unknown} error
  * @returns {string}
  */
-export function describe(error) {
-    if (error instanceof AggregateError) {
-        return error.errors.map(describe).join(', ');
-    }
-    return error instanceof Error ? error.message : String(error);
+function describe(error) {
+    // In a sandbox such as Jest's, Node's own errors are not instances of Error.
+    const { errors, message } = Object(error);
+    return Array.isArray(errors) ? errors.map(describe).join(', ') : String(message ?? error);
 }
+
+module.exports = { BusyError, describe, isClaimGone, LockerError, LostError, RefusedError, UnavailableError };

@@ -1,17 +1,25 @@
-import { BusyError, RefusedError } from './errors.js';
+'use strict';
+
+const { BusyError, RefusedError } = require('./errors.js');
 
 /** @import { Cluster, Reply } from './cluster.js' */
+/**
+ * The time at which a claim gives up, the deadline for reaching a node, and the signal that ends the wait.
+ * @typedef {{giveUp: number, deadline: number, signal: AbortSignal}} Wait
+ */
 
 /** The share of a lease on which the client relies, because the server's clock may run faster. */
 const CLOCK_MARGIN = 0.99;
 /** The time that the server gives a Java client to return a kept lock. */
 const RECALL_MILLIS = 500;
+/** The server remembers its replies to this many request numbers. Skipping them frees the replies of earlier claims. */
+const REQUEST_WINDOW = 5_000;
 
 /**
  * Counts the lease from the sending of the request, because the response may have been delayed.
  * @param {Reply} reply
  */
-export function leaseEnd(reply) {
+function leaseEnd(reply) {
     return reply.sent + CLOCK_MARGIN * reply.expiresInMillis;
 }
 
@@ -20,94 +28,114 @@ function duration(millis) {
     return `${Math.ceil(Math.max(0, millis))}ms`;
 }
 
-/** A session with one claim. Any node may get a request twice, and a copy has no effect once the session ends. */
-export class Session {
+/** A session with one claim at a time. A request may be sent twice, because its number makes a copy harmless. */
+class Session {
+    id = '';
     #cluster;
-    #path;
-    #ttl;
     #timeout;
-    #id = '';
+    /** The path of the claim's lock; empty if the server has no claim. */
+    #path = '';
+    #claim = 1 - REQUEST_WINDOW;
 
     /**
      * @param {Cluster} cluster
-     * @param {string} name
      * @param {number} ttl
      */
-    constructor(cluster, name, ttl) {
-        this.name = name;
+    constructor(cluster, ttl) {
+        this.ttl = ttl;
         this.#cluster = cluster;
-        this.#path = `/v1/locks/${encodeURIComponent(name)}`;
-        this.#ttl = ttl;
         // A renewal must be able to try several stalled nodes within one lease.
         this.#timeout = Math.min(4_000, Math.max(250, ttl / 6));
     }
 
     /**
      * @param {string} holder
-     * @param {number} deadline
+     * @param {Wait} wait
      */
-    async open(holder, deadline) {
-        const request = { method: 'POST', path: '/v1/sessions', body: { ttl: duration(this.#ttl), holder } };
-        this.#id = (await this.#cluster.call(request, this.#timeout, deadline)).session;
+    async open(holder, { deadline, signal }) {
+        const request = { method: 'POST', path: '/v1/sessions', body: { ttl: duration(this.ttl), holder }, signal };
+        this.id = (await this.#cluster.call(request, this.#timeout, deadline)).session;
     }
 
     /**
-     * Returns a grant whose lease still runs, or throws BusyError at `giveUp`.
-     * @param {object} claim
-     * @param {number} giveUp
-     * @param {number} deadline
+     * Returns a grant whose lease still runs, or throws BusyError when the wait is over.
+     * @param {string} name
+     * @param {object} fields
+     * @param {Wait} wait
      */
-    async acquire(claim, giveUp, deadline) {
-        let reply = await this.#submit(claim, giveUp - performance.now(), deadline);
+    async acquire(name, fields, { giveUp, deadline, signal }) {
+        this.#path = `/v1/locks/${encodeURIComponent(name)}`;
+        this.#claim += REQUEST_WINDOW;
+        let reply = await this.#submit(fields, { giveUp, deadline, signal });
         while (reply.state !== 'held' || leaseEnd(reply) <= performance.now()) {
             // Short waits renew the session, and reveal a node that has stalled.
-            const wait = Math.max(0, Math.min(this.#timeout, this.#ttl / 6, giveUp - performance.now()));
+            const wait = Math.max(0, Math.min(this.#timeout, this.ttl / 6, giveUp - performance.now()));
             if (wait === 0 && reply.state !== 'held') {
-                throw new BusyError(`The lock is held by others. name=${this.name}`);
+                throw new BusyError(`The lock is held by others. name=${name}`);
             }
-            const path = `${this.#path}/ticket?session=${encodeURIComponent(this.#id)}&claim=1&wait=${duration(wait)}`;
-            reply = await this.#cluster.call({ method: 'GET', path }, wait + this.#timeout, deadline);
+            const query = `session=${encodeURIComponent(this.id)}&claim=${this.#claim}&wait=${duration(wait)}`;
+            const request = { method: 'GET', path: `${this.#path}/ticket?${query}`, signal };
+            reply = await this.#cluster.call(request, wait + this.#timeout, deadline);
         }
         return reply;
     }
 
     /**
-     * @param {object} claim
-     * @param {number} wait
-     * @param {number} deadline
+     * @param {object} fields
+     * @param {Wait} wait
      */
-    async #submit(claim, wait, deadline) {
-        const body = { ...claim, session: this.#id, request: '1' };
+    async #submit(fields, { giveUp, deadline, signal }) {
+        const body = { ...fields, session: this.id, request: String(this.#claim) };
+        const wait = giveUp - performance.now();
         if (wait > RECALL_MILLIS) {
-            return this.#cluster.call({ method: 'POST', path: `${this.#path}/ticket`, body }, this.#timeout, deadline);
+            const request = { method: 'POST', path: `${this.#path}/ticket`, body, signal };
+            return this.#cluster.call(request, this.#timeout, deadline);
         }
         try {
-            const request = { method: 'POST', path: `${this.#path}/acquire`, body: { ...body, wait: duration(wait) } };
+            const path = `${this.#path}/acquire`;
+            const request = { method: 'POST', path, body: { ...body, wait: duration(wait) }, signal };
             return await this.#cluster.call(request, RECALL_MILLIS + this.#timeout, deadline);
         } catch (error) {
-            throw error instanceof RefusedError && error.code === 'busy' ? new BusyError(error.message) : error;
+            if (error instanceof RefusedError && error.code === 'busy') {
+                this.#path = '';
+                throw new BusyError(error.message);
+            }
+            throw error;
         }
     }
 
     /**
      * Returns the new end of the lease.
      * @param {number} deadline
-     * @param {AbortSignal} [signal]
+     * @param {AbortSignal} signal
      */
     async renew(deadline, signal) {
-        const body = { session: this.#id, claim: '1' };
+        const body = { session: this.id, claim: String(this.#claim) };
         const request = { method: 'POST', path: `${this.#path}/renew`, body, signal };
         return leaseEnd(await this.#cluster.call(request, this.#timeout, deadline));
     }
 
     /**
-     * Releases the lock or leaves the queue. If that fails, the session ends with its lease.
+     * Releases the lock or leaves the queue. Throws RefusedError if the claim was broken, or has ended.
+     * @param {number} deadline
+     */
+    async release(deadline) {
+        if (this.#path) {
+            const body = { session: this.id, claim: String(this.#claim), request: String(this.#claim + 1) };
+            await this.#cluster.call({ method: 'POST', path: `${this.#path}/release`, body }, this.#timeout, deadline);
+        }
+    }
+
+    /**
+     * Also undoes a request whose outcome is unknown. If that fails, the session ends with its lease.
      * @param {number} deadline
      */
     async close(deadline) {
-        if (this.#id) {
-            const request = { method: 'DELETE', path: `/v1/sessions/${encodeURIComponent(this.#id)}` };
+        if (this.id) {
+            const request = { method: 'DELETE', path: `/v1/sessions/${encodeURIComponent(this.id)}` };
             await this.#cluster.call(request, this.#timeout, deadline).catch(() => {});
         }
     }
 }
+
+module.exports = { leaseEnd, Session };

@@ -3,5 +3,6 @@
 from ._client import Client
 from ._errors import BusyError, LockerError, LostError, RefusedError, UnavailableError
 from ._hold import Hold
+from ._lock import Lock
 
-__all__ = ["BusyError", "Client", "Hold", "LockerError", "LostError", "RefusedError", "UnavailableError"]
+__all__ = ["BusyError", "Client", "Hold", "Lock", "LockerError", "LostError", "RefusedError", "UnavailableError"]

@@ -1,28 +1,34 @@
-"""The entry point, which ties a hold to a block."""
+"""The entry point, which checks the program's arguments."""
 
 from __future__ import annotations
 
+import enum
+import math
 import os
-import socket
 import ssl
-import time
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Sequence
 
-from ._cluster import Cluster, Reply
-from ._errors import RefusedError, is_claim_gone
-from ._hold import Hold
+from . import _shutdown
+from ._claim import ClientState, LockRequest
+from ._cluster import Cluster
+from ._lock import Lock, seconds
 from ._node import Json, Node
-from ._session import Session
+from ._pool import SessionPool
+from ._worker import running_worker
+
+
+class _Default(enum.Enum):
+    WAIT = enum.auto()
 
 
 class Client:
-    """A client of one cluster. Threads may share it. It keeps nothing open between holds, and needs no closing.
+    """A client of one cluster. Threads, tasks and forked children may share it. It needs no closing.
 
     Args:
         urls: The HTTP URLs of all nodes, as a list or separated by commas.
         bearer: The user's secret token, if the server has access control.
-        tls: The trusted authorities and the client certificate for https URLs. The default trusts the system's.
+        tls: For https URLs: the path of the trusted authorities, or a context, which may also have a client
+            certificate. The default trusts the system's authorities.
         failover_timeout: For how many seconds a step looks for a serving node, beyond the wait for the lock.
     """
 
@@ -30,73 +36,79 @@ class Client:
         self,
         urls: str | Sequence[str],
         bearer: str | None = None,
-        tls: ssl.SSLContext | None = None,
+        tls: ssl.SSLContext | str | os.PathLike[str] | None = None,
         *,
         failover_timeout: float = 10.0,
     ) -> None:
-        if not failover_timeout > 0:
+        if seconds("failover_timeout", failover_timeout, 0, math.inf) == 0:
             raise ValueError(f"The failover timeout must be positive. failover_timeout={failover_timeout}")
-        listed = urls.split(",") if isinstance(urls, str) else urls
-        self._cluster = Cluster([Node(url, tls) for url in listed], bearer)
-        self._failover_timeout = failover_timeout
+        if not isinstance(bearer, (str, type(None))):
+            raise TypeError(f"The bearer token must be a string. type={type(bearer).__name__}")
+        context = _tls_context(tls)
+        nodes = [Node(_text("URL", url), context) for url in (urls.split(",") if isinstance(urls, str) else urls)]
+        self._state = ClientState(SessionPool(Cluster(nodes, bearer, failover_timeout)))
 
-    @contextmanager
     def lock(
         self,
         name: str,
-        wait: float = 1.0,
+        wait: float | _Default | None = _Default.WAIT,
         ttl: float = 30.0,
         *,
         shared: bool = False,
         limit: int | None = None,
         permits: int = 1,
-    ) -> Iterator[Hold]:
-        """Holds a lock during a with block, and releases it however the block ends. The lock is not reentrant.
+        purpose: str = "",
+    ) -> Lock:
+        """Returns a lock, without acquiring it. A block or a decorated function releases it however it ends.
+
+        Entering a block raises BusyError if others held the lock for all of `wait`, and another LockerError if the
+        lock could not be requested. Leaving it raises LostError if the hold was lost, unless the block raised itself.
 
         Args:
             name: The name of the lock.
-            wait: How many seconds to wait for other holders. 0 only tries, and `math.inf` sets no limit.
+            wait: How many seconds to wait for other holders. 0 only tries, and None or `math.inf` sets no limit. By
+                default, a block waits for one second, and `Lock.acquire` without a limit.
             ttl: The lease in seconds, from 0.1 to 86400. A crashed holder blocks others for this long.
             shared: Whether other shared holders may have the lock at the same time.
             limit: Makes the lock a semaphore with this many permits.
             permits: How many permits of the semaphore to take.
-
-        Raises:
-            BusyError: Others held the lock for all of `wait`.
-            LostError: The hold was lost during a block that raised nothing itself.
-            LockerError: The lock could not be requested, so the block has not run.
+            purpose: What those who inspect the lock see of this claim.
         """
-        if not name:
+        if name in ("", b""):
             raise ValueError("The name of a lock must not be empty.")
-        if not (wait >= 0 and 0.1 <= ttl <= 86400):
-            raise ValueError(f"The wait must be 0 or more, and the lease 0.1 to 86400 seconds. wait={wait} ttl={ttl}")
-        session, grant = self._acquire(name, ttl, _demand(shared, limit, permits), time.monotonic() + wait)
-        try:
-            hold = Hold(session, grant)
-            try:
-                yield hold
-                hold._confirm(self._deadline())
-            finally:
-                hold._end("The block has ended.")
-        finally:
-            session.close(self._deadline())
+        fields = _demand(shared, limit, permits)
+        if purpose:
+            fields["purpose"] = _text("purpose", purpose)
+        request = LockRequest(_text("name", name), seconds("ttl", ttl, 0.1, 86400), fields)
+        if isinstance(wait, _Default):
+            return Lock(self._state, request, None)
+        return Lock(self._state, request, math.inf if wait is None else seconds("wait", wait, 0, math.inf))
 
-    def _acquire(self, name: str, ttl: float, demand: Json, give_up: float) -> tuple[Session, Reply]:
-        """Queues again with a new session if one ends during the wait, as after a pause of this process."""
-        holder = f"{socket.gethostname()}:{os.getpid()}"
-        deadline = give_up + self._failover_timeout
-        while True:
-            session = Session(self._cluster, name, ttl)
-            try:
-                session.open(holder, deadline)
-                return session, session.acquire({**demand, "holder": holder}, give_up, deadline)
-            except BaseException as error:
-                session.close(self._deadline())
-                if not (isinstance(error, RefusedError) and is_claim_gone(error)):
-                    raise
+    def close(self) -> None:
+        """Ends all waits with LockerError, and reports all holds as lost. Their work has a second to stop, and then
+        the locks are released. Later calls of this client's locks fail."""
+        self._state.is_closed = True
+        if (running := running_worker()) and running.can_be_awaited():
+            running.submit(_shutdown.close(self._state)).result()
 
-    def _deadline(self) -> float:
-        return time.monotonic() + self._failover_timeout
+
+def _text(what: str, value: object) -> str:
+    if isinstance(value, bytes):
+        return value.decode()
+    if not isinstance(value, str):
+        raise TypeError(f"An argument must be a string. argument={what} type={type(value).__name__}")
+    return value
+
+
+def _tls_context(tls: object) -> ssl.SSLContext | None:
+    if not tls or isinstance(tls, ssl.SSLContext):
+        return tls if isinstance(tls, ssl.SSLContext) else None
+    if not isinstance(tls, (str, os.PathLike)):
+        raise TypeError(f"The option tls must be a path or an SSLContext. type={type(tls).__name__}")
+    try:
+        return ssl.create_default_context(capath=tls) if os.path.isdir(tls) else ssl.create_default_context(cafile=tls)
+    except OSError as error:
+        raise ValueError(f"The option tls must name a PEM file of authorities. tls={tls} reason={error}") from None
 
 
 def _demand(shared: bool, limit: int | None, permits: int) -> Json:

@@ -2,19 +2,27 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
+import logging
+import math
+import os
 import ssl
-import threading
 import time
-from concurrent import futures
-from http.client import HTTPException
 from typing import NamedTuple
 
+from ._connection import Response, WrongPortError
 from ._errors import LockerError, RefusedError, UnavailableError
-from ._node import CLUSTER_ID, Json, Node, Request, Response
+from ._node import Json, Node, Request
 
+CLUSTER_ID = "locker-cluster-id"
 RETRY_PAUSE = 0.1
 SURVEY_TIMEOUT = 1.0
+# An outage is logged once it has lasted a second, and then twice a minute.
+LOG_DELAY = 1.0
+LOG_INTERVAL = 30.0
+
+log = logging.getLogger("locker.cluster")
 
 
 class Reply(NamedTuple):
@@ -27,14 +35,16 @@ class Reply(NamedTuple):
 class Cluster:
     """The listed nodes. It follows no redirect, and ignores what a node of another cluster answers."""
 
-    def __init__(self, nodes: list[Node], bearer: str | None) -> None:
+    def __init__(self, nodes: list[Node], bearer: str | None, failover_timeout: float) -> None:
         if not nodes:
             raise ValueError("The client needs at least one URL, such as http://127.0.0.1:7421.")
-        self._nodes = nodes
+        self.nodes = nodes
+        self.failover_timeout = failover_timeout
         self._preferred = 0
-        self._mutex = threading.Lock()  # guards changes of the id and its members
         self._id = ""
         self._members: set[Node] = set()
+        self._has_answered = False
+        self._next_log: dict[int, float] = {}  # by level; empty unless an outage was logged
         self._headers = {"Content-Type": "application/json"}
         if bearer is not None:
             bearer = bearer.lstrip("\ufeff").strip()
@@ -42,65 +52,96 @@ class Cluster:
                 raise ValueError("The bearer token must be one line of ASCII characters.")
             self._headers["Authorization"] = f"Bearer {bearer}"
 
-    def call(self, request: Request, timeout: float, deadline: float) -> Reply:
+    def deadline(self) -> float:
+        """Returns the deadline of a request that does not wait for a lock."""
+        return time.monotonic() + self.failover_timeout
+
+    async def call(self, request: Request, timeout: float, deadline: float) -> Reply:
         """Tries the nodes in turn, each for `timeout`, until the deadline. The request must be safe to repeat."""
-        failures: dict[str, str] = {}
-        untrusted: set[Node] = set()
-        index = self._preferred
+        failures: dict[Node, Exception] = {}
+        index, began = self._preferred, time.monotonic()
         while (sent := time.monotonic()) < deadline:
-            node, limit = self._nodes[index], min(timeout, deadline - sent)
+            node = self.nodes[index]
             headers = {**self._headers, CLUSTER_ID: self._id} if self._id else self._headers
             try:
-                response = node.send(request, headers, limit).result(limit)
-                self._check_id(node, response.cluster_id, deadline)
-                body = _read(response)
-                self._preferred = index
-                return Reply(sent, body)
-            except (OSError, HTTPException, ValueError, futures.TimeoutError, UnavailableError) as error:
-                failures[node.url] = str(error) or "timed out"
-                if isinstance(error, ssl.SSLCertVerificationError):
-                    untrusted.add(node)
-            if len(untrusted) == len(self._nodes):
-                raise LockerError(f"No node has a trusted certificate; check the option tls. failures={failures}")
-            index = self._preferred = (index + 1) % len(self._nodes)
-            time.sleep(max(0, min(RETRY_PAUSE, deadline - time.monotonic())))
-        raise UnavailableError(f"No node has served the request in time. failures={failures}")
+                response = await node.send(request, headers, min(timeout, deadline - sent))
+                await self._check_id(node, response.headers.get(CLUSTER_ID, ""), deadline)
+                reply = Reply(sent, _read(response))
+                self._served(index)
+                return reply
+            except (OSError, ValueError, WrongPortError, UnavailableError) as error:
+                failures[node] = error
+            if len(failures) == len(self.nodes):
+                self._all_failed(failures, time.monotonic() - began, unlimited=deadline == math.inf)
+            index = self._preferred = (index + 1) % len(self.nodes)
+            await asyncio.sleep(max(0, min(RETRY_PAUSE, deadline - time.monotonic())))
+        raise UnavailableError(f"No node has served the request in time. {_list(failures)}")
 
-    def _check_id(self, node: Node, found: str, deadline: float) -> None:
+    def _served(self, index: int) -> None:
+        self._preferred, self._has_answered = index, True
+        if self._next_log:
+            self._next_log.clear()
+            log.info("A node serves again. url=%s", self.nodes[index].url)
+
+    def _all_failed(self, failures: dict[Node, Exception], elapsed: float, unlimited: bool) -> None:
+        """Raises an error if further tries cannot help, and otherwise logs the outage."""
+        if all(isinstance(error, ssl.SSLCertVerificationError) for error in failures.values()):
+            raise LockerError(f"No node has a trusted certificate; check the option tls. {_list(failures)}")
+        if all(isinstance(error, WrongPortError) for error in failures.values()):
+            raise UnavailableError(f"No URL names an HTTP port. {_list(failures)}")
+        if unlimited and not self._has_answered and elapsed >= self.failover_timeout:
+            raise UnavailableError(f"No node has ever answered; check the URLs. {_list(failures)}")
+        level = logging.WARNING if unlimited else logging.INFO  # a call with a limit ends with an error
+        if elapsed >= LOG_DELAY and time.monotonic() >= self._next_log.get(level, -math.inf):
+            self._next_log[level] = time.monotonic() + LOG_INTERVAL
+            log.log(level, "No node of the lock server serves; the client keeps trying. %s", _list(failures))
+
+    async def _check_id(self, node: Node, found: str, deadline: float) -> None:
         if not found:
             return
+        self._has_answered = True
         reports = {node: found}
         if found != self._id:
-            reports.update(self._survey(node, min(SURVEY_TIMEOUT, deadline - time.monotonic())))
+            reports.update(await self._survey(node, min(SURVEY_TIMEOUT, deadline - time.monotonic())))
         ids = sorted(set(reports.values()))
-        with self._mutex:
-            if len(ids) > 1 and not self._id:
-                raise LockerError(f"The URLs belong to different clusters; list the nodes of only one. ids={ids}")
-            # The client leaves its cluster only for a restored one, or for one that has replaced most of its nodes.
-            replaced = 2 * len(self._members & reports.keys()) > len(self._members)
-            if found == self._id:
-                self._members.add(node)
-            elif len(ids) == 1 and (not self._id or replaced or found.startswith("restored-")):
-                self._id, self._members = found, set(reports)
-            else:
-                raise UnavailableError(f"The node belongs to another cluster. expected={self._id} found={found}")
+        if len(ids) > 1 and not self._id:
+            raise LockerError(f"The URLs belong to different clusters; list the nodes of only one. ids={ids}")
+        # The client leaves its cluster only for a restored one, or for one that has replaced most of its nodes.
+        replaced = 2 * len(self._members & reports.keys()) > len(self._members)
+        if found == self._id:
+            self._members.add(node)
+        elif len(ids) == 1 and (not self._id or replaced or found.startswith("restored-")):
+            self._id, self._members = found, set(reports)
+        else:
+            raise UnavailableError(f"The node belongs to another cluster. expected={self._id} found={found}")
 
-    def _survey(self, known: Node, timeout: float) -> dict[Node, str]:
+    async def _survey(self, known: Node, timeout: float) -> dict[Node, str]:
         """Returns the cluster ids of the other nodes that report one in time."""
-        asked = {node.send(Request("GET", "/livez"), {}, timeout): node for node in self._nodes if node is not known}
-        answers = [each for each in futures.wait(asked, timeout).done if not each.exception()]
-        return {asked[each]: found for each in answers if (found := each.result().cluster_id)}
+        others = [node for node in self.nodes if node is not known]
+        asked = [node.send(Request("GET", "/livez"), {}, timeout) for node in others]
+        answers = zip(others, await asyncio.gather(*asked, return_exceptions=True))
+        ids = {node: answer.headers.get(CLUSTER_ID) for node, answer in answers if isinstance(answer, Response)}
+        return {node: found for node, found in ids.items() if found}
 
 
 def _read(response: Response) -> Json:
     """Returns the body of a success. Raises UnavailableError if another node may do better."""
-    if not response.content.startswith(b"{"):
-        raise UnavailableError(f"The response is not from Locker's HTTP API. status={response.status}")
-    body: Json = json.loads(response.content)
-    if response.status < 300 and "session" in body:
+    body: Json = json.loads(response.content) if response.content.startswith(b"{") else {}
+    if response.status < 300 and ("session" in body or "holders" in body):
         return body
     detail = body.get("detail", f"The response is not from Locker's HTTP API. status={response.status}")
     code = str(body.get("type", "")).partition("urn:locker:problem:")[2]
     if 400 <= response.status < 500 and response.status not in (408, 421) and code not in ("", "repeated"):
         raise RefusedError(detail, code)
     raise UnavailableError(detail)
+
+
+def _list(failures: dict[Node, Exception]) -> str:
+    described = {node.url: _describe(error) for node, error in failures.items()}
+    return f"failures={described}"
+
+
+def _describe(error: Exception) -> str:
+    if isinstance(error, ConnectionError) and error.errno:
+        return os.strerror(error.errno)  # asyncio's own text omits the reason
+    return "timed out" if isinstance(error, TimeoutError) else str(error) or type(error).__name__

@@ -2,7 +2,7 @@
 
 
 class LockerError(Exception):
-    """The base of all failures. It is raised itself for untrusted certificates, and for URLs of several clusters."""
+    """The base of all failures. It is raised itself if the client is closed, or its URLs or certificates are wrong."""
 
 
 class BusyError(LockerError):
@@ -14,7 +14,7 @@ class LostError(LockerError):
 
 
 class UnavailableError(LockerError):
-    """No node has served a request in time. The block has not run, so a retry is safe."""
+    """No node has served in time, or the server's tokens have decreased. The block has not run, so a retry is safe."""
 
 
 class RefusedError(LockerError):
@@ -25,6 +25,6 @@ class RefusedError(LockerError):
         self.code = code
 
 
-def is_claim_gone(error: LockerError) -> bool:
+def is_claim_gone(error: BaseException) -> bool:
     """Returns whether the server has said that a hold, or a place in the queue, no longer exists."""
     return isinstance(error, RefusedError) and error.code in ("broken", "not-held", "session-ended")

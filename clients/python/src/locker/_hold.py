@@ -1,56 +1,55 @@
-"""A grant and its renewal."""
+"""What a program sees of a grant."""
 
 from __future__ import annotations
 
+import os
 import threading
 import time
 
-from ._cluster import Reply
-from ._errors import LockerError, LostError, is_claim_gone
-from ._session import Session, lease_end
+from ._errors import LostError
 
 
 class Hold:
-    """A grant of a lock, which a thread renews. Any thread may use it.
+    """A grant of a lock, which the client renews. Any thread may use it, but a forked child finds it lost.
 
     Attributes:
         token: The fencing token. Show it to the resource that the lock protects.
-        lost: Set when the hold is lost, and at the latest when its block ends, so that no thread waits for ever.
     """
 
-    def __init__(self, session: Session, grant: Reply) -> None:
-        self.token = int(grant.body["token"])
-        self.lost = threading.Event()
-        self._session = session
-        self._expires = lease_end(grant)
+    def __init__(self, name: str, token: int, expires: float) -> None:
+        self.token = token
+        self._name = name
+        self._expires = expires
+        self._pid = os.getpid()
+        self._ended = threading.Event()
         self._reason = ""
-        threading.Thread(target=self._keep_renewing, name="locker-renewal", daemon=True).start()
+
+    @property
+    def lost(self) -> threading.Event:
+        """Set when the hold is lost, and at the latest when it is released, so that no thread waits for ever."""
+        if self._pid == os.getpid():
+            return self._ended
+        inherited = threading.Event()  # another thread may have had the mutex of the parent's event at the fork
+        inherited.set()
+        return inherited
 
     def check(self) -> None:
         """Raises LostError unless the hold is valid. It may end a moment later, so a resource must check the token."""
+        if loss := self._loss():
+            raise loss
+
+    def _loss(self) -> LostError | None:
+        if self._pid != os.getpid():
+            fields = f"name={self._name} token={self.token} parent={self._pid}"
+            return LostError(f"The lock belongs to the parent process; a forked child must acquire it itself. {fields}")
         if time.monotonic() >= self._expires:
             self._end("The lease has expired.")
-        if self.lost.is_set():
-            raise LostError(f"The lock was lost. name={self._session.name} token={self.token} reason={self._reason}")
+        return self._error(self._reason) if self._reason else None
 
-    def _keep_renewing(self) -> None:
-        try:
-            while not self.lost.wait((self._expires - time.monotonic()) / 4):
-                self.check()
-                self._expires = self._session.renew(self._expires)
-        except Exception as error:
-            self._end(str(error))
-
-    def _confirm(self, deadline: float) -> None:
-        """Like `check`, but also asks the server for a break since the last renewal. An outage is no loss here."""
-        self.check()
-        try:
-            self._session.renew(min(deadline, self._expires))
-        except LockerError as error:
-            if is_claim_gone(error):
-                self._end(str(error))
-                self.check()
+    def _error(self, reason: str) -> LostError:
+        return LostError(f"The lock was lost. name={self._name} token={self.token} reason={reason}")
 
     def _end(self, reason: str) -> None:
-        self._reason = self._reason or reason
-        self.lost.set()
+        if not self._reason:
+            self._reason = reason
+            self._ended.set()

@@ -12,12 +12,12 @@ import io.locker.server.SecurityConfig;
 import io.locker.server.access.AccessFiles;
 import io.locker.server.access.AuthenticationTokens;
 import io.locker.server.access.Principal;
+import io.locker.server.process.ClientInstallation.Interpreters;
 import io.locker.server.process.ClientProgram.Language;
 import io.locker.server.remote.TestCertificateAuthority;
 import io.locker.server.remote.TestCluster;
 import io.locker.server.tls.ClientAuth;
 import io.locker.testkit.Await;
-import io.locker.testkit.TestProcess;
 import io.locker.testsupport.server.FaultProxy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,6 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,31 +47,33 @@ import org.junit.jupiter.api.io.TempDir;
 @OneAtATime
 @Timeout(300)
 @Tag("ci")
-final class ClientPackagesTest {
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ClientPackagesTest {
     private static final int ROUNDS = 10;
     private static final int LONG_SECONDS = 120;
     private static final int FAILOVER_LEASE_SECONDS = 18;
     private static final int SHORT_LEASE_SECONDS = 6;
 
-    @TempDir
-    static Path installation;
-
-    @SuppressWarnings("NullAway.Init") // set before all tests
-    private static ProcessCluster cluster;
-
+    private ClientInstallation installation;
+    private ProcessCluster cluster;
     private final List<ClientProgram> started = new ArrayList<>();
     private Locker java;
     private String name;
     private DistributedLock lock;
 
+    /** Returns the interpreters that run the clients. */
+    Interpreters interpreters() {
+        return Interpreters.ofSystem();
+    }
+
     @BeforeAll
-    static void install() throws IOException {
-        ClientProgram.install(installation);
+    void install(@TempDir Path directory) throws IOException {
+        installation = ClientInstallation.create(directory, interpreters());
         cluster = ProcessCluster.start(3);
     }
 
     @AfterAll
-    static void stopCluster() {
+    void stopCluster() {
         if (cluster != null) {
             cluster.close();
         }
@@ -87,6 +90,7 @@ final class ClientPackagesTest {
     @AfterEach
     void stopClients() {
         started.forEach(ClientProgram::close);
+        started.clear();
         java.close();
     }
 
@@ -125,7 +129,7 @@ final class ClientPackagesTest {
 
     @Test
     void threeLanguagesTakeTurnsWithRisingTokens() throws Exception {
-        Path turns = Files.createFile(installation.resolve("turns"));
+        Path turns = Files.createFile(installation.directory().resolve("turns"));
         List<ClientProgram> programs = programs();
         SortedSet<Long> tokens = new TreeSet<>();
         for (int round = 0; round < ROUNDS; round++) {
@@ -154,13 +158,124 @@ final class ClientPackagesTest {
 
     @Test
     void theExamplesOfTheReadmesRun() throws IOException {
-        for (String example : List.of("python/job.py", "node/with-lock.mjs")) {
-            Path source = Path.of("../examples", example);
-            Path copy = Files.copy(source, installation.resolve(source.getFileName()));
-            String interpreter = example.endsWith(".py") ? "python3" : ScriptProcess.node();
-            var job = TestProcess.command(
-                    interpreter, copy.toString(), "http://" + cluster.address(0).http());
-            assertThat(job.run().requireSuccess()).contains("step 2 with token");
+        assertThat(runExample(Language.PYTHON, "python/job.py")).contains("step 2 with token");
+        assertThat(runExample(Language.NODE, "node/with-lock.mjs")).contains("step 2 with token");
+        assertThat(runExample(Language.PYTHON, "clients/locks.py")).contains("Restocking with", "Counting with");
+    }
+
+    private String runExample(Language language, String example) throws IOException {
+        List<String> arguments = List.of(installation.copy("examples/" + example), leaderUrl());
+        return installation.command(language, arguments).run().requireSuccess();
+    }
+
+    private String leaderUrl() {
+        return "http://" + cluster.address(cluster.leader()).http();
+    }
+
+    @Test
+    void thePythonPackagePassesItsOwnTests() {
+        String tests =
+                ClientInstallation.CHECKOUT.resolve("clients/python/tests").toString();
+        assertThat(runTests(Language.PYTHON, "-m", "unittest", "discover", "--start-directory", tests))
+                .containsPattern("Ran [1-9][0-9]+ tests");
+    }
+
+    @Test
+    void theNodePackagePassesItsOwnTests() throws IOException {
+        assertThat(runTests(Language.NODE, installation.copy("clients/node/test/client.test.js")))
+                .containsPattern("pass [1-9]");
+    }
+
+    private String runTests(Language language, String... arguments) {
+        return installation
+                .command(language, List.of(arguments))
+                .environment("LOCKER_URLS", urls("http", cluster::address, cluster.leader()))
+                .run(Duration.ofMinutes(4))
+                .requireSuccess();
+    }
+
+    @Test
+    void aFurtherHoldCostsTwoRequestsAndNoConnection() throws IOException {
+        try (RecordingProxy proxy = new RecordingProxy(leaderUrl())) {
+            for (ClientProgram program : programs(proxy.url())) {
+                assertCanLock(program);
+                proxy.takeRequests();
+                int connections = proxy.connections();
+
+                assertCanLock(program);
+                program.request(name + "/other", "shared", LONG_SECONDS, LONG_SECONDS);
+                program.token();
+                assertThat(program.finish("return")).isEqualTo("released");
+
+                assertThat(proxy.takeRequests()).containsExactly("POST", "POST", "POST", "POST");
+                assertThat(proxy.connections()).isEqualTo(connections);
+                program.awaitExit();
+                assertThat(proxy.takeRequests()).as("the end of the session").containsExactly("DELETE");
+            }
+        }
+    }
+
+    @Test
+    void aTokenThatDoesNotRiseIsRefusedAndGivenBack() throws IOException {
+        try (RecordingProxy proxy = new RecordingProxy(leaderUrl())) {
+            for (ClientProgram program : programs(proxy.url())) {
+                proxy.replaceTokens(7);
+                assertCanLock(program);
+                assertThat(program.tryLock(name)).startsWith("UnavailableError").contains("tokens have decreased");
+                proxy.replaceTokens(6);
+                assertThat(program.tryLock(name, "shared")).endsWith("token=6 seen=7");
+                assertThat(lock.inspect().isFree()).isTrue();
+
+                assertThat(program.tryLock(name + "/other")).isEqualTo("held 6");
+                assertThat(program.finish("return")).isEqualTo("released");
+                proxy.replaceTokens(8);
+                assertCanLock(program);
+            }
+        }
+    }
+
+    @Test
+    void othersSeeThePurposeOfAHold() {
+        share(programs(), LONG_SECONDS);
+        assertThat(lock.inspect().holders())
+                .extracting(holder -> holder.purpose())
+                .containsExactly("a scenario", "a scenario");
+    }
+
+    @Test
+    void anUnlimitedWaitLogsAnOutageAndOutlastsIt() throws Exception {
+        try (RecordingProxy proxy = new RecordingProxy(leaderUrl())) {
+            List<ClientProgram> programs = programs(proxy.url(), "failover=1");
+            try (Hold hold = lock.acquire()) {
+                programs.forEach(program -> program.request(name, "shared", ClientProgram.UNLIMITED, 12));
+                awaitWaiters(2);
+                proxy.setDown(true);
+                Await.until(
+                        "both log",
+                        () -> programs.stream()
+                                .allMatch(program -> program.log().contains("keeps trying")));
+                assertThat(hold.isValid()).isTrue();
+            }
+            proxy.setDown(false);
+            programs.forEach(program -> assertThat(program.token()).isPositive());
+        }
+    }
+
+    @Test
+    void anUnlimitedWaitFailsIfNoNodeHasEverAnswered() throws IOException {
+        try (RecordingProxy proxy = new RecordingProxy(leaderUrl())) {
+            proxy.setDown(true);
+            List<ClientProgram> programs = programs(proxy.url(), "failover=1");
+            programs.forEach(program -> program.request(name, "shared", ClientProgram.UNLIMITED, LONG_SECONDS));
+            programs.forEach(program ->
+                    assertThat(program.answer()).startsWith("UnavailableError").contains("ever answered"));
+        }
+    }
+
+    @Test
+    void theGrpcPortIsNamedAsTheMistake() {
+        for (ClientProgram program : programs("http://" + cluster.address(0).grpc())) {
+            assertThat(program.tryLock(name)).contains("This is a gRPC port; use the node's HTTP port");
         }
     }
 
@@ -304,6 +419,7 @@ final class ClientPackagesTest {
             running.forEach(program -> assertThat(program.tryLock(name)).startsWith("BusyError"));
 
             moving.leadTo(other.address(0).httpPort());
+            moving.cut();
 
             running.forEach(program -> assertThat(program.tryLock(name)).startsWith("BusyError"));
             programs(urls).forEach(program -> assertThat(program.tryLock(name)).contains("different clusters"));

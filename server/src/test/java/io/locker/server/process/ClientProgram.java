@@ -4,14 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
-import io.locker.testsupport.server.Programs;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** A program that uses an installed client package. It answers each command with one line, alike in each language. */
 final class ClientProgram implements AutoCloseable {
@@ -20,40 +14,18 @@ final class ClientProgram implements AutoCloseable {
         NODE
     }
 
-    private static final Path PACKAGES = Path.of("..", "clients").toAbsolutePath();
+    /** The wait of a request that sets no limit. */
+    static final int UNLIMITED = -1;
 
     private final TestProcess process;
     private int linesRead;
 
     /** Starts a program. Settings have the form key=value: the files ca, cert, key and bearer, or failover seconds. */
-    ClientProgram(Path directory, Language language, String urls, String... settings) {
-        List<String> command = new ArrayList<>(
-                language == Language.PYTHON
-                        ? List.of(python(), "-u", "-Xutf8", "scenario.py", urls)
-                        : List.of(ScriptProcess.node(), "scenario.mjs", urls));
-        command.addAll(List.of(settings));
-        process = TestProcess.command(command).directory(directory).start();
-    }
-
-    private static String python() {
-        return Programs.need("python", "python3").toString();
-    }
-
-    /** Installs both packages and the programs into a directory, without a registry. */
-    static void install(Path directory) throws IOException {
-        Files.writeString(directory.resolve("package.json"), "{}");
-        String pip = Programs.need("pip", "pip3").toString();
-        String npm = Programs.need("npm", "npm").toString();
-        for (List<String> command : List.of(
-                List.of(pip, "install", "--no-index", "--target", ".", PACKAGES + "/python"),
-                List.of(npm, "install", "--offline", "--no-audit", "--install-links", PACKAGES + "/node"))) {
-            TestProcess.command(command).directory(directory).run().requireSuccess();
-        }
-        for (String script : List.of("scenario.py", "scenario.mjs")) {
-            try (InputStream in = Objects.requireNonNull(ClientProgram.class.getResourceAsStream(script))) {
-                Files.copy(in, directory.resolve(script));
-            }
-        }
+    ClientProgram(ClientInstallation installation, Language language, String urls, String... settings) {
+        List<String> arguments = new ArrayList<>(List.of(language == Language.PYTHON ? "scenario.py" : "scenario.mjs"));
+        arguments.add(urls);
+        arguments.addAll(List.of(settings));
+        process = installation.command(language, arguments).separateErrors().start();
     }
 
     /** Asks for a lock. The kind is "exclusive", "shared", or "permits" for two of five permits. */
@@ -90,12 +62,22 @@ final class ClientProgram implements AutoCloseable {
     }
 
     String answer() {
-        Await.until(Await.EVENTUALLY, "the program answers", () -> lines().length > linesRead + 1);
+        Await.until(Await.EVENTUALLY, "the program answers", () -> hasAnswered() || !process.isAlive());
+        assertThat(hasAnswered()).as(this::log).isTrue();
         return lines()[linesRead++];
+    }
+
+    boolean hasAnswered() {
+        return lines().length > linesRead + 1;
     }
 
     private String[] lines() {
         return process.out().split("\n", -1);
+    }
+
+    /** Returns what the client has logged, in a program that configures no logging. */
+    String log() {
+        return process.err();
     }
 
     void signal(String name) {
@@ -105,7 +87,7 @@ final class ClientProgram implements AutoCloseable {
     /** Ends the input, and checks that no thread, timer or connection keeps the program running. */
     void awaitExit() {
         process.closeInput();
-        assertThat(process.exitCode()).as(process::out).isZero();
+        assertThat(process.exitCode()).as(process::err).isZero();
     }
 
     @Override

@@ -34,7 +34,8 @@ const client = new Client(process.argv[2], {
 for await (const line of lines) {
     const [wait, ttl, kind, ...name] = line.split(' ');
     const demand = kind === 'permits' ? { permits: 2, limit: 5 } : { shared: kind === 'shared' };
-    const options = { waitMillis: 1_000 * wait, ttlMillis: 1_000 * ttl, ...demand };
+    const waitMillis = wait < 0 ? Infinity : 1_000 * wait;
+    const options = { waitMillis, ttlMillis: 1_000 * ttl, purpose: 'a scenario', ...demand };
     try {
         console.log(await client.withLock(name.join(' '), work, options));
     } catch (error) {

@@ -1,0 +1,93 @@
+"""The lock object on threads, and its arguments."""
+
+from __future__ import annotations
+
+import ssl
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import Any
+
+from support import LONG, PATIENCE, URLS, LockTestCase, until
+
+import locker
+
+
+class LockTest(LockTestCase):
+    def test_one_object_is_acquired_and_released_again_and_again(self) -> None:
+        other = self.client.lock(self.name)
+        self.assertFalse(self.lock.locked())
+        self.assertIs(self.lock.acquire(), True)
+        first = self.lock.hold
+        self.assertTrue(other.locked())
+        self.assertIs(other.acquire(blocking=False), False)
+        self.assertIs(other.acquire(timeout=0.6), False)
+        self.lock.release()
+        self.assertRaises(locker.LostError, first.check)
+        self.assertRaises(RuntimeError, self.lock.release)
+        with self.lock as second:
+            self.assertGreater(second.token, first.token)
+        self.assertTrue(self.is_free())
+
+    def test_a_bare_acquire_outwaits_the_default_of_a_block(self) -> None:
+        plain = self.client.lock(self.name)
+        with ThreadPoolExecutor() as threads:
+            with self.lock:
+                acquired = threads.submit(plain.acquire)
+                self.await_waiters(1)
+                self.assertRaises(locker.BusyError, plain.__enter__)
+            self.assertTrue(acquired.result())
+        plain.release()  # on another thread than the acquire
+        self.assertTrue(self.is_free())
+
+    def test_a_late_release_of_a_lost_hold_leaves_the_next_one(self) -> None:
+        self.lock.acquire()
+        with ThreadPoolExecutor(1) as thread:
+            acquired = thread.submit(self.lock.acquire)
+            self.await_waiters(1)
+            self.ask_server("/break", {"reason": "it hangs"})
+            self.assertTrue(acquired.result())
+            self.assertRaisesRegex(locker.LostError, "it hangs", self.lock.release)
+            self.assertFalse(self.is_free())
+            thread.submit(self.lock.release).result()
+
+    def test_a_loss_is_logged_and_ends_no_other_hold(self) -> None:
+        with self.client.lock(self.name + "/other", ttl=LONG) as other:
+            self.lock.acquire()
+            self.ask_server("/break", {"reason": "it hangs"})
+            with self.assertLogs("locker", "WARNING") as logs:
+                self.assertRaises(locker.LostError, self.lock.release)
+            self.assertIn("it hangs", logs.output[0])
+            other.check()
+
+    def test_close_ends_waits_and_holds(self) -> None:
+        self.lock.acquire()
+        with ThreadPoolExecutor() as threads:
+            waiting = threads.submit(self.client.lock(self.name, None, LONG).acquire)
+            self.await_waiters(1)
+            self.client.close()
+            self.assertRaisesRegex(locker.LockerError, "closed", waiting.result)
+        self.assertTrue(self.is_free())
+        self.assertTrue(self.lock.hold.lost.is_set())
+        self.assertRaisesRegex(locker.LockerError, "closed", self.lock.acquire)
+
+    def test_clients_that_are_never_closed_leave_few_connections(self) -> None:
+        def descriptors() -> int:
+            return len(list(Path("/dev/fd").iterdir()))
+
+        before, threads = descriptors(), threading.active_count()
+        for _ in range(100):
+            with locker.Client(URLS.split(",")[0], failover_timeout=PATIENCE).lock(self.name, PATIENCE, LONG):
+                pass
+        until(lambda: descriptors() < before + 80)
+        self.assertLessEqual(threading.active_count(), threads + 1)
+
+    def test_a_wrong_argument_is_named(self) -> None:
+        wrong: list[dict[str, Any]] = [{"name": 42}, {"name": None}, {"wait": "1"}, {"ttl": None}, {"purpose": 1}]
+        for arguments in wrong:
+            with self.assertRaisesRegex(TypeError, next(iter(arguments))):
+                self.client.lock(**{"name": "a", **arguments})
+        self.assertRaisesRegex(ValueError, "wait", self.client.lock, "a", float("nan"))
+        self.assertRaisesRegex(TypeError, "tls", locker.Client, "https://127.0.0.1", tls=True)
+        self.assertRaisesRegex(ValueError, "PEM file", locker.Client, "https://127.0.0.1", tls=Path(__file__))
+        self.assertRaisesRegex(ValueError, "https", locker.Client, URLS, tls=ssl.create_default_context())

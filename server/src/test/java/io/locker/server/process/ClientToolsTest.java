@@ -1,0 +1,63 @@
+package io.locker.server.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.server.process.ClientInstallation.Interpreters;
+import io.locker.server.process.ClientProgram.Language;
+import io.locker.server.remote.TestCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the packages for Python and Node with the tools that developers use on them. */
+@Timeout(300)
+@Tag("ci")
+final class ClientToolsTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    void anEditableInstallationLoadsTheSources() {
+        ClientInstallation installation = new ClientInstallation(directory, Interpreters.ofSystem());
+        installation.pip("--target", ".", "--editable", ClientInstallation.CHECKOUT + "/clients/python");
+
+        String program = "import site; site.addsitedir('.'); import locker; print(locker.__file__)";
+        assertThat(installation
+                        .command(Language.PYTHON, List.of("-c", program))
+                        .run()
+                        .requireSuccess())
+                .contains("clients/python/src/locker/__init__.py");
+    }
+
+    @Test
+    @Tag("slow")
+    void jestLoadsThePackageAtItsDefaults(@TempDir Path data) throws IOException {
+        String jest = ClientInstallation.provisionedProgram("jest", "node_modules/.bin/jest");
+        ClientInstallation installation = new ClientInstallation(directory, Interpreters.ofSystem());
+        installation.installAsTheNodeReadmeSays();
+        Files.writeString(directory.resolve("lock.test.js"), """
+                const { BusyError, Client } = require('locker-client');
+
+                test('a held lock is busy', async () => {
+                    const client = new Client(process.env.LOCKER_URLS);
+                    const hold = await client.acquire('jest');
+                    await expect(client.acquire('jest', { waitMillis: 0 })).rejects.toBeInstanceOf(BusyError);
+                    await hold[Symbol.asyncDispose]();
+                }, 60_000);
+                """);
+
+        try (TestCluster cluster = TestCluster.start(data, 1)) {
+            String output = installation
+                    .command(Language.NODE, List.of(jest, "--cacheDirectory", "cache"))
+                    .environment("LOCKER_URLS", "http://" + cluster.address(0).http())
+                    .run()
+                    .requireSuccess();
+            assertThat(output).contains("1 passed").doesNotContain("did not exit");
+        }
+    }
+}

@@ -1,0 +1,15 @@
+package io.locker.server.process;
+
+import io.locker.server.OneAtATime;
+import io.locker.server.process.ClientInstallation.Interpreters;
+import org.junit.jupiter.api.Tag;
+
+/** Runs the clients' scenarios on the newest Python and Node that the packages support. */
+@OneAtATime
+@Tag("slow")
+final class NewestInterpretersTest extends ClientPackagesTest {
+    @Override
+    Interpreters interpreters() {
+        return Interpreters.provisioned("python315", "node26");
+    }
+}
