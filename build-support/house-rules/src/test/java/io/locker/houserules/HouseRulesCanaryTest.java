@@ -120,7 +120,7 @@ class HouseRulesCanaryTest {
                         "the track record names its tests",
                         "docs/contribute/track-record.md",
                         "| A1 | Two holders | here | NoContract |\n",
-                        "track-record.md:1: A1 names classes without such a test: [NoContract]"),
+                        "track-record.md:1: A1 has no test, and does not say why"),
                 arguments(
                         "every build tests the track record",
                         "ATest.java",

@@ -1,9 +1,10 @@
 package io.locker.houserules;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,7 +13,10 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The track record and the tests name the same faults: what a page claims to be tested is. */
+/**
+ * The track record and the tests name the same faults. The page describes each fault, and the annotations of the tests
+ * generate its last column.
+ */
 final class TrackRecordRules {
 
     private static final Pattern LEFT_OUT = Pattern.compile("@Tag\\(\"(ci|slow)\"\\)");
@@ -21,34 +25,60 @@ final class TrackRecordRules {
     private static final String END_OF_NESTED = "\n    }";
     private static final Pattern ANNOTATION = Pattern.compile("@DetectsKnownFault\\(([^)]*)\\)");
     private static final Pattern ID = Pattern.compile("\"([A-Z]\\d+)\"");
-    private static final Pattern ROW = Pattern.compile("\\| ([A-Z]\\d+) \\|.*\\| ([^|]*) \\|");
+    private static final Pattern ROW = Pattern.compile("(\\| ([A-Z]\\d+(?:, [A-Z]\\d+)*) \\|.*\\| )([^|]*) \\|");
+    private static final String UNTESTED = "not ";
 
     private TrackRecordRules() {}
 
-    /** Each row names classes that have a test for it, or says why there is none; each annotation has its row. */
+    /** Each row has the tests that carry its ids, or says why there is none. {@code -Ddocs.update} writes the column. */
     static List<String> namesItsTests(Repository repository) {
         Path record = repository.root().resolve("docs/contribute/track-record.md");
         if (!Files.exists(record)) {
             return List.of();
         }
-        Map<String, Set<String>> tests = tests(repository);
+        Map<String, Set<String>> withoutRow = tests(repository);
         List<String> breaches = new ArrayList<>();
-        Map<String, Integer> rows = new LinkedHashMap<>();
-        List<String> lines = Repository.lines(record);
+        List<String> lines = new ArrayList<>(Repository.lines(record));
+        boolean update = System.getProperty("docs.update") != null;
         for (int i = 0; i < lines.size(); i++) {
             Matcher row = ROW.matcher(lines.get(i));
-            if (row.matches()) {
-                rows.put(row.group(1), i + 1);
-                String wrong = wrong(row.group(2), tests.getOrDefault(row.group(1), Set.of()));
-                if (!wrong.isEmpty()) {
-                    breaches.add(repository.breach(record, i + 1, row.group(1) + " " + wrong));
+            if (!row.matches()) {
+                continue;
+            }
+            String tests = takeTests(withoutRow, row.group(2));
+            if (tests.isEmpty() && !row.group(3).startsWith(UNTESTED)) {
+                breaches.add(repository.breach(record, i + 1, row.group(2) + " has no test, and does not say why"));
+            } else if (!tests.isEmpty() && !tests.equals(row.group(3))) {
+                lines.set(i, row.group(1) + tests + " |");
+                if (!update) {
+                    breaches.add(repository.breach(
+                            record, i + 1, "is outdated; run HouseRulesTest with -Ddocs.update. tests=" + tests));
                 }
             }
         }
-        tests.keySet().stream()
-                .filter(id -> !rows.containsKey(id))
-                .forEach(id -> breaches.add(repository.breach(record, 1, "has no row for " + id)));
+        withoutRow.keySet().forEach(id -> breaches.add(repository.breach(record, 1, "has no row for " + id)));
+        if (update) {
+            write(record, lines);
+        }
         return breaches;
+    }
+
+    /** Removes the given ids from the map, and returns the names of their test classes. */
+    private static String takeTests(Map<String, Set<String>> tests, String ids) {
+        Set<String> classes = new TreeSet<>();
+        for (String id : ids.split(", ", -1)) {
+            classes.addAll(tests.getOrDefault(id, Set.of()));
+            tests.remove(id);
+        }
+        return String.join(", ", classes);
+    }
+
+    private static void write(Path page, List<String> lines) {
+        try {
+            Files.writeString(page, String.join("\n", lines) + "\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Each known fault has a test that is not left to CI or to {@code -Pfull}. */
@@ -83,15 +113,6 @@ final class TrackRecordRules {
                 .flatMap(annotation -> ID.matcher(annotation.group(1)).results())
                 .map(id -> id.group(1))
                 .toList();
-    }
-
-    private static String wrong(String shownBy, Set<String> classes) {
-        if (shownBy.startsWith("not ")) {
-            return classes.isEmpty() ? "" : "is said not to be tested, but is by " + classes;
-        }
-        Set<String> named = new TreeSet<>(List.of(shownBy.split(", ")));
-        named.removeAll(classes);
-        return named.isEmpty() ? "" : "names classes without such a test: " + named;
     }
 
     /** The classes that have a test for each fault. */
