@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One candidate, which queues for the lock, leads, pauses and queues again until it leaves. Each step starts the next,
  * so only one runs at a time. Only a running body has a thread.
+ *
+ * <p>If a hand-over comes back to the old leader, it stays away for a request timeout, unless only the chosen candidate
+ * had been waiting. Others may be between their release and their new claim, and older clients yield without checking.
  */
 final class LockCandidate implements Candidate {
     /** A limited wait retries even if the backend has never been reached. */

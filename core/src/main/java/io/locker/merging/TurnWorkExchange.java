@@ -24,6 +24,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One such exchange may run in the background, so that the worker need not be idle during its round trips. Requests
  * never overlap each other. Only the turn's thread calls these methods.
+ *
+ * <p>From the third round of a turn, a second thread sends the results and reads new claims. If a batch took 4 ms or
+ * more, the worker waits for that thread before it starts the next, for up to a quarter of the batch's duration. If it
+ * always waited, it would be idle during every round trip, and serving other processes less often would multiply their
+ * latency.
  */
 final class TurnWorkExchange {
     private static final Backoff BACKOFF = Backoff.ofMillis(20, 500);

@@ -7,6 +7,13 @@ import io.locker.api.FencingToken;
  * ends. To the backend, a kept grant is an ordinary hold.
  *
  * <p>Times are nanoseconds of one monotonic clock. Not safe for use by several threads.
+ *
+ * <p>When the client has used all 1,024 tokens of a revision, it releases and reacquires the lock in one request. It
+ * fetches no revision in advance, because {@code ClaimThenVerify} and programs rely on a token having the revision that
+ * {@code inspect()} shows.
+ *
+ * <p>Keeping lasts at most a second. That bounds the delay after a lost wake-up. It also frees the lock now and then
+ * for older clients, which cannot recall it.
  */
 public final class KeptGrant {
 

@@ -12,6 +12,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>A backend adds a release before it sends it. Each heartbeat checks for the claims of all pending releases, in a
  * transaction whose commit waits for the disk. A claim that it does not find is gone permanently. Safe for use by
  * several threads; no method blocks.
+ *
+ * <p>A session remembers about 2,000 such releases; further ones would wait for the disk. So on PostgreSQL, a client
+ * that releases many names sends an extra heartbeat in the background after each 500.
  */
 public final class UnflushedReleases {
     /** Bounds the work of one heartbeat. */

@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
  * Proves that sessions have ended. An empty read is no proof, because a replica may not have the session yet. The proof
  * is a <i>tombstone</i>: a value without a time to live, written to the session's key on the condition that the key is
  * absent. Ids are never reused, so even a stale read of a tombstone is a proof. This class is thread-safe.
+ *
+ * <p>The heartbeat of a client of version 5 or earlier can overwrite a tombstone. So the client that wrote the
+ * tombstone also deletes the value that has replaced it. The owner's lease has normally ended by then, and it ignores
+ * the response.
  */
 final class SessionEnds {
     private static final ValueHeader TOMBSTONE = new ValueHeader(0, 0);

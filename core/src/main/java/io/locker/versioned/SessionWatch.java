@@ -21,6 +21,14 @@ import org.jspecify.annotations.Nullable;
  * of its key for a whole time to live, or if the server's clock has passed the time in its value. It is dead only once
  * its key is deleted, which fails if a heartbeat arrives first, or once {@link SessionEnds} has proved its end. This
  * class is thread-safe.
+ *
+ * <p>Two rules keep a jump of the server's clock as harmless as on a server that decides expiry itself. The observer
+ * uses a time from no earlier than its read of the session, and a heartbeat whose response shows a jump is repeated at
+ * once.
+ *
+ * <p>A waiter reads a live session again after half a lease, or when it can have expired. Otherwise those reads would
+ * be most of its requests. A session that was closed without releasing its claims can therefore block others for that
+ * long.
  */
 final class SessionWatch {
     private static final int MAX_WATCHED = 10_000;

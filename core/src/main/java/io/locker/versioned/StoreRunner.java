@@ -30,6 +30,13 @@ import java.util.function.Function;
  * if it certainly changed nothing, and otherwise as {@link OutcomeUnknownException}. The runner never repeats a write
  * with an unknown outcome. It attempts such a read three times, and repeats a request after a {@linkplain Attempt#retry
  * routine failure} while time remains. Any other exception reaches the caller unchanged.
+ *
+ * <p>A write counts as sent unless the store says otherwise. One atomic state decides between sending and giving up, so
+ * a write that was reported as unsent is never sent.
+ *
+ * <p>The thread of a request that hangs is not interrupted, because that closes the files of an embedded database.
+ *
+ * <p>The store says which errors are routine. Repeating every failure would delay the report of a server that is down.
  */
 public final class StoreRunner implements AutoCloseable {
     private static final int READ_ATTEMPTS = 3;

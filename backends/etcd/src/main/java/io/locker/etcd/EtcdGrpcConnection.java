@@ -16,6 +16,8 @@ import java.util.function.Consumer;
 /**
  * A connection over gRPC. A connection that has failed is replaced instead of reconnected, so gRPC's back-off delays
  * nothing, and renewed certificates take effect.
+ *
+ * <p>A request is sent only on an established connection, so a failure to connect has changed nothing.
  */
 final class EtcdGrpcConnection implements EtcdConnection {
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);

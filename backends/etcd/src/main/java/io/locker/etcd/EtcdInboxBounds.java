@@ -18,6 +18,9 @@ import java.util.function.Function;
  * <p>An <em>ordered</em> id begins with a revision. etcd accepts its post only while the lock has a document that is
  * less than {@link #WINDOW} revisions newer. The revision of a document only rises, so a record gives a lower bound for
  * all ordered ids that exist or can still be posted. All other ids sort before the ordered ones, and are never skipped.
+ *
+ * <p>Once a minute, a client reads all keys of a busy lock, because a restore that it has not noticed may have put
+ * requests before the bound.
  */
 final class EtcdInboxBounds {
     static final String ORDERED = "~";

@@ -15,6 +15,8 @@ import java.util.List;
  * break that promise (etcd#20418), and a live session would look dead. Such a read has a lower revision than the client
  * has already seen, but so has a correct one after a loss of data. A transaction that could write tells them apart,
  * because etcd orders it in the Raft log.
+ *
+ * <p>Sending every read that way would put each poll on the members' disks.
  */
 final class EtcdStaleReads {
 

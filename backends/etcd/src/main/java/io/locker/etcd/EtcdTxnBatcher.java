@@ -16,6 +16,9 @@ import java.util.Set;
 /**
  * Commits transactions. Those that threads submit while a request is in flight share the next request, each nested with
  * its own compares and its own result.
+ *
+ * <p>Only a full batch is sent while another is in flight, because more requests would make each smaller. Busy callers
+ * mostly travel in one batch anyway.
  */
 final class EtcdTxnBatcher implements GroupCommit.Sender<EtcdTxnBatcher.Txn, EtcdTxnBatcher.Commit> {
     /**

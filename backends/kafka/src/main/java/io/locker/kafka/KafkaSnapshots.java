@@ -38,6 +38,12 @@ import org.jspecify.annotations.Nullable;
  * than the newest.
  *
  * <p>Kafka can lose the last entries of the log but keep a snapshot of them. Such a snapshot is ignored.
+ *
+ * <p>Of the snapshots older than {@code keep}, the one that covers the most entries stays, which need not be the last
+ * one written.
+ *
+ * <p>A reader of snapshots asks the broker to answer each fetch at once, even without data. Otherwise its next seek
+ * would queue behind the open fetch.
  */
 final class KafkaSnapshots {
     private static final System.Logger LOG = System.getLogger(KafkaSnapshots.class.getName());

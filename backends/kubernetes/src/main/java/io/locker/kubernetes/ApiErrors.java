@@ -12,7 +12,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Translates the failures of a client's requests. This class is thread-safe. */
+/**
+ * Translates the failures of a client's requests. This class is thread-safe.
+ *
+ * <p>Only the API server's own 404 means that a key is absent. A gateway without a route sends the same status.
+ */
 final class ApiErrors {
     /**
      * An API server that starts denies everything until it has loaded the Roles. So the denial of a verb that has

@@ -20,6 +20,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps what a credential plugin has returned, and decides when it runs again. One run at a time serves all callers.
  * Expiry is judged by the API server's clock. This class is thread-safe, and never waits while it holds its monitor.
+ *
+ * <p>A plugin gets no input, and renews ahead of the expiry. Otherwise it could keep a heartbeat waiting while a lease
+ * runs out.
+ *
+ * <p>If the judgement of the expiry is wrong, a 401 runs the plugin.
  */
 final class CredentialPlugin implements AutoCloseable {
     /** The plugin runs in the background this long before the expiry, so that no heartbeat waits for it. */

@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>When a watch ends for any reason, including the status 410, the next one starts afresh and reports a gap. So the
  * feed needs no history on the server.
+ *
+ * <p>Each session watches only its own label, so a client hears nothing of other locks.
+ *
+ * <p>A watch lasts two minutes, which bounds the time for which a silently dropped one goes unnoticed.
  */
 final class LeaseFeed implements ChangeFeed {
     /** The server ends each watch after this time, which also reveals a connection that has died silently. */

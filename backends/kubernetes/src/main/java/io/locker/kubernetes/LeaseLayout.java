@@ -22,6 +22,15 @@ import java.util.stream.Collectors;
  * <p>A key is too long for a name, so a Lease is named by its hash, and has key and value in annotations. A version is
  * the Lease's UID and resource version. With the resource version alone, an update would recreate a deleted Lease.
  *
+ * <p>The resource version is not the lock's revision. Kubernetes promises no bound for it, and a revision must be less
+ * than 2^53.
+ *
+ * <p>The {@code spec} is empty. The server does not expire Leases, and other programs should not take Locker's for an
+ * election.
+ *
+ * <p>A label repeats the hash of the name. A field selector matches one name, but a label selector matches a set. A
+ * Lease that such a list lacks is read by name, because earlier releases do not write the label.
+ *
  * @param namespace the namespace of the Leases
  * @param prefix what their names begin with
  */

@@ -28,6 +28,10 @@ import org.bson.BsonValue;
  *
  * <p>A new subscriber needs a new stream. The driver cannot abort a request for events, so the old stream ends when its
  * request returns, and the new one runs beside it until then.
+ *
+ * <p>A write replaces the whole document, because the event of an update omits a list of subscribers that has not
+ * changed. A client has one change stream for all its sessions: each stream holds a connection, and makes the server
+ * scan the oplog.
  */
 final class MongoChangeFeed implements ChangeFeed, AutoCloseable {
     /** The maximum number of open streams: the current one, and one that is ending. */

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends commands to the primary. The driver passes a command on as it is: it adds none of the client's concerns, and
  * does not retry it. This class is thread-safe.
+ *
+ * <p>A client that knows no primary first sends a {@code ping}. The driver reports a timeout alike before and after it
+ * has sent a command. Without the {@code ping}, each write during an outage would have an unknown outcome.
  */
 final class MongoConnection implements AutoCloseable {
     private static final int REQUEST_THREADS = 6;

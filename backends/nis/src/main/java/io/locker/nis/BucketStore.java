@@ -14,6 +14,9 @@ import java.util.function.Function;
  *
  * <p>A write takes effect when the map shows it, and the writer waits for that. Until then nobody can write the account
  * again, because nobody can derive its new password. So a read is one look-up, and misses no write that has returned.
+ *
+ * <p>Polling therefore causes no rebuilds. If the map stalls, the writer rewrites the header account to start another
+ * build.
  */
 final class BucketStore implements AutoCloseable {
     private static final long SHORTEST_POLL = 4_000_000L;

@@ -15,6 +15,8 @@ import java.util.zip.CRC32;
 /**
  * The accounts in which {@code nis:} keeps its locks and sessions. A NIS client cannot create an account, so an
  * administrator adds a fixed set once, and names are hashed to it.
+ *
+ * <p>Sessions have separate accounts, so locks cannot crowd out heartbeats.
  */
 public final class NisAccounts {
     /** The account that names the format and the secret. Its content never changes. */

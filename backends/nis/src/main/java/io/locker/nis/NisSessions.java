@@ -19,6 +19,9 @@ import java.util.function.Function;
  * Sessions as items of buckets. Each write of a bucket also removes the sessions there that this client has watched
  * expire. A heartbeat that came meanwhile makes that write fail, whether the map shows it yet or not. Opening a session
  * also removes those that have expired by their {@linkplain SessionStamps stamps}.
+ *
+ * <p>Only a write declares a session dead. A read could miss a heartbeat that the map does not show yet, whereas the
+ * write fails in that case.
  */
 final class NisSessions implements StoreSessions {
     private final BucketStore buckets;

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An instance is one search, which can resume after a timeout. A search that restarted each time would never finish
  * on a slow link. Not thread-safe.
+ *
+ * <p>A snapshot is due after 10,000 entries, but a long entry counts as several, because 10,000 of the largest size
+ * would take 2 GB.
  */
 final class RabbitSnapshots {
     /** The maximum number of characters in a part. */

@@ -20,6 +20,10 @@ import org.apache.zookeeper.ZooKeeper;
 /**
  * Reads the znodes of locks, and remembers the latest of each, so that a write needs no read before it. What is
  * remembered is only a guess: ZooKeeper checks it in the write.
+ *
+ * <p>A write precedes each read, because {@code sync} does not ask a majority, and so does not prove that the server is
+ * up to date. A woken client needs no such write, because the server that woke it has applied the swap. Wake-ups come
+ * from a persistent watch, whose events cannot carry the record.
  */
 final class LockZnodeReader {
     private static final int REMEMBERED = 4_096;

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives one client its servers in the order of a rotation that outlives it, so that its replacement does not start with
  * the server that just failed. Also shortens the client's wait for a silent server.
+ *
+ * <p>It overstates the number of servers at first, so that the client leaves a silent server sooner.
  */
 final class QuickRetryHostProvider implements HostProvider {
     /** A server that is just starting may leave a handshake unanswered, which must not cost the whole session. */

@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Nothing of Locker's depends on a ZooKeeper session, so this class replaces a client that is disconnected or
  * silent. Left alone, that client would notice silence only after two thirds of its session timeout, and a server that
  * has lost data would reject it forever.
+ *
+ * <p>A frozen leader stops grants for ZooKeeper's {@code syncLimit}, because only the followers can replace it. The
+ * client's handshake with the frozen server and its pauses between servers add a few seconds.
  */
 final class ZooKeeperConnection implements AutoCloseable {
     static final int READS_PER_REQUEST = 200;

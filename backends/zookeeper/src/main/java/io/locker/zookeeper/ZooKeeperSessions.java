@@ -31,6 +31,12 @@ import org.apache.zookeeper.data.Stat;
  * <p>ZooKeeper's own session cannot be the lease: servers bound its timeout, and the client renews it whether or not
  * Locker does. So a session is over when its znode has not been written for a lease, and the client that finds this
  * deletes it. The znode is persistent, so it survives the replacement of the connection.
+ *
+ * <p>Expiry follows the {@code mtime} of heartbeats. If a client had to watch them for a lease by its own clock, a
+ * short {@code locker run --no-wait} would have to stay that long to find a holder dead.
+ *
+ * <p>A client never uses a znode that it may not have created. If the request that creates a session gets no response,
+ * the client deletes that znode and takes a new id.
  */
 final class ZooKeeperSessions implements StoreSessions {
     private static final Pattern DATA = Pattern.compile("([0-9]{1,15}) .*", Pattern.DOTALL);

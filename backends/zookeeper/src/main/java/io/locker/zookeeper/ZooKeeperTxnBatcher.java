@@ -27,6 +27,9 @@ import org.apache.zookeeper.proto.SetDataRequest;
  *
  * <p>A multi cannot both write and read. But ZooKeeper handles the requests of a session in order, so reads that are
  * sent right after a transaction see it, and cost no further round trip.
+ *
+ * <p>If one write conflicts, each is resent alone. Up to four requests are in flight, so a write need not wait for the
+ * one ahead. Writes first gather for half a millisecond, or single writes would take all four places.
  */
 final class ZooKeeperTxnBatcher {
     /** An operation without its path and data: header, version, ACL. */

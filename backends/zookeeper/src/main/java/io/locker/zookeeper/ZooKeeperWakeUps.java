@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * <p>After a swap, the session fetches the record from its server, which has applied that swap. This takes no write,
  * and so no flush. Requests that the session has not seen take a second read, for which the grant does not wait. A post
  * also sets the data of the znode in between, which tells the session that there is no new record.
+ *
+ * <p>A release waits for that second read, or it could need a second swap to grant a posted claim. The name of a
+ * wake-up's znode could carry the document, but that needs ZooKeeper 3.9 and more writes.
  */
 final class ZooKeeperWakeUps {
     /** The part of a transaction that wake-ups may fill. Sessions beyond it find the change when they poll. */

@@ -29,6 +29,11 @@ import org.jspecify.annotations.Nullable;
  * write that blocks or fails concerns only its own caller. A caller that is short of time takes no other write along.
  * An interrupt ends no call, and stays pending. After an unknown outcome, nothing is sent again.
  *
+ * <p>Batches overlap only while one takes less than three times as long as the client's fastest request. Otherwise a
+ * processor or the disk is the limit, and smaller batches would add to its work.
+ *
+ * <p>A virtual thread lets one of a few platform threads send its batch, because an interrupt would close its socket.
+ *
  * @param <W> a write
  * @param <R> its result
  */

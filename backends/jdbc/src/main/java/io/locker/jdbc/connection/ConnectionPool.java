@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A discarded connection counts against the limit until the server has ended it. The pool finds that out through a
  * new connection, so it can briefly exceed the limit by one for requests and one for heartbeats.
+ *
+ * <p>An idle connection is validated because a write on a closed one would have an unknown outcome.
  */
 public final class ConnectionPool implements ConnectionSource {
     /** After this time an idle connection is closed, unless it is the last one. */

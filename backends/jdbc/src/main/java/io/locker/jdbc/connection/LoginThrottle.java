@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A caller waits for the next attempt and shares its failure. It gets an older failure only if its deadline comes
  * first, so a corrected password or a restarted server fails no further call.
+ *
+ * <p>The pause cannot end early, because a {@code DataSource} does not reveal its password, and the client cannot see
+ * that it has been corrected.
  */
 final class LoginThrottle {
     private static final Backoff SPACING = Backoff.ofMillis(25, 1_000);

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>From the first error about a missing table, the client only reads the catalog. It continues when the tables are
  * complete, and installs them itself when the catalog has stopped changing. Thread-safe.
+ *
+ * <p>A new client cannot wait in this way, because it cannot tell a restore from its first use.
  */
 public final class SchemaRepair {
     /** How long the catalog must stay unchanged before a client concludes that no restore is running. */

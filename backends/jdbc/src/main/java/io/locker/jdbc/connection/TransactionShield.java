@@ -14,6 +14,8 @@ import java.util.stream.Stream;
  * Keeps the connections of the application's pool out of the caller's JTA transaction. Such a pool looks at the
  * transaction of each thread that borrows or merely uses a connection, and then enlists the connection or refuses the
  * call. No API turns that off, so the work moves to a thread that has no transaction.
+ *
+ * <p>Suspending the caller's transaction instead would need the transaction manager.
  */
 public final class TransactionShield {
     /** The threads of this module run no code of the application, and so are in no transaction. */

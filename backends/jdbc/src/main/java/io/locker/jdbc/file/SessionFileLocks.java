@@ -19,6 +19,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * when the process ends for any reason.
  *
  * <p>Thread-safe. No call waits for another process.
+ *
+ * <p>A probe takes a shared lock, because an exclusive one would make a dead session look alive to a second probe.
  */
 final class SessionFileLocks {
 

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It changes nothing if the revision or the inbox is not as expected. {@link FileRecordStore} then reads their
  * actual state, and decides whether the swap can still be applied.
+ *
+ * <p>One statement replaces five, because each statement costs a tenth as much as a flush to disk.
  */
 final class SingleStatementSwap {
     private static final String NO_REQUEST = "not exists (select 1 from locker_inbox where name = ?1)";

@@ -5,6 +5,10 @@ import java.util.StringJoiner;
 /**
  * Writes out the lists of keys with which the procedure {@code swap_batch} serves a group of swaps in one statement. A
  * list in a procedure has a fixed length, so a smaller group repeats its last key.
+ *
+ * <p>A statement costs MySQL far more than a row, above all with a subquery. A join with a derived table would slow
+ * down small batches, and {@code JSON_TABLE} is reported to crash MySQL (Pomelo.EntityFrameworkCore.MySql, pull request
+ * 1791).
  */
 final class BatchKeyLists {
     /** The server evaluates each item of a list, so longer lists would slow down small batches. */

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * MySQL and MariaDB with either vendor's driver. It names driver classes as text, because both are optional. A
  * connection's marker is the name of a user-level lock that it holds until it ends.
+ *
+ * <p>Waits for table locks end by {@code lock_wait_timeout}, which is set in the session because installed procedures
+ * never change.
  */
 final class MysqlDialect implements Dialect {
     private static final System.Logger LOG = System.getLogger(MysqlDialect.class.getName());

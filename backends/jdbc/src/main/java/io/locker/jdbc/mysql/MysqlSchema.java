@@ -31,7 +31,12 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Names, installs and checks the tables and procedures of one prefix. */
+/**
+ * Names, installs and checks the tables and procedures of one prefix.
+ *
+ * <p>Marker rows keep writers out of a restore. A dump creates a table before it locks it, and a client cannot notice
+ * that in time. Reading the table's age in each request would need the catalog, so only a missing marker causes that.
+ */
 final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
     private static final System.Logger LOG = System.getLogger(MysqlSchema.class.getName());
     private static final int VERSION = 1;

@@ -14,7 +14,12 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Sessions as rows that expire by the server's clock. */
+/**
+ * Sessions as rows that expire by the server's clock.
+ *
+ * <p>Holds do not survive a dump that locks the tables. A holder cannot renew its lease meanwhile, and any client may
+ * take the lock as soon as the tables are free.
+ */
 final class MysqlSessionStore implements StoreSessions {
     private static final System.Logger LOG = System.getLogger(MysqlSessionStore.class.getName());
     private static final long SWEEP_NANOS = TimeUnit.SECONDS.toNanos(10);

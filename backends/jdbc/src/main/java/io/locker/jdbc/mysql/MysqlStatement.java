@@ -14,7 +14,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** One statement with its values. Text travels as UTF-8 bytes, so the connection's character set does not matter. */
+/**
+ * One statement with its values. Text travels as UTF-8 bytes, so the connection's character set does not matter.
+ *
+ * <p>A replayed call fails at the server. MariaDB's driver takes the transaction inside a procedure for one that it may
+ * replay. Refusing {@code transactionReplay} would stop programs whose pool needs it.
+ */
 final class MysqlStatement {
 
     /** Reads the current row of a result. */

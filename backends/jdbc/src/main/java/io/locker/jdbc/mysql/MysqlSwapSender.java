@@ -22,6 +22,14 @@ import java.util.StringJoiner;
 /**
  * Sends swaps. Those that concern no other client share transactions, or take a short form, if the database has the
  * procedures of optional.sql.
+ *
+ * <p>Every release waits for the disk, because a session cannot relax its own durability.
+ *
+ * <p>Every write locks its stripe, also a removal. The installed {@code locker_swap} compares under that lock and then
+ * writes without a condition, so a plain {@code DELETE} could undo a grant of another client.
+ *
+ * <p>A batch skips locked stripes instead of waiting for them in order. A waiting batch would hold its other stripes,
+ * so one blocked lock would block many. It leaves out swaps that wake sessions, whose rows it could not lock in order.
  */
 final class MysqlSwapSender implements GroupCommit.Sender<SwapRequest, SwapResult> {
     /** A batch keeps its stripes locked until it commits, and there are only 256. */

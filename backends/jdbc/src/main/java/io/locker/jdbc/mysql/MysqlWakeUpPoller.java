@@ -19,6 +19,9 @@ import java.util.function.Consumer;
  * <p>A client without a claim does not poll. One that only holds or keeps locks polls ten times a second. One that
  * waits polls fifty times a second, and more often just after a change. If it can, it leaves those frequent polls to
  * the server, which saves their round trips.
+ *
+ * <p>Polling at the server works behind a holder of any release. Waiting for a {@code GET_LOCK} of the previous holder
+ * would need no polls, but would keep a connection for each claim, and another for each wait.
  */
 final class MysqlWakeUpPoller extends WakeUpPoller {
     private static final long WAITER_PAUSE = TimeUnit.MILLISECONDS.toNanos(20);

@@ -9,7 +9,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The server variables that decide whether Locker can use a server. */
+/**
+ * The server variables that decide whether Locker can use a server.
+ *
+ * <p>Galera is refused. Its nodes do not share row locks, and serve stale reads by default.
+ */
 final class ServerSettings {
     static final MysqlStatement QUERY = MysqlStatement.of(MysqlSafeguards.VARIABLES);
 

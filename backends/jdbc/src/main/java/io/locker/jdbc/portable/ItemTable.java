@@ -32,6 +32,9 @@ import java.util.Set;
  * Creates and inspects the backend's only table. All columns are binary, so no character set changes a value, and no
  * collation changes the order of keys.
  *
+ * <p>Collations reorder letters, as Danish does with {@code aa}, and Oracle takes its order from the client's locale.
+ * SQL Server's driver would also send text as {@code nvarchar}, which can keep a query from using the index.
+ *
  * @param inAttempt whether the caller is one of the runner's threads, which must not wait for another
  */
 record ItemTable(SqlRequests requests, Database database, StoreName store, Duration timeout, boolean inAttempt)

@@ -17,7 +17,15 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Runs statements on the client's connections, and classifies their errors for the runner. Thread-safe. */
+/**
+ * Runs statements on the client's connections, and classifies their errors for the runner. Thread-safe.
+ *
+ * <p>The driver runs on Locker's threads. H2, HSQLDB and Derby have no working network timeout, an interrupt closes the
+ * files of an embedded database, and a pool may enlist a connection in the caller's transaction.
+ *
+ * <p>Errors are classified by state and code together, without knowing the product, which a failed login does not
+ * reveal. An unknown error of a write is an unknown outcome.
+ */
 final class SqlRequests {
     /** Two more than heartbeats need, because one can be stuck on a dead connection. */
     private static final int MAX_HEARTBEATS = 3;

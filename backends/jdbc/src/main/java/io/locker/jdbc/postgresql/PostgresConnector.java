@@ -27,6 +27,9 @@ import org.postgresql.PGProperty;
 /**
  * Opens connections, and gives the driver one host at a time. With all hosts at once, the driver would let a silent one
  * use up the time of the others, and would look in {@code ~/.pgpass} for one line that names them all.
+ *
+ * <p>Prepared statements save a third of a request's time, but break behind PgBouncer before 1.21. The client turns
+ * them off when it detects a pooler.
  */
 final class PostgresConnector implements ConnectionOpener {
     private final PostgresAddress address;

@@ -23,7 +23,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
-/** The sessions of a PostgreSQL backend, as rows that expire by the server's clock. */
+/**
+ * The sessions of a PostgreSQL backend, as rows that expire by the server's clock.
+ *
+ * <p>Heartbeats need their own connection, because the driver does not pipeline.
+ */
 final class PostgresSessionStore implements StoreSessions {
     /** A quarter of what {@link UnflushedReleases} remembers, so that releases continue during the heartbeat. */
     static final int RELEASES_PER_EARLY_HEARTBEAT = 500;

@@ -12,6 +12,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>A write is invisible until the standbys have it, unless the wait is cancelled ({@code pg_cancel_backend}). It then
  * becomes visible to all, and only its writer is warned. A transaction that returns a revision new to this client
  * therefore also writes something itself, so that its commit waits until the standbys have all earlier writes.
+ *
+ * <p>Terminating a wait has the same effect as cancelling it. Locker's first release makes no such write, so no wait is
+ * ended while one of its sessions may be alive.
  */
 final class PostgresStandbyAck {
     private static final int MOST_KNOWN = 10_000;

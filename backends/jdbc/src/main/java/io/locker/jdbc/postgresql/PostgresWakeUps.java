@@ -26,6 +26,9 @@ import org.postgresql.PGNotification;
  *
  * <p>Behind a transaction pooler, notifications never arrive. The client probes for this at the start; if so, its
  * sessions have no channel and get no notifications.
+ *
+ * <p>The listener uses its own socket class, because pgjdbc otherwise waits a millisecond for further notifications.
+ * Each client has its own listener, because static state would outlive its users.
  */
 final class PostgresWakeUps {
     private static final int QUIET_MILLIS = 15_000;

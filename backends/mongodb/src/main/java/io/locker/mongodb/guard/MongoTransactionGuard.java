@@ -19,6 +19,9 @@ import org.bson.BsonDocument;
  *
  * <p>The guard keeps the greatest token of each resource in a collection of its own. These documents must not be
  * deleted while a holder may still write. This class is thread-safe.
+ *
+ * <p>The guard increments a counter beside the token, because an update that changes nothing does not conflict with a
+ * later holder's.
  */
 public final class MongoTransactionGuard {
     private static final String TOKEN = "token";

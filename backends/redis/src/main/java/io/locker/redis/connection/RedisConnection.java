@@ -12,7 +12,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** One connection, shared by many threads. A failure is permanent, and no request is ever sent twice. */
+/**
+ * One connection, shared by many threads. A failure is permanent, and no request is ever sent twice.
+ *
+ * <p>{@code PendingRedisRequest} records when a request is taken for writing. A failure before that has changed
+ * nothing; after it, the outcome is unknown. A timeout closes the connection, so nothing is sent later. No thread
+ * watches an idle connection, so a caller first asks the selector whether the server has closed it.
+ */
 public final class RedisConnection implements AutoCloseable {
     private static final long MAX_IDLE = TimeUnit.SECONDS.toNanos(30);
 

@@ -30,7 +30,11 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
-/** Opens the connections of one backend and logs them in, on the caller's thread. Thread-safe. */
+/**
+ * Opens the connections of one backend and logs them in, on the caller's thread. Thread-safe.
+ *
+ * <p>Code that may block runs on a short-lived thread: a credentials provider, and the check of a certificate.
+ */
 public final class RedisConnector implements AutoCloseable {
     /** The name under which the server lists the connections. */
     private static final String CLIENT_NAME = "locker";

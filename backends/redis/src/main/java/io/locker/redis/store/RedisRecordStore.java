@@ -27,7 +27,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes the records of locks, with one script call for each request. */
+/**
+ * Reads and writes the records of locks, with one script call for each request.
+ *
+ * <p>The scripts check that the server is the primary, because a writable replica would otherwise accept a grant or
+ * swallow a release. {@code RedisCostTest} counts their commands.
+ */
 final class RedisRecordStore {
     private static final byte[] YES = Utf8.bytes("1");
     private static final byte[] NO = Utf8.bytes("0");

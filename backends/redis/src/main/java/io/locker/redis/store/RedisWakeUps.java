@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * Receives wake-ups on a dedicated connection and thread, for as long as there are sessions.
  *
  * <p>Each session has a channel. After a reconnect, each session is told that it may have missed wake-ups.
+ *
+ * <p>The thread that reads a wake-up gives the grant to the waiting caller. It checks the connection with a
+ * subscription, because a cluster node that has lost the slot refuses a sharded one, but answers {@code PING}.
  */
 final class RedisWakeUps implements AutoCloseable {
     /** After this much silence, the client checks that the server still responds. */

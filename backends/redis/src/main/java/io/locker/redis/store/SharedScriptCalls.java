@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A call accepts further locks until the {@code RedisPipeline} writes it. So no caller waits for a timer, and calls
  * grow only while other callers are busy. All keys of a store are in one slot.
+ *
+ * <p>Always waiting for the outstanding responses would make calls larger still, but add up to a round trip with only
+ * two threads. Writing each call at once would cost the server more. Requests with {@code wait}, or on a long queue,
+ * use the general script.
  */
 final class SharedScriptCalls {
     /** Redis serves no other client during a script. */

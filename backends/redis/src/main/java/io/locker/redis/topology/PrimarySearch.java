@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A client cannot tell a slow node from a frozen one, so it does not divide its time among them. Every visit may
  * last until the deadline, and the next one starts as soon as an earlier one has ended or has taken a quarter of a
  * second. A node is visited once, however many others refer to it.
+ *
+ * <p>An equal share of the timeout for each node is too short for a slow primary, and the whole timeout for one node is
+ * lost if a stale Sentinel names a frozen server.
  */
 final class PrimarySearch {
     private static final long HEAD_START = TimeUnit.MILLISECONDS.toNanos(250);

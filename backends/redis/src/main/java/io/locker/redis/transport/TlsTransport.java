@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * TLS over another transport. The handshake is part of the first write, which sends none of the caller's bytes until
  * the engine has accepted the server.
+ *
+ * <p>TLS is an {@code SSLEngine}, which is also what Lettuce's {@code SslOptions} can provide.
  */
 public final class TlsTransport implements Transport {
     /** The content types of TLS records, one of which is a server's first byte. */

@@ -16,6 +16,9 @@ import java.util.function.IntSupplier;
  *
  * <p>A candidate waits for votes longer still, if disks are slow: it writes its own vote, and then each voter writes
  * the term and its vote. That wait delays no detection of a failed leader, so its limit is much higher.
+ *
+ * <p>For 30 s after a slow response, the timeout is three times that round trip, and at most four times the configured
+ * value.
  */
 public final class AdaptiveElectionTimeout {
     /** A leader's heartbeats follow one another, so its last confirmed one is up to two round trips old. */

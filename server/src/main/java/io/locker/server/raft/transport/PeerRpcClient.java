@@ -35,6 +35,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>SOFAJRaft connects by a ping, under the node's lock, to one node after the other. A ping to a machine that is
  * switched off takes longer than a vote may, so the candidate would give up before it had asked the living nodes.
+ *
+ * <p>TCP doubles the pause between its retransmissions, so a connection can stay silent long after a partition has
+ * healed. When a request to a peer times out, the node sends a ping. If the peer responds to nothing for four election
+ * timeouts, the node closes the connection and opens a new one.
  */
 final class PeerRpcClient extends BoltRpcClient {
     private final long maxWait;
