@@ -30,7 +30,7 @@ final class TrackRecordRules {
 
     private TrackRecordRules() {}
 
-    /** Each row has the tests that carry its ids, or says why there is none. {@code -Ddocs.update} writes the column. */
+    /** Each row names the tests with its ids, or says why it has none. {@code -Ddocs.update} writes them. */
     static List<String> namesItsTests(Repository repository) {
         Path record = repository.root().resolve("docs/contribute/track-record.md");
         if (!Files.exists(record)) {
