@@ -25,17 +25,23 @@ static List<List<String>> reportedTests(MavenSession build) {
 }
 
 /** Returns the names in -Dtest that select tests, with "Type#a+b" as two. */
-static List<String> names(MavenSession build) {
-    String list = build.userProperties.getProperty('test', '')
+static List<String> names(String list) {
     list.tokenize(',')*.trim().findAll { !it.startsWith('!') }.collectMany { name ->
         boolean hasMethods = name.contains('#') && !name.startsWith('%regex')
         hasMethods ? name.takeAfter('#').tokenize('+').collect { name.takeBefore('#') + '#' + it } : [name]
     }
 }
 
-static void requireMatches(MavenSession build) {
+/** As soon as one name has a method, Surefire leaves out each nested class that is not named itself. */
+static String withNestedClasses(String list) {
+    List<String> nested = names(list).findAll { !it.startsWith('%regex') && !it.startsWith('#') }
+            .collect { it.replaceFirst('#|$') { String end -> '$*' + end } }
+    list.contains('#') ? ([list] + nested).join(',') : list
+}
+
+static void requireMatches(MavenSession build, String list) {
     List<List<String>> tests = reportedTests(build)
-    List<String> unmatched = names(build).findAll { name ->
+    List<String> unmatched = names(list).findAll { name ->
         TestListResolver pattern = new TestListResolver(name)
         !tests.any { type, method -> pattern.shouldRun(type, method) }
     }
@@ -50,12 +56,14 @@ project.properties['surefire.failIfNoSpecifiedTests'] = 'false'
 MavenExecutionRequest request = session.request
 synchronized (request) {
     if (request.data.putIfAbsent('named-tests', true) == null) {
+        String list = session.userProperties.getProperty('test', '')
+        [session.userProperties, session.systemProperties]*.setProperty('test', withNestedClasses(list))
         ExecutionListener console = request.executionListener
         InvocationHandler handler = { Object proxy, Method method, Object[] arguments ->
             if (method.name == 'sessionEnded') {
                 MavenSession build = (arguments[0] as ExecutionEvent).session
                 if (!build.result.hasExceptions()) {
-                    requireMatches(build)
+                    requireMatches(build, list)
                 }
             }
             method.invoke(console, arguments)

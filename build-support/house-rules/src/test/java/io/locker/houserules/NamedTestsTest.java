@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Names tests in a module that has the real parent POM, and whose only test belongs to the full tier. */
+/** Names tests in a module that has the real parent POM, and whose only test is nested and belongs to the full tier. */
 @Tag("ci")
 final class NamedTestsTest {
     private static final Path ROOT = Repository.here().root();
@@ -25,9 +25,12 @@ final class NamedTestsTest {
         Files.writeString(
                 Files.createDirectories(MODULE.resolve("src/test/java")).resolve("TaggedTest.java"), """
                 class TaggedTest {
-                    @org.junit.jupiter.api.Tag("slow")
-                    @org.junit.jupiter.api.Test
-                    void works() {}
+                    @org.junit.jupiter.api.Nested
+                    class Part {
+                        @org.junit.jupiter.api.Tag("slow")
+                        @org.junit.jupiter.api.Test
+                        void works() {}
+                    }
                 }
                 """);
         Files.writeString(MODULE.resolve("pom.xml"), """
@@ -67,6 +70,6 @@ final class NamedTestsTest {
     @Test
     @Tag("slow")
     void aNameThatMatchesPasses() {
-        assertThat(maven("Tagged*").requireSuccess()).contains(ONE_HAS_RUN);
+        assertThat(maven("TaggedTest").requireSuccess()).contains(ONE_HAS_RUN);
     }
 }
