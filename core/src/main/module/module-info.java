@@ -26,6 +26,8 @@ module io.locker.core {
     exports io.locker.internal.text;
     exports io.locker.internal.tls;
     exports io.locker.jobs;
+    exports io.locker.jobs.history;
+    exports io.locker.jobs.scheduling;
     exports io.locker.memory;
     exports io.locker.merging;
     exports io.locker.protocol;

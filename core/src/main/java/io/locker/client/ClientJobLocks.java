@@ -1,11 +1,14 @@
 package io.locker.client;
 
+import io.locker.api.Hold;
 import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
-import io.locker.jobs.JobBacklog;
-import io.locker.jobs.JobClient;
+import io.locker.hold.ClientHold;
+import io.locker.hold.LeakDetectingHold;
+import io.locker.jobs.history.JobBacklog;
+import io.locker.jobs.history.JobClient;
 import io.locker.spi.Capabilities;
 import io.locker.spi.TimeSource;
 import java.util.List;
@@ -44,6 +47,13 @@ record ClientJobLocks(LockClient client, boolean recoversFromOutages, JobBacklog
         return recoversFromOutages
                 ? AcquireOptions.within(client.context().requestTimeout())
                 : AcquireOptions.defaults();
+    }
+
+    @Override
+    public void logLossOf(Hold hold, boolean logged) {
+        if (hold instanceof LeakDetectingHold owned && owned.delegate() instanceof ClientHold own) {
+            own.logLoss(logged);
+        }
     }
 
     @Override

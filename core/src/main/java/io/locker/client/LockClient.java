@@ -29,7 +29,7 @@ import io.locker.hold.HoldContext;
 import io.locker.hold.LocalDeadlockDetector;
 import io.locker.hold.LockFailureTranslator;
 import io.locker.hold.UnicodeValidation;
-import io.locker.jobs.JobBacklog;
+import io.locker.jobs.history.JobBacklog;
 import io.locker.jobs.LockJob;
 import io.locker.merging.MergePointRegistry;
 import io.locker.service.ServiceConnector;

@@ -192,6 +192,11 @@ public final class ClientHold implements Hold {
         return log;
     }
 
+    /** Says whether a loss is logged, for an owner that knows when work runs under the hold. */
+    public void logLoss(boolean logged) {
+        log.setLossLogged(logged);
+    }
+
     /** The hold as fields for a message. */
     String fields() {
         return "name=" + name().value() + " token=" + token();

@@ -25,6 +25,7 @@ final class HoldLogger {
     private volatile @Nullable AcquiringThread acquirer;
     private volatile @Nullable Loss lost;
     private volatile boolean forgotten;
+    private volatile boolean lossLogged = true;
 
     /** The thread that asked for the hold, without keeping it in memory. */
     private record AcquiringThread(long id, String name) {
@@ -46,12 +47,19 @@ final class HoldLogger {
     /** Records that the program has received the hold, and which thread requested it. */
     void takenBy(Thread thread) {
         acquirer = AcquiringThread.of(thread);
+        lossLogged = true;
         writeLoss();
     }
 
+    void setLossLogged(boolean logged) {
+        lossLogged = logged;
+    }
+
     void lost(Loss loss) {
-        lost = loss;
-        writeLoss();
+        if (lossLogged) {
+            lost = loss;
+            writeLoss();
+        }
     }
 
     private void writeLoss() {

@@ -1,5 +1,8 @@
 package io.locker.jobs;
 
+import io.locker.jobs.history.JobRecordKind;
+import io.locker.jobs.history.JobRecord;
+import io.locker.jobs.history.JobClient;
 import io.locker.api.Hold;
 import io.locker.api.LockInfo.AttachedValue;
 import io.locker.api.LockName;
@@ -59,14 +62,14 @@ public final class IntervalCondition implements RunCondition {
 
     @Override
     public boolean claim() throws InterruptedException {
-        try (Hold hold = record.acquire()) {
+        return record.change(hold -> {
             boolean due = check(hold.attached());
             if (due) {
                 claiming = true;
                 write(hold);
             }
             return due;
-        }
+        });
     }
 
     @Override
@@ -88,9 +91,7 @@ public final class IntervalCondition implements RunCondition {
     @Override
     public void runEnded() throws InterruptedException {
         if (countsFromEnd) {
-            try (Hold hold = record.acquire()) {
-                write(hold);
-            }
+            record.update(this::write);
         }
     }
 

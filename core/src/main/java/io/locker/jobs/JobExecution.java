@@ -1,149 +1,258 @@
 package io.locker.jobs;
 
 import io.locker.api.Hold;
-import io.locker.api.LockException;
 import io.locker.api.LockLostException;
-import io.locker.internal.concurrent.Uninterruptibly;
+import io.locker.api.LockException;
+import io.locker.jobs.history.JobRun;
+import io.locker.jobs.history.JobBacklog;
+import io.locker.jobs.history.JobWrite;
+import io.locker.jobs.history.RecordedRun;
+import io.locker.jobs.history.JobHistoryStore;
+import io.locker.jobs.history.JobClient;
 import io.locker.internal.holding.LossCheck;
-import io.locker.jobs.LockJob.Work;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import io.locker.internal.concurrent.Uninterruptibly;
+import io.locker.jobs.LockJob.Work;
 
 /**
- * Runs Java code under a job's lock, and records how it ended. A failure to record does not fail the run. Not
- * thread-safe.
+ * Records a run of Java code under a job's lock. A failure to record does not fail the run.
+ *
+ * <p>The steps are: record the start, {@link #workEnded}, {@link #recordEnd}, release, and {@link #correctEnd}. The end
+ * precedes the release, because readers regard a start without a grant as dead. The caller orders the steps that write.
  */
-final class JobExecution {
+public final class JobExecution {
     private static final Logger LOG = System.getLogger("io.locker.jobs");
+
+    /** After an outage, another client has sent the end of its run within this time. */
+    private static final Duration TIME_TO_RECORD = Duration.ofSeconds(15);
 
     private final JobClient client;
     private final RecordedRun run;
     private final Hold hold;
+    private final OutageListener outages;
+    private @Nullable Ending ending;
+
+    /** The exception that the history shows for this run, or null if the end is not recorded. */
+    private @Nullable Verdict recorded;
 
     /** The failure of the last write, if a retry may succeed. */
     private @Nullable RuntimeException outage;
 
-    JobExecution(JobClient client, RecordedRun run, Hold hold) {
+    private boolean warned;
+
+    private record Ending(LossCheck check, @Nullable Throwable failure) {
+        Optional<Throwable> outcome() {
+            return check.failureOf(null, failure);
+        }
+
+        /** The message is not recorded, because it may contain data that the readers of a history must not see. */
+        Verdict verdict() {
+            return new Verdict(outcome().map(thrown -> thrown.getClass().getName()));
+        }
+    }
+
+    private record Verdict(Optional<String> exception) {}
+
+    JobExecution(JobClient client, RecordedRun run, Hold hold, OutageListener outages) {
         this.client = client;
         this.run = run;
         this.hold = hold;
+        this.outages = outages;
+    }
+
+    /** Runs work under a hold that outlasts the run. */
+    <X extends Throwable> void run(Work<X> work) throws X {
+        run(work, () -> {});
     }
 
     /** Runs the work, and then the release, which may discover that the hold was lost during the work. */
-    <X extends Throwable> void run(Work<X> work, Runnable release) throws X {
+    <X extends Throwable> void runAndRelease(Work<X> work) throws X {
+        Work<X> watched = held -> work.runAndThen(held, failure -> client.logLossOf(hold, !hold.isValid()));
+        run(watched, hold::close);
+    }
+
+    private <X extends Throwable> void run(Work<X> work, Runnable release) throws X {
         recordStart();
         Work<X> checked = held -> {
             held.check();
             work.run(held);
         };
-        complete(checked, release);
+        checked.runAndThen(hold, failure -> finish(failure, release));
+    }
+
+    /** Takes all steps that follow the work, and throws a {@link LockLostException} if a loss has hit it. */
+    public void finish(@Nullable Throwable failure, Runnable release) {
+        workEnded(failure);
+        recordEnd();
+        release.run();
+        correctEnd();
+        throwIfLost();
+    }
+
+    /** Records the start, before the work. */
+    public void recordStart() {
+        attempt(() -> run.recordStart(hold.token()).ifPresent(this::warnIfDead));
     }
 
     /**
      * Records the start of a claimed run. Takes the start back and throws if the hold is lost meanwhile, or if the
      * backend fails and the run may be postponed: work that begins in an outage would soon lose its hold.
      */
-    void start(BooleanSupplier mayPostpone) {
-        recordStart();
+    void recordStartOrWithdraw(BooleanSupplier mayPostpone) {
+        RuntimeException failure = send(() -> run.recordStart(hold.token()).ifPresent(this::warnIfDead));
         try {
             if (outage != null && mayPostpone.getAsBoolean()) {
                 throw outage;
             }
             hold.check();
         } catch (LockException e) {
+            client.backlog().outlive(hold.name(), hold.token());
             client.backlog().owe(hold.name(), run::withdrawStart);
             throw e;
         }
+        report(failure);
     }
 
-    private void recordStart() {
-        attempt(() -> run.recordStart(hold.token()).ifPresent(this::warnIfDead));
-    }
-
-    /** Runs the work and the release of a run whose start is recorded. */
-    <X extends Throwable> void complete(Work<X> work, Runnable release) throws X {
-        try {
-            work.run(hold);
-        } catch (Throwable failure) {
-            finish(failure, release);
-            throw failure;
-        }
-        finish(null, release);
+    /** Notes that the work begins at once, and returns the step that records its start. No I/O. */
+    Runnable beginUnrecorded() {
+        run.workBegins(hold.token());
+        return () -> attempt(() -> run.recordStartAfterwards().ifPresent(this::warnIfDead));
     }
 
     /** A job that runs often is in the state of a dead run too briefly for monitoring to see it. */
     private void warnIfDead(JobRun previous) {
-        if (previous.ending() == JobRun.Ending.DIED) {
-            LOG.log(
-                    Level.WARNING,
-                    "The job's previous run has died, and may not have finished its work. name=" + hold.name()
-                            + " holder=" + previous.holder() + " startedAt="
-                            + previous.timing().startedAt());
+        JobBacklog backlog = client.backlog();
+        if (previous.ending() != JobRun.Ending.DIED || backlog.hasOutlived(hold.name(), previous.token())) {
+            return;
+        }
+        if (backlog.hasFailedRecently()) {
+            backlog.later(TIME_TO_RECORD, () -> backlog.retry(hold.name(), () -> warnIfStillDead(previous), () -> {}));
+        } else {
+            warnOfDeath(previous);
         }
     }
 
-    /** The end precedes the release, because readers regard a start without a grant as dead. */
-    private void finish(@Nullable Throwable failure, Runnable release) {
+    private void warnIfStillDead(JobRun previous) {
+        new JobHistoryStore(client, hold.name())
+                .readRuns().runs().stream()
+                        .filter(each -> each.isRunOf(previous.holder(), previous.token())
+                                && each.ending() == JobRun.Ending.DIED)
+                        .forEach(this::warnOfDeath);
+    }
+
+    private void warnOfDeath(JobRun previous) {
+        LOG.log(
+                Level.WARNING,
+                "The job's previous run has died, and may not have finished its work. name=" + hold.name()
+                        + " holder=" + previous.holder() + " startedAt="
+                        + previous.timing().startedAt());
+    }
+
+    /** Notes how the work has ended. No I/O. */
+    void workEnded(@Nullable Throwable failure) {
         run.workEnded();
-        LossCheck check = LossCheck.atEndOfWork(List.of(hold));
-        Optional<String> known = check.failureOf(null, failure).map(JobExecution::className);
-        boolean recorded = attempt(end(known));
-        release.run();
-        Optional<Throwable> outcome = check.failureOf(null, failure);
-        if (!recorded || !outcome.map(JobExecution::className).equals(known)) {
-            sendOrOwe(end(outcome.map(JobExecution::className)));
+        ending = new Ending(LossCheck.atEndOfWork(List.of(hold), client.time()), failure);
+        client.backlog().outlive(hold.name(), hold.token());
+    }
+
+    /** Records the end, unless it is recorded. */
+    void recordEnd() {
+        Verdict verdict = Objects.requireNonNull(ending).verdict();
+        if (recorded == null && attempt(end(verdict))) {
+            recorded = verdict;
         }
-        if (outcome.orElse(null) instanceof LockLostException lost) {
+    }
+
+    /** Releases the lock. The client repeats a release that fails. */
+    void release() {
+        if (outage != null || client.backlog().isInOutage()) {
+            client.releaseInOutage(hold);
+        } else {
+            RuntimeException unused = send(hold::release);
+        }
+    }
+
+    /** Sees to it that the history shows the end, with any loss that the release has discovered. */
+    void correctEnd() {
+        Verdict verdict = Objects.requireNonNull(ending).verdict();
+        if (!verdict.equals(recorded) && !attempt(end(verdict)) && outage != null) {
+            client.backlog().owe(hold.name(), () -> {
+                end(verdict).send();
+                outages.recordArrived();
+            });
+        } else if (outage == null) {
+            outages.recordArrived();
+        }
+    }
+
+    /** Throws if a loss is known to have hit the work. No I/O. */
+    void throwIfLost() {
+        if (Objects.requireNonNull(ending).outcome().orElse(null) instanceof LockLostException lost) {
             throw lost;
         }
     }
 
-    /** The message is not recorded, because it may contain data that the readers of a history must not see. */
-    private static String className(Throwable failure) {
-        return failure.getClass().getName();
+    private JobWrite end(Verdict verdict) {
+        return () -> run.recordEnd(JobRun.Ending.EXITED, verdict.exception.isEmpty() ? 0 : 1, verdict.exception);
     }
 
-    private JobWrite end(Optional<String> exception) {
-        return () -> run.recordEnd(JobRun.Ending.EXITED, exception.isEmpty() ? 0 : 1, exception);
-    }
-
-    private void sendOrOwe(JobWrite write) {
-        if (!attempt(write) && outage != null) {
-            client.backlog().owe(hold.name(), write);
-        }
+    /** Returns whether the last write has failed, and a retry may succeed. */
+    boolean isInOutage() {
+        return outage != null;
     }
 
     /** Sends a write that follows the run. In an outage, the caller does not wait for yet another timeout. */
     void sendAfterRun(JobWrite write) {
-        if (outage != null) {
+        if (outage != null || client.backlog().isInOutage() || (!attempt(write) && outage != null)) {
             client.backlog().owe(hold.name(), write);
-        } else {
-            sendOrOwe(write);
         }
     }
 
-    /** Writes even if the work has left the thread interrupted, and returns whether that succeeded. */
+    /** Sends a write, reports its failure, and returns whether it has succeeded. */
     boolean attempt(JobWrite write) {
+        RuntimeException failure = send(write);
+        report(failure);
+        return failure == null;
+    }
+
+    /** Writes even if the work has left the thread interrupted, and returns the failure. */
+    private @Nullable RuntimeException send(JobWrite write) {
         outage = null;
         try {
-            return Uninterruptibly.until(client.time(), client.time().nanos(), unused -> {
+            boolean unused = Uninterruptibly.until(client.time(), client.time().nanos(), time -> {
                 write.send();
                 return true;
             });
+            return null;
         } catch (LockException | IllegalStateException failedOrClosed) {
-            outage = JobBacklog.isTransient(failedOrClosed) ? failedOrClosed : null;
-            warn(failedOrClosed);
-            return false;
+            if (JobBacklog.isTransient(failedOrClosed)) {
+                outage = failedOrClosed;
+                client.backlog().backendFailed();
+            }
+            return failedOrClosed;
         }
     }
 
+    private void report(@Nullable RuntimeException failure) {
+        if (failure != null && (outage == null || !outages.recordDelayed(failure))) {
+            warn(failure);
+        }
+    }
+
+    /** Logs the first failure of the run's writes. */
     void warn(RuntimeException failure) {
-        LOG.log(
-                Level.WARNING,
-                "Cannot record the run of a job. name=" + hold.name() + " reason=" + failure.getMessage());
+        if (!warned) {
+            warned = true;
+            LOG.log(
+                    Level.WARNING,
+                    "Cannot record the run of a job. name=" + hold.name() + " reason=" + failure.getMessage());
+        }
     }
 }

@@ -1,5 +1,16 @@
 package io.locker.jobs;
 
+import io.locker.jobs.history.Tick;
+import io.locker.jobs.history.JobRecordKind;
+import io.locker.jobs.history.RecordedRun;
+import io.locker.jobs.history.JobSchedule;
+import io.locker.jobs.history.ScheduleStore;
+import io.locker.jobs.history.JobHistoryStore;
+import io.locker.jobs.history.JobRecord;
+import io.locker.jobs.history.JobClient;
+import io.locker.jobs.history.ScheduleAnnouncer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedJob;
 import io.locker.api.DistributedLock.LockedAction;
@@ -35,6 +46,17 @@ public final class LockJob implements DistributedJob {
     public interface Work<X extends Throwable> {
         /** Does the work under the job's lock. */
         void run(Hold hold) throws X;
+
+        /** Does the work, and then a step that gets its failure, or null. An exception of that step prevails. */
+        default void runAndThen(Hold hold, Consumer<@Nullable Throwable> end) throws X {
+            try {
+                run(hold);
+            } catch (Throwable failure) {
+                end.accept(failure);
+                throw failure;
+            }
+            end.accept(null);
+        }
     }
 
     /** Creates a job. No I/O. */
@@ -66,7 +88,7 @@ public final class LockJob implements DistributedJob {
         Objects.requireNonNull(work, "work");
         requireSupport();
         try (Hold hold = client.lock(name).acquire(options)) {
-            execution(hold, Optional::empty).run(work::run, hold::close);
+            execution(hold, Optional::empty).runAndRelease(work::run);
         }
     }
 
@@ -98,7 +120,7 @@ public final class LockJob implements DistributedJob {
                 work.run(held);
                 once.recordSuccess(held, startedAt).ifPresent(execution::warn);
             };
-            execution.run(remembered, hold::close);
+            execution.runAndRelease(remembered);
             return true;
         }
     }
@@ -106,7 +128,7 @@ public final class LockJob implements DistributedJob {
     @Override
     public <X extends Exception> boolean runOnceFor(Instant tick, LockedAction<X> work) throws X, InterruptedException {
         TickCondition condition = onceFor(Objects.requireNonNull(tick, "tick"), tick);
-        return runTick(condition, new RunAttempt(this, condition, Optional::empty), work);
+        return runTick(condition, new RunAttempt(this, condition, Optional::empty, OutageListener.NONE), work);
     }
 
     @Override
@@ -121,7 +143,10 @@ public final class LockJob implements DistributedJob {
                 client,
                 new Tick(tick, Duration.between(tick, nextTick)),
                 client.time().nanos());
-        return runTick(condition, new RunAttempt(this, condition, ticks::schedule).announcing(ticks), work);
+        ScheduleAnnouncer announcer = new ScheduleAnnouncer(client, schedules, ticks, ScheduleAnnouncer.Witness.SILENT);
+        RunAttempt attempt = new RunAttempt(this, condition, ticks::schedule, OutageListener.NONE)
+                .followedBy(() -> announcer.completion(tick, false, condition.replacedClaim()));
+        return runTick(condition, attempt, work);
     }
 
     /** A program that ends after this call would never watch a dead holder for a whole lease. */
@@ -144,17 +169,18 @@ public final class LockJob implements DistributedJob {
     public <X extends Throwable> boolean runIf(
             RunCondition condition, Supplier<Optional<JobSchedule>> schedule, Work<X> work)
             throws X, InterruptedException {
-        return new RunAttempt(this, condition, schedule).run(work) == RunAttempt.Outcome.RAN;
+        return new RunAttempt(this, condition, schedule, OutageListener.NONE).run(work) == RunAttempt.Outcome.CLAIMED;
     }
 
     /** Runs and records work under a hold of the job's lock that the caller has acquired, and will release. */
     public <X extends Throwable> void runUnder(Hold hold, Supplier<Optional<JobSchedule>> schedule, Work<X> work)
             throws X {
-        execution(hold, schedule).run(work, () -> {});
+        execution(hold, schedule).run(work);
     }
 
-    JobExecution execution(Hold hold, Supplier<Optional<JobSchedule>> schedule) {
-        return new JobExecution(client, newRun(schedule), hold);
+    /** Returns the recorder of work under a hold of the job's lock. No I/O. */
+    public JobExecution execution(Hold hold, Supplier<Optional<JobSchedule>> schedule) {
+        return new JobExecution(client, newRun(schedule), hold, OutageListener.NONE);
     }
 
     /** Returns the recorder of one run. No I/O. */
@@ -181,21 +207,21 @@ public final class LockJob implements DistributedJob {
         return history;
     }
 
-    ScheduleStore schedules() {
+    public ScheduleStore schedules() {
         return schedules;
     }
 
-    JobClient client() {
+    public JobClient client() {
         return client;
     }
 
-    AcquireOptions options() {
+    public AcquireOptions options() {
         return options;
     }
 
     /** Reads the pause of this job, with one request. */
     public Optional<JobScheduleInfo.Pause> currentPause() {
-        return schedules.read().map(schedule -> schedule.pause);
+        return schedules.pause();
     }
 
     /** Returns whether the backend can keep a value with a free lock. */

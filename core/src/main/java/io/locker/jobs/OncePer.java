@@ -1,5 +1,7 @@
 package io.locker.jobs;
 
+import io.locker.jobs.history.JobRecord;
+import io.locker.jobs.history.JobClient;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.api.LockLostException;

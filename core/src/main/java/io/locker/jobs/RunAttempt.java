@@ -1,56 +1,63 @@
 package io.locker.jobs;
 
-import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.api.Waiting;
+import io.locker.api.AcquireOptions;
+import io.locker.api.LockLostException;
+import io.locker.jobs.history.JobWrite;
+import io.locker.jobs.history.JobSchedule;
+import io.locker.jobs.history.JobClient;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.Objects;
 import java.util.function.Supplier;
-
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 /**
- * One attempt to run a job if it is due, not paused and not running. It does not wait for the lock. Not thread-safe.
+ * One attempt to run a job if it is due, not paused and not running. It does not wait for the lock.
+ *
+ * <p>After {@link #claim}, the caller either {@linkplain #abandon abandons} the run, or begins it and later calls {@link
+ * #workEnded} and {@link #finish}. Each step may run on another thread, if the caller orders them.
  */
-final class RunAttempt {
-    enum Outcome {
-        RAN,
+public final class RunAttempt {
+
+    /** What the attempt to claim a run has found. */
+    public enum Outcome {
+        /** The run belongs to this attempt, which holds the job's lock. */
+        CLAIMED,
+        /** The tick has been claimed before, or the interval has not passed. */
         NOT_DUE,
+        /** The job is paused. */
         PAUSED,
+        /** The job's lock is held. */
         BUSY,
+        /** Slow requests have made it too late for the run. */
         EXPIRED
     }
 
     private final LockJob job;
+    private final JobClient client;
     private final RunCondition condition;
     private final Supplier<Optional<JobSchedule>> schedule;
+    private final OutageListener outages;
     private Optional<Supplier<JobWrite>> completion = Optional.empty();
-    private BooleanSupplier expired = () -> false;
-    private BooleanSupplier mayPostpone = () -> false;
+    private @Nullable Hold hold;
+    private @Nullable JobExecution execution;
     private boolean begun;
 
-    RunAttempt(LockJob job, RunCondition condition, Supplier<Optional<JobSchedule>> schedule) {
+    /** Creates an attempt, given what says when the job is due again. No I/O. */
+    public RunAttempt(
+            LockJob job, RunCondition condition, Supplier<Optional<JobSchedule>> schedule, OutageListener outages) {
         this.job = job;
         this.condition = condition;
         this.schedule = schedule;
+        this.outages = outages;
+        client = job.client();
     }
 
-    /** Lets the run of a tick announce the following ticks. */
-    RunAttempt announcing(Timetable timetable) {
-        if (condition instanceof TickCondition tick) {
-            completion = Optional.of(() -> job.schedules().completion(tick, timetable));
-        }
-        return this;
-    }
-
-    /** Gives the attempt up if slow requests have made it too late to claim the run. */
-    RunAttempt unless(BooleanSupplier tooLate) {
-        expired = tooLate;
-        return this;
-    }
-
-    /** Says whether a claimed run whose start cannot be recorded is left to a later attempt. */
-    RunAttempt postponingIf(BooleanSupplier allowed) {
-        mayPostpone = allowed;
+    /** Sets the write that follows the run, and returns this attempt. */
+    public RunAttempt followedBy(Supplier<JobWrite> write) {
+        completion = Optional.of(write);
         return this;
     }
 
@@ -59,7 +66,22 @@ final class RunAttempt {
         return begun;
     }
 
+    /** Takes all steps on this thread. */
     <X extends Throwable> Outcome run(LockJob.Work<X> work) throws X, InterruptedException {
+        Outcome outcome = claim(() -> false);
+        if (outcome == Outcome.CLAIMED) {
+            recordStart(() -> false);
+            work.runAndThen(begin(), failure -> {
+                workEnded(failure);
+                finish();
+                throwIfLost();
+            });
+        }
+        return outcome;
+    }
+
+    /** Takes the job's lock and claims the run. Keeps neither unless it returns {@link Outcome#CLAIMED}. */
+    public Outcome claim(BooleanSupplier hasExpired) throws InterruptedException {
         job.requireSupport();
         if (!condition.isDue()) {
             return Outcome.NOT_DUE;
@@ -68,39 +90,100 @@ final class RunAttempt {
             return Outcome.PAUSED;
         }
         AcquireOptions atOnce = job.options().waitAtMost(Duration.ZERO).waiting(Waiting.queue());
-        try (Hold hold = job.client().lock(job.name()).tryAcquire(atOnce).orElse(null)) {
-            if (hold == null) {
-                return Outcome.BUSY;
-            }
-            return expired.getAsBoolean() ? Outcome.EXPIRED : runUnder(hold, work);
+        Hold taken = client.lock(job.name()).tryAcquire(atOnce).orElse(null);
+        if (taken == null) {
+            return Outcome.BUSY;
         }
-    }
-
-    private <X extends Throwable> Outcome runUnder(Hold hold, LockJob.Work<X> work) throws X, InterruptedException {
-        JobExecution execution = job.execution(hold, schedule);
-        condition.lockAcquired(hold.token());
+        hold = taken;
+        client.logLossOf(taken, false);
+        execution = new JobExecution(client, job.newRun(schedule), taken, outages);
+        condition.lockAcquired(taken.token());
+        Outcome outcome;
         try {
-            if (!condition.claim()) {
-                return Outcome.NOT_DUE;
-            }
-            execution.start(mayPostpone);
-            begun = true;
-            condition.workBegins();
-            execution.complete(work, () -> endAndRelease(execution, hold));
-            return Outcome.RAN;
-        } finally {
-            if (begun) {
-                completion.map(Supplier::get).ifPresent(execution::sendAfterRun);
-            } else {
-                condition.abandon();
-            }
+            outcome = hasExpired.getAsBoolean() ? Outcome.EXPIRED : condition.claim() ? Outcome.CLAIMED : Outcome.NOT_DUE;
+        } catch (Throwable failure) {
+            abandon();
+            throw failure;
+        }
+        if (outcome != Outcome.CLAIMED) {
+            taken.close();
+        }
+        return outcome;
+    }
+
+    /** Gives up a run that will not begin, so that it is due again. Does not wait for the backend. */
+    public void abandon() {
+        condition.abandon();
+        client.releaseInOutage(hold());
+    }
+
+    /** Records the start of a claimed run. Abandons the run and throws if its hold is lost, or if it is postponed. */
+    public void recordStart(BooleanSupplier mayPostpone) {
+        try {
+            execution().recordStartOrWithdraw(mayPostpone);
+        } catch (Throwable failure) {
+            abandon();
+            throw failure;
         }
     }
 
-    private void endAndRelease(JobExecution execution, Hold hold) {
-        if (hold.isValid()) {
-            execution.attempt(condition::runEnded);
+    /** Begins a run whose start is recorded, and returns its hold. No I/O. */
+    public Hold begin() {
+        begun = true;
+        condition.workBegins();
+        client.logLossOf(hold(), true);
+        return hold();
+    }
+
+    /** Begins a run at once, and returns the step that records its start, which must precede the end. No I/O. */
+    public Runnable beginUnrecorded() {
+        Hold unused = begin();
+        return execution().beginUnrecorded();
+    }
+
+    /** Returns the hold of a claimed run. */
+    public Hold hold() {
+        return Objects.requireNonNull(hold);
+    }
+
+    private JobExecution execution() {
+        return Objects.requireNonNull(execution);
+    }
+
+    /** Notes how the work has ended. No I/O. */
+    public void workEnded(@Nullable Throwable failure) {
+        execution().workEnded(failure);
+        client.logLossOf(hold(), !hold().isValid());
+    }
+
+    /** Returns whether the last write of this run, or of another job, has failed, and a retry may succeed. */
+    public boolean isInOutage() {
+        return execution().isInOutage() || client.backlog().isInOutage();
+    }
+
+    /** Records the end unless an outage is known, and returns whether the backend answers. */
+    public boolean tryRecordEnd() {
+        if (!isInOutage()) {
+            execution().recordEnd();
         }
-        hold.close();
+        return !isInOutage();
+    }
+
+    /** Records the end, releases the lock, and sends what follows the run. Owes the writes that fail. */
+    public void finish() {
+        JobExecution ended = execution();
+        Optional<JobWrite> last = completion.map(Supplier::get);
+        ended.recordEnd();
+        if (hold().isValid()) {
+            ended.attempt(condition::runEnded);
+        }
+        ended.release();
+        ended.correctEnd();
+        last.ifPresent(ended::sendAfterRun);
+    }
+
+    /** Throws a {@link LockLostException} if a loss is known to have hit the work. No I/O. */
+    public void throwIfLost() {
+        execution().throwIfLost();
     }
 }

@@ -1,11 +1,17 @@
 package io.locker.jobs;
 
+import io.locker.jobs.history.StartedTicks;
+import io.locker.jobs.history.JobBacklog;
+import io.locker.jobs.history.JobRecordKind;
+import io.locker.jobs.history.JobRecord;
+import io.locker.jobs.history.JobClient;
+import java.util.function.Supplier;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.api.LockInfo.AttachedValue;
 import io.locker.api.LockName;
 import io.locker.internal.failure.LogThrottle;
-import io.locker.jobs.StartedTicks.Claim;
+import io.locker.jobs.history.StartedTicks.Claim;
 import io.locker.spi.TimeSource;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -29,6 +35,7 @@ public final class TickCondition implements RunCondition {
     private final LogThrottle warnings;
     private final TimeSource time;
     private final JobBacklog backlog;
+    private Supplier<Instant> clock = Instant::now;
     private Optional<Claim> own = Optional.empty();
     private boolean written;
     private Optional<Claim> latestSeen = Optional.empty();
@@ -43,11 +50,18 @@ public final class TickCondition implements RunCondition {
         this.next = next.toEpochMilli();
     }
 
+    /** Judges the started ticks by a scheduler's clock instead of the system's, and returns this condition. */
+    public TickCondition onClock(Supplier<Instant> schedulersClock) {
+        clock = schedulersClock;
+        return this;
+    }
+
     @Override
     public boolean isDue() {
         Optional<Long> startedUntil = check(record.inspect().value()).endOfRangeWith(tick);
         startedUntil
-                .filter(last -> last - tick > SUSPICIOUS_LAG_MILLIS && warnings.tryAcquire(time.nanos()))
+                .filter(last -> last - Math.max(tick, clock.get().toEpochMilli()) > SUSPICIOUS_LAG_MILLIS
+ && warnings.tryAcquire(time.nanos()))
                 .ifPresent(this::warnOfClocks);
         return startedUntil.isEmpty();
     }
@@ -56,22 +70,23 @@ public final class TickCondition implements RunCondition {
     private void warnOfClocks(long last) {
         LOG.log(
                 Level.WARNING,
-                "The tick is skipped, and much later ones have already started. Unless this call is late, correct"
-                        + " the clocks, and run locker jobs --forget if one was ahead. name=" + job + " tick="
+                "The tick is skipped, and ticks have started that lie in the future of this clock. Correct the clocks;"
+                        + " if one was ahead, the job rests until that time, or until locker jobs --forget deletes"
+                        + " its records and its history. name=" + job + " tick="
                         + Instant.ofEpochMilli(tick) + " startedUntil=" + Instant.ofEpochMilli(last));
     }
 
-    Instant tick() {
+    public Instant tick() {
         return Instant.ofEpochMilli(tick);
     }
 
     /** Returns the claim that the last check has found for this tick, if the record names it. */
-    Optional<Claim> rivalClaim() {
+    public Optional<Claim> rivalClaim() {
         return latestSeen.filter(claim -> claim.tick() == tick);
     }
 
     /** Returns the claim of another tick that the record named before this one. */
-    Optional<Claim> replacedClaim() {
+    public Optional<Claim> replacedClaim() {
         return latestSeen.filter(claim -> claim.tick() != tick);
     }
 
@@ -83,7 +98,7 @@ public final class TickCondition implements RunCondition {
 
     @Override
     public boolean claim() throws InterruptedException {
-        try (Hold hold = record.acquire()) {
+        return record.change(hold -> {
             StartedTicks started = check(hold.attached());
             if (started.contains(tick)) {
                 return false;
@@ -93,7 +108,7 @@ public final class TickCondition implements RunCondition {
             written = true;
             write(hold, started);
             return true;
-        }
+        });
     }
 
     @Override
@@ -106,12 +121,12 @@ public final class TickCondition implements RunCondition {
 
     /** Frees the tick for other clients. Any thread may call this method. */
     private void withdraw() throws InterruptedException {
-        try (Hold hold = record.acquire()) {
+        record.update(hold -> {
             StartedTicks started = decode(hold.attached());
             if (removeAbandoned(started)) {
                 write(hold, started);
             }
-        }
+        });
     }
 
     private boolean removeAbandoned(StartedTicks started) {

@@ -1,5 +1,9 @@
 package io.locker.jobs;
 
+import io.locker.api.LockException;
+import io.locker.jobs.history.JobHistory;
+import io.locker.jobs.history.Tick;
+import io.locker.jobs.history.ScheduleStore;
 import io.locker.api.NotPermittedException;
 import java.time.Duration;
 import java.util.Collections;
@@ -11,6 +15,9 @@ import java.util.Optional;
  * Lets a scheduler that knows only the job's lock, such as ShedLock, share the ticks with instances that record them.
  */
 public final class UnrecordedRuns {
+    /** The purpose of ShedLock's holds. A tick that finds such a holder is its work, and is not missed. */
+    public static final String PURPOSE = "ShedLock job";
+
     private static final Duration LONGEST_SKEW = Duration.ofMinutes(1);
 
     private UnrecordedRuns() {}
@@ -25,7 +32,7 @@ public final class UnrecordedRuns {
             return true;
         }
         try {
-            AnnouncedSchedule schedule = job.schedules().read().orElse(null);
+            ScheduleStore.Outlook schedule = job.schedules().outlook().orElse(null);
             return schedule == null
                     ? spacing.isZero()
                             || !hasStartedWithin(spacing, job.history().readRuns())
@@ -35,29 +42,40 @@ public final class UnrecordedRuns {
         }
     }
 
-    private static boolean admitTo(AnnouncedSchedule schedule, LockJob job, Duration spacing)
+    private static boolean admitTo(ScheduleStore.Outlook schedule, LockJob job, Duration spacing)
             throws InterruptedException {
-        TickEvidence evidence = job.schedules().evidence();
-        schedule.settle(evidence);
-        Optional<Tick> due = schedule.pending.stream()
-                .filter(tick -> tick.at().minus(skewAt(tick)).isBefore(schedule.now))
+        Optional<Tick> due = schedule.pending().stream()
+                .filter(tick -> tick.at().minus(skewAt(tick)).isBefore(schedule.now()))
                 .min(Comparator.comparing(
-                        tick -> Duration.between(tick.at(), schedule.now).abs()));
+                        tick -> Duration.between(tick.at(), schedule.now()).abs()));
         boolean followsRun = due.isEmpty()
-                && schedule.pending.stream()
+                && schedule.pending().stream()
                         .limit(1)
-                        .anyMatch(next -> hasStartedWithin(skewAt(next), evidence.history()));
-        if (schedule.pause != null || followsRun || hasStartedWithin(spacing, evidence.history())) {
+                        .anyMatch(next -> hasStartedWithin(skewAt(next), schedule.history()));
+        if (schedule.paused() || followsRun || hasStartedWithin(spacing, schedule.history())) {
             return false;
         }
-        if (due.isPresent()) {
-            return job.onceFor(due.get().at(), due.get().next()).claim();
+        if (due.isPresent() && !job.onceFor(due.get().at(), due.get().next()).claim()) {
+            return false;
         }
-        if (schedule.interval != null) {
+        if (due.isEmpty() && schedule.interval().isPresent()) {
             // The other instances then wait for an interval. The caller keeps its own rhythm in any case.
-            boolean unused = job.every(schedule.interval.length(), false).claim();
+            boolean unused = job.every(schedule.interval().get(), false).claim();
+        }
+        // Without a further announced tick, only this note shows that the job goes on.
+        if (schedule.interval().isPresent() || due.stream().toList().equals(schedule.pending())) {
+            noteRun(job);
         }
         return true;
+    }
+
+    /** The run is claimed by now, so a failure must not keep it from starting. */
+    private static void noteRun(LockJob job) throws InterruptedException {
+        try {
+            job.schedules().noteUnrecordedRun(LONGEST_SKEW);
+        } catch (LockException e) {
+            job.client().backlog().owe(job.name(), () -> job.schedules().noteUnrecordedRun(LONGEST_SKEW));
+        }
     }
 
     /** Returns how far from a tick a call may be, and still be meant for it. */

@@ -1,4 +1,4 @@
-/** Jobs: decides whether a run is due, and records the runs. The library, the command and the page share this code. */
+/** One run of a job: decides whether it is due, claims it, and records it. Not public API. */
 @NullMarked
 package io.locker.jobs;
 

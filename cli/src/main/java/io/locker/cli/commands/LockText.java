@@ -11,7 +11,7 @@ import io.locker.cli.support.Durations;
 import io.locker.cli.support.HolderText;
 import io.locker.cli.support.SafeText;
 import io.locker.election.LeaderAttachment;
-import io.locker.jobs.JobRecordKind;
+import io.locker.jobs.history.JobRecordKind;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;

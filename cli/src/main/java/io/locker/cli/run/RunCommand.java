@@ -13,7 +13,7 @@ import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.SafeText;
 import io.locker.cli.support.Terminal;
 import io.locker.cli.support.WaitAndRetryPolicy;
-import io.locker.jobs.JobRun.Ending;
+import io.locker.jobs.history.JobRun.Ending;
 import io.locker.jobs.LockJob;
 import io.locker.jobs.OncePer;
 import java.time.Duration;

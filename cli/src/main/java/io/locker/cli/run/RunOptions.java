@@ -2,7 +2,7 @@ package io.locker.cli.run;
 
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
-import io.locker.jobs.JobSchedule;
+import io.locker.jobs.history.JobSchedule;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

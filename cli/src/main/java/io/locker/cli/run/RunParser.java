@@ -13,7 +13,7 @@ import io.locker.cli.support.ArgumentRedactor;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.Durations;
 import io.locker.cli.support.ExitCode;
-import io.locker.jobs.JobSchedule;
+import io.locker.jobs.history.JobSchedule;
 import io.locker.spi.NearestName;
 import java.time.Duration;
 import java.util.HashMap;

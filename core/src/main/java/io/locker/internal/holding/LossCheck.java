@@ -22,9 +22,9 @@ public final class LossCheck {
     }
 
     /** A hold at the end of the work. */
-    private record Snapshot(Hold hold, long takenAt, Duration remaining) {
+    private record Snapshot(Hold hold, TimeSource time, long takenAt, Duration remaining) {
         boolean wasHitBy(Loss loss) {
-            return mayHaveHitTheWork(loss, remaining, TimeSource.system().nanos() - takenAt);
+            return mayHaveHitTheWork(loss, remaining, time.nanos() - takenAt);
         }
     }
 
@@ -41,8 +41,13 @@ public final class LossCheck {
 
     /** Notes the state of the holds; call it before releasing them. */
     public static LossCheck atEndOfWork(List<Hold> holds) {
+        return atEndOfWork(holds, TimeSource.system());
+    }
+
+    /** Notes the state of holds whose client has the given clock. */
+    public static LossCheck atEndOfWork(List<Hold> holds, TimeSource time) {
         return new LossCheck(holds.stream()
-                .map(hold -> new Snapshot(hold, TimeSource.system().nanos(), hold.remaining()))
+                .map(hold -> new Snapshot(hold, time, time.nanos(), hold.remaining()))
                 .toList());
     }
 

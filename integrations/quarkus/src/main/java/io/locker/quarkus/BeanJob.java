@@ -1,10 +1,11 @@
 package io.locker.quarkus;
 
+import io.locker.jobs.scheduling.JobHost;
 import io.locker.internal.holding.RunningCalls;
-import io.locker.jobs.JobScheduler;
+import io.locker.jobs.scheduling.JobScheduler;
 import io.locker.jobs.LockJob;
-import io.locker.jobs.RunOffer;
-import io.locker.jobs.ScheduledJob;
+import io.locker.jobs.scheduling.RunOffer;
+import io.locker.jobs.scheduling.ScheduledJob;
 import io.quarkus.scheduler.ScheduledExecution;
 import io.quarkus.scheduler.Trigger;
 import java.lang.System.Logger.Level;
@@ -28,7 +29,8 @@ final class BeanJob {
         this.caller = caller;
         locked = method.locking(job.name());
         timetable = new JobTimetable(method, settings);
-        scheduled = new ScheduledJob(job.withOptions(locked.options()), timetable, calls);
+        JobHost host = new JobHost(settings.text("quarkus.application.name"), "quarkus.thread-pool.max-threads", calls);
+        scheduled = new ScheduledJob(job.withOptions(locked.options()), timetable, host);
     }
 
     LockedMethod locked() {

@@ -2,7 +2,7 @@ package io.locker.quarkus;
 
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
-import io.locker.jobs.ScheduledJob;
+import io.locker.jobs.scheduling.ScheduledJob;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.util.AnnotationLiteral;
 import java.lang.reflect.Method;

@@ -4,7 +4,7 @@ import io.locker.Locker;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.internal.holding.RunningCalls;
-import io.locker.jobs.RunOffer;
+import io.locker.jobs.scheduling.RunOffer;
 import jakarta.annotation.Priority;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;

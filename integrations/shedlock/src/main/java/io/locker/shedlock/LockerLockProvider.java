@@ -6,6 +6,7 @@ import io.locker.api.LockException;
 import io.locker.api.LockLostException;
 import io.locker.api.LockName;
 import io.locker.jobs.LockJob;
+import io.locker.jobs.UnrecordedRuns;
 import io.locker.shedlock.JobHold.Cover;
 import java.util.Objects;
 import java.util.Optional;
@@ -79,6 +80,7 @@ public final class LockerLockProvider implements ExtensibleLockProvider {
         AcquireOptions options = AcquireOptions.defaults()
                 .maxHold(times.atMost())
                 .holdAtLeast(cover == Cover.STORE_CLOCK ? times.atMost() : times.atLeast())
+                .purpose(UnrecordedRuns.PURPOSE)
                 .nameTemplate(nameTemplates.apply(job.getName()));
         String name = LockName.encode(job.getName()).value();
         return locker.lock(name)

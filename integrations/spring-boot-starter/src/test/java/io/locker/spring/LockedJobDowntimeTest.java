@@ -10,7 +10,6 @@ import io.locker.spring.JobCluster.Instance;
 import io.locker.spring.JobCluster.Reporter;
 import io.locker.spring.LockedJobScheduleTest.AtRate;
 import io.locker.spring.LockedJobScheduleTest.Hourly;
-import io.locker.spring.LockedJobScheduleTest.InBerlin;
 import io.locker.spring.LockedJobScheduleTest.OnWeekdays;
 import io.locker.spring.LockedJobScheduleTest.WithDelay;
 import io.locker.testkit.Await;
@@ -213,19 +212,6 @@ class LockedJobDowntimeTest {
                 .run();
         cluster.runUntil(130);
         assertThat(names).map(name -> cluster.inspect(name).runs().size()).containsExactly(3, 2);
-    }
-
-    @Test
-    void instancesThatDisagreeOnTheScheduleWarn() {
-        ManualScheduler first = announce(Hourly.class).scheduler();
-        ManualScheduler other = cluster.start(InBerlin.class).scheduler();
-        Await.until(
-                "the schedule is new", () -> job.inspectSchedule().nextTick().equals(Optional.of(minute(30))));
-        LoggedWarnings log = new LoggedWarnings("io.locker.jobs");
-        other.tick();
-        first.tick();
-        log.close();
-        assertThat(log.containing("different schedule")).hasSize(1);
     }
 
     @Test

@@ -1,5 +1,10 @@
 package io.locker.jobs;
 
+import io.locker.jobs.history.Timetable;
+import io.locker.jobs.scheduling.JobHost;
+import io.locker.jobs.scheduling.ScheduledJob;
+import io.locker.jobs.scheduling.RunOffer;
+import io.locker.jobs.scheduling.JobScheduler;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
@@ -115,13 +120,14 @@ final class JobInstances implements AutoCloseable {
         final ScheduledJob job;
         volatile Optional<Interval> interval = Optional.empty();
         volatile boolean cancelled;
+        volatile boolean sharesThreads;
         private final AtomicInteger requests = new AtomicInteger();
         private volatile Fault fault = new Fault(-1, false, Duration.ZERO);
         private volatile long downUntil = -1;
 
         Instance(Duration lease) {
             Locker client = connect(failing(StoreBackend.class, open()), "instance-" + clients.size(), lease);
-            job = new ScheduledJob(LockJob.of(client.job("job")), this, new RunningCalls(time));
+            job = new ScheduledJob(LockJob.of(client.job("job")), this, new JobHost(Optional.empty(), "pool", new RunningCalls(time)));
         }
 
         void plant(Fault planted) {
@@ -142,6 +148,11 @@ final class JobInstances implements AutoCloseable {
         @Override
         public void schedule(RunOffer offer, Duration delay) {
             call(delay, () -> offer.run(hold -> started.add(offer.tick().orElse(now().truncatedTo(ChronoUnit.HOURS)))));
+        }
+
+        @Override
+        public boolean sharesThreads() {
+            return sharesThreads;
         }
 
         @Override

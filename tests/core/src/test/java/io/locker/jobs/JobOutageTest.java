@@ -1,5 +1,6 @@
 package io.locker.jobs;
 
+import io.locker.jobs.history.Timetable;
 import static io.locker.jobs.JobInstances.HOUR;
 import static io.locker.jobs.JobInstances.hour;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,6 +31,8 @@ class JobOutageTest {
         /** The instance is alone. */
         TICK,
         INTERVAL,
+        /** As in Spring, retries run in the background, and hand the claimed run to the scheduler. */
+        SHARED_THREADS,
         /** A healthy instance offers the tick too. */
         RIVAL,
         /** The instance makes one attempt, and leaves the rest to a healthy one. */
@@ -88,10 +91,11 @@ class JobOutageTest {
             } else {
                 announce();
             }
-            all.skipTo(hour(scenario == Scenario.CATCH_UP ? 3 : 1));
+            all.skipTo(scenario == Scenario.PAUSE ? hour(1).minusSeconds(1_200) : hour(scenario == Scenario.CATCH_UP ? 3 : 1));
+            victim.sharesThreads = scenario == Scenario.SHARED_THREADS || scenario == Scenario.CATCH_UP;
             victim.plant(fault);
             switch (scenario) {
-                case TICK, INTERVAL -> victim.tick(1);
+                case TICK, INTERVAL, SHARED_THREADS -> victim.tick(1);
                 case RIVAL, HAND_OVER -> {
                     victim.cancelled = scenario == Scenario.HAND_OVER;
                     victim.tick(1);
@@ -138,6 +142,7 @@ class JobOutageTest {
 
         private void pauseForOneTick() {
             steer(victim.job.job()::pause);
+            all.skipTo(hour(1));
             victim.tick(1);
             all.await("the tick is skipped", () -> true);
             assertThat(all.started).isEmpty();

@@ -1,5 +1,9 @@
 package io.locker.jobs;
 
+import io.locker.jobs.history.StartedTicks;
+import io.locker.jobs.history.JobHistory;
+import io.locker.jobs.history.TickEvidence;
+import io.locker.jobs.history.AnnouncedScheduleCodec;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.locker.api.LockInfo.AttachedValue;
 import io.locker.fuzz.RefusalChecks;

@@ -7,7 +7,7 @@ import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
 import io.locker.election.LeaderAttachment;
-import io.locker.jobs.JobHistory;
+import io.locker.jobs.history.JobHistory;
 import io.locker.ui.jobs.RunPurpose;
 import io.locker.ui.model.ObservedLock.Claims;
 import io.locker.ui.model.ObservedLock.Holder;

@@ -2,8 +2,8 @@ package io.locker.ui.model;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.FencingToken;
-import io.locker.jobs.JobHistory;
-import io.locker.jobs.JobRun;
+import io.locker.jobs.history.JobHistory;
+import io.locker.jobs.history.JobRun;
 import io.locker.spi.TimeSource;
 import io.locker.ui.model.Event.Kind;
 import io.locker.ui.model.Event.Subject;

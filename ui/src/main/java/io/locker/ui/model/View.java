@@ -1,6 +1,6 @@
 package io.locker.ui.model;
 
-import io.locker.jobs.JobHistory;
+import io.locker.jobs.history.JobHistory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

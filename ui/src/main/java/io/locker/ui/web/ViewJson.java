@@ -1,7 +1,7 @@
 package io.locker.ui.web;
 
 import io.locker.election.LeaderAttachment;
-import io.locker.jobs.JobRun;
+import io.locker.jobs.history.JobRun;
 import io.locker.ui.model.Claimant;
 import io.locker.ui.model.ClientSummary;
 import io.locker.ui.model.ClusterMonitor;

@@ -7,7 +7,7 @@ import io.locker.api.LockInfo;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
-import io.locker.jobs.JobHistory;
+import io.locker.jobs.history.JobHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,10 @@
 package io.locker.spring.jobs;
 
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import io.locker.api.LockName;
-import io.locker.jobs.JobScheduler;
-import io.locker.jobs.ScheduledJob;
+import io.locker.jobs.scheduling.JobScheduler;
+import io.locker.jobs.scheduling.ScheduledJob;
 import io.locker.spring.LockedJob;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -14,7 +16,8 @@ public final class BeanJob {
     private final LockName name;
     private final JobTimetable timetable;
     private final Supplier<ScheduledJob> scheduled;
-    private final AtomicReference<@Nullable JobScheduler> announcer = new AtomicReference<>();
+    private final AtomicReference<@Nullable JobTask> announcer = new AtomicReference<>();
+    private final List<JobTask> tasks = new CopyOnWriteArrayList<>();
 
     BeanJob(JobMethod method, LockName name, JobTimetable timetable, Supplier<ScheduledJob> scheduled) {
         this.method = method;
@@ -40,15 +43,21 @@ public final class BeanJob {
     }
 
     /** Notes that Spring has scheduled a task of this job, and announces the ticks after the last one. */
-    void taskScheduled(JobScheduler task) {
+    void taskScheduled(JobTask task) {
+        tasks.add(task);
         if (!timetable.awaitsCron() && !timetable.awaitsInterval() && announcer.compareAndSet(null, task)) {
             scheduled().announce(task, method.catchUp());
         }
     }
 
+    /** Ends the schedule of a bean that was replaced. Spring does not, if it has scheduled a proxy of the bean. */
+    void cancel() {
+        tasks.forEach(JobTask::cancel);
+    }
+
     /** Returns whether Spring has cancelled the schedule, as it does when it destroys the bean. */
     boolean isCancelled() {
-        JobScheduler task = announcer.get();
+        JobTask task = announcer.get();
         return task != null && task.isCancelled();
     }
 }

@@ -91,6 +91,14 @@ final class CronJobTask extends JobTask {
     }
 
     @Override
+    void cancel() {
+        ScheduledFuture<?> current = schedule;
+        if (current != null) {
+            current.cancel(false);
+        }
+    }
+
+    @Override
     public boolean isCancelled() {
         ScheduledFuture<?> current = schedule;
         return current != null && current.isCancelled();

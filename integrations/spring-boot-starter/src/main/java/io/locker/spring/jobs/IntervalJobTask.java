@@ -1,8 +1,8 @@
 package io.locker.spring.jobs;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.locker.jobs.RunOffer;
-import io.locker.jobs.Timetable;
+import io.locker.jobs.scheduling.RunOffer;
+import io.locker.jobs.history.Timetable;
 import java.lang.annotation.Target;
 import java.time.Clock;
 import java.time.Duration;
@@ -60,17 +60,19 @@ final class IntervalJobTask extends JobTask {
     }
 
     @Override
-    void afterCall(RunOffer offer) {
-        Duration early = offer.untilDue();
-        if (!early.isZero()) {
-            try {
-                Instant due = job.timetable().now().plus(early);
-                future.moveTo(() -> countsFromEnd
-                        ? scheduler.scheduleWithFixedDelay(this, due, interval)
-                        : scheduler.scheduleAtFixedRate(this, due, interval));
-            } catch (RejectedExecutionException shuttingDown) {
-                // The present schedule stays.
-            }
+    void cancel() {
+        future.cancel(false);
+    }
+
+    @Override
+    public void moveNextCall(Duration delay) {
+        try {
+            Instant due = job.timetable().now().plus(delay);
+            future.moveTo(() -> countsFromEnd
+                    ? scheduler.scheduleWithFixedDelay(this, due, interval)
+                    : scheduler.scheduleAtFixedRate(this, due, interval));
+        } catch (RejectedExecutionException shuttingDown) {
+            // The present schedule stays.
         }
     }
 

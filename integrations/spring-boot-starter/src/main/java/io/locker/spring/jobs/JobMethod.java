@@ -1,12 +1,13 @@
 package io.locker.spring.jobs;
 
+import io.locker.jobs.scheduling.JobHost;
 import io.locker.Locker;
 import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.jobs.LockJob;
-import io.locker.jobs.RunOffer;
-import io.locker.jobs.ScheduledJob;
+import io.locker.jobs.scheduling.RunOffer;
+import io.locker.jobs.scheduling.ScheduledJob;
 import io.locker.spring.Locked;
 import io.locker.spring.LockedJob;
 import io.locker.spring.call.CallContext;
@@ -27,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.boot.convert.DurationStyle;
@@ -59,7 +61,7 @@ public final class JobMethod {
                 ReturnKind.of(method, beanClass) == ReturnKind.VALUE
                         && ReturnKind.locksOnCallersThread(method, beanClass),
                 "A job must not be @Async, or return a future or a publisher, because the lock ends with the call;"
-                        + " if another thread does the work, wait for it in the method.");
+                        + " do the work in the method.");
         this.context = context;
         options = locked.jobOptions();
         this.beans = beans;
@@ -128,6 +130,15 @@ public final class JobMethod {
         }
     }
 
+    /** Returns whether a new bean with this name replaces the last one, as after a refresh of Spring Cloud. */
+    boolean hasOneInstance(String beanName) {
+        if (!beans.containsBeanDefinition(beanName)) {
+            return false;
+        }
+        BeanDefinition definition = beans.getMergedBeanDefinition(beanName);
+        return definition.isSingleton() || "refresh".equals(definition.getScope());
+    }
+
     BeanJob jobNamed(LockName jobName) {
         return jobs.computeIfAbsent(jobName, this::newJob);
     }
@@ -137,7 +148,11 @@ public final class JobMethod {
         Supplier<ScheduledJob> scheduled = () -> new ScheduledJob(
                 LockJob.of(beans.getBean(Locker.class).job(jobName.value())).withOptions(options),
                 timetable,
-                context.threads().runningCalls());
+                new JobHost(
+                        Optional.ofNullable(beans.resolveEmbeddedValue("${spring.application.name:}"))
+                                .filter(application -> !application.startsWith("${")),
+                        "spring.task.scheduling.pool.size",
+                        context.threads().runningCalls()));
         return new BeanJob(this, jobName, timetable, SingletonSupplier.of(scheduled)::obtain);
     }
 

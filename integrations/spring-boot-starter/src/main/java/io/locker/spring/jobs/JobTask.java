@@ -1,7 +1,7 @@
 package io.locker.spring.jobs;
 
-import io.locker.jobs.JobScheduler;
-import io.locker.jobs.RunOffer;
+import io.locker.jobs.scheduling.JobScheduler;
+import io.locker.jobs.scheduling.RunOffer;
 import io.locker.spring.LockedJob;
 import java.time.Duration;
 import java.util.Objects;
@@ -36,19 +36,18 @@ public abstract class JobTask implements SchedulingAwareRunnable, JobScheduler {
 
     /** Calls the method, whose job runs only on the offer that the function makes for it. */
     final void fire(Function<BeanJob, Optional<RunOffer>> offer) {
-        AtomicReference<Optional<RunOffer>> made = new AtomicReference<>(Optional.empty());
         if (!isCancelled()) {
-            jobs.fire(task, called -> {
-                Optional<RunOffer> own = offer.apply(called.name().equals(job.name()) ? job : called);
-                made.set(own);
-                return own;
-            });
-            Objects.requireNonNull(made.get()).ifPresent(this::afterCall);
+            jobs.fire(task, called -> offer.apply(called.name().equals(job.name()) ? job : called));
         }
     }
 
-    /** Called after a call that has returned normally. */
-    void afterCall(RunOffer offer) {}
+    /** Ends the schedule of this task. A run in progress goes on. */
+    abstract void cancel();
+
+    @Override
+    public final boolean sharesThreads() {
+        return true;
+    }
 
     @Override
     public final void schedule(RunOffer offer, Duration delay) {

@@ -1,6 +1,6 @@
 package io.locker.spring.jobs;
 
-import io.locker.jobs.Timetable;
+import io.locker.jobs.history.Timetable;
 import io.locker.spring.LockedJob;
 import io.locker.spring.method.LockedMethod;
 import java.lang.reflect.Method;

@@ -2,7 +2,7 @@ package io.locker.spring.jobs;
 
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
-import io.locker.jobs.RunOffer;
+import io.locker.jobs.scheduling.RunOffer;
 import io.locker.spring.Locked;
 import io.locker.spring.LockedJob;
 import io.locker.spring.hold.Body;
@@ -43,7 +43,11 @@ public final class ScheduledJobs {
     private final Set<JobMethod> warnedOfDirectCalls = ConcurrentHashMap.newKeySet();
     private final List<ScheduledTaskRegistrar> registrars = new CopyOnWriteArrayList<>();
     private final List<Consumer<BeanJob>> listeners = new CopyOnWriteArrayList<>();
-    private final Map<Thread, Firing> firings = new ConcurrentHashMap<>();
+    private final Map<LockName, String> beanNames = new ConcurrentHashMap<>();
+
+    @SuppressWarnings("ThreadLocalUsage") // each context has its own jobs
+    private final ThreadLocal<@Nullable Firing> firings = new ThreadLocal<>();
+
     private final Set<JobMethod> recognized = ConcurrentHashMap.newKeySet();
     private volatile boolean sawOtherTask;
 
@@ -53,6 +57,7 @@ public final class ScheduledJobs {
     /** Adds a job before Spring schedules its method. */
     public void add(BeanJob job, String beanName) {
         BeanJob earlier = jobs.putIfAbsent(job.name(), job);
+        String earlierBean = beanNames.putIfAbsent(job.name(), beanName);
         if (earlier == null) {
             decorateSchedulers();
             listeners.forEach(listener -> listener.accept(job));
@@ -62,7 +67,9 @@ public final class ScheduledJobs {
                     "Another method has the same job name, so each would suppress the other. other="
                             + ClassUtils.getQualifiedMethodName(earlier.method().method()),
                     null);
-        } else if (earlier.isCancelled()) {
+        } else if (earlier.isCancelled() || (beanName.equals(earlierBean) && job.method().hasOneInstance(beanName))) {
+            earlier.cancel();
+            beanNames.put(job.name(), beanName);
             jobs.put(job.name(), job);
         } else if (job.timetable().isEnabled()) {
             LOG.log(
@@ -131,23 +138,23 @@ public final class ScheduledJobs {
 
     /** Runs a task, whose job then starts only on the given offer. */
     void fire(Runnable task, Function<BeanJob, Optional<RunOffer>> offer) {
-        firings.put(Thread.currentThread(), new Firing(task.toString(), offer));
+        firings.set(new Firing(task.toString(), offer));
         try {
             task.run();
         } finally {
-            firings.remove(Thread.currentThread());
+            firings.remove();
         }
     }
 
     /** Runs a call of a job's method. Once the job has started, a nested call or a retry counts as a direct one. */
     public @Nullable Object call(BeanJob job, ThreadHolds holds, Body body) throws Throwable {
-        Firing firing = firings.get(Thread.currentThread());
+        Firing firing = firings.get();
         if (firing == null || !job.method().isCalledBy(firing.taskName)) {
             warnIfDisabled(job);
             return body.run();
         }
         return job.method().runIf(firing.offer.apply(job), holds, () -> {
-            firings.remove(Thread.currentThread());
+            firings.remove();
             return body.run();
         });
     }

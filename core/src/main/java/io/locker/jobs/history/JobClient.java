@@ -1,0 +1,66 @@
+package io.locker.jobs.history;
+
+import io.locker.api.Hold;
+import java.util.concurrent.CompletableFuture;
+import io.locker.api.AcquireOptions;
+import io.locker.api.DistributedLock;
+import io.locker.api.LockName;
+import io.locker.api.LockStatus;
+import io.locker.spi.Capabilities;
+import io.locker.spi.Capability;
+import io.locker.spi.TimeSource;
+import java.time.Duration;
+import java.util.List;
+
+/** What jobs need of their client. */
+public interface JobClient {
+
+    /** Returns an exclusive lock. */
+    DistributedLock lock(LockName name);
+
+    /** Reads locks with the liveness of their sessions. */
+    List<LockStatus> statusOf(List<LockName> names);
+
+    /** Waits until each session of a lock is known to be alive or dead, and returns whether one was dead. */
+    boolean expireDeadSessions(LockName name) throws InterruptedException;
+
+    /** Returns the capabilities of the backend. */
+    Capabilities capabilities();
+
+    /** Returns the name of the client, as shown to other clients. */
+    String holder();
+
+    /** Returns the options for a lock that is held only briefly. */
+    AcquireOptions briefWait();
+
+    /** Returns false for a backend whose outages only a test can end. */
+    boolean recoversFromOutages();
+
+    /** Returns the backlog that all jobs of the client share. */
+    JobBacklog backlog();
+
+    /** Returns the monotonic clock. */
+    TimeSource time();
+
+    /** Says whether the loss of a hold is logged. It threatens no work before the work begins, or after it ends. */
+    void logLossOf(Hold hold, boolean logged);
+
+    /** Releases a hold after a request has failed. The caller does not wait for the backend a second time. */
+    default void releaseInOutage(Hold hold) {
+        if (recoversFromOutages()) {
+            CompletableFuture<?> unused = hold.releaseAsync();
+        } else {
+            hold.close();
+        }
+    }
+
+    /** Returns whether the backend knows the age of a value, and can let it expire. */
+    default boolean backendHasClock() {
+        return capabilities().has(Capability.STORE_TIME);
+    }
+
+    /** Returns the time that has passed since a reading of {@link #time()}. */
+    default Duration since(long nanos) {
+        return Duration.ofNanos(time().nanos() - nanos);
+    }
+}

@@ -1,0 +1,166 @@
+package io.locker.jobs.history;
+
+import io.locker.api.FencingToken;
+import io.locker.api.Hold;
+import io.locker.api.JobState;
+import io.locker.api.Liveness;
+import io.locker.api.LockException;
+import io.locker.api.LockInfo.AttachedValue;
+import io.locker.api.LockName;
+import io.locker.api.NotPermittedException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Reads and writes the history of a job. Ages come from the backend's clock, or from the hosts' wall clocks if it has
+ * none. All methods throw a {@link LockException} if the backend fails or refuses.
+ */
+public final class JobHistoryStore {
+    private final JobClient client;
+    private final LockName job;
+    private final JobRecord record;
+
+    /** Creates the access to a history. No I/O. */
+    public JobHistoryStore(JobClient client, LockName job) {
+        this.client = client;
+        this.job = job;
+        record = new JobRecord(client, job, JobRecordKind.RUNS);
+    }
+
+    /** Returns the history with the status of the schedule. It has no runs if none is recorded. */
+    public JobHistory read() {
+        return new JobReader(client::statusOf, client.backendHasClock()).withSchedule(readRuns());
+    }
+
+    /** Returns the history without the status of the schedule. */
+    public JobHistory readRuns() {
+        return new JobReader(client::statusOf, client.backendHasClock())
+                .historiesIn(List.of(record.inspect()))
+                .getOrDefault(JobHistory.lockOf(job), new JobHistory(job, List.of()));
+    }
+
+    /**
+     * Records the start of a run. The caller must hold the job's lock.
+     *
+     * @param start the start, with its age at the time of this call
+     * @param schedule the job's schedule, or empty to keep the recorded one
+     * @return the preceding run, if there is one
+     * @throws InterruptedException if interrupted while another client updates the history
+     */
+    Optional<JobRun> addStart(JobStart start, Optional<JobSchedule> schedule) throws InterruptedException {
+        long calledAt = client.time().nanos();
+        return record.change(hold -> {
+            JobHistory history = withDeadRunsEnded(scheduled(current(hold), schedule));
+            write(hold, history.with(start.withAge(start.age().plus(client.since(calledAt)))));
+            return history.runs().stream().findFirst();
+        });
+    }
+
+    /**
+     * Records the end of a run. If the start is recorded, the caller should still hold the job's lock, because readers
+     * regard a start without a grant as dead.
+     *
+     * @param run creates the run, with its age at the time of this call; a run without a grant uses the given token
+     * @param schedule the job's schedule, or empty to keep the recorded one
+     * @throws InterruptedException if interrupted while another client updates the history
+     */
+    void addEnd(Function<FencingToken, JobRun> run, Optional<JobSchedule> schedule) throws InterruptedException {
+        long calledAt = client.time().nanos();
+        record.update(hold -> {
+            JobHistory history = scheduled(current(hold), schedule);
+            JobRun ended = run.apply(hold.token());
+            if (history.running().stream().anyMatch(start -> !start.holder().equals(ended.holder()))) {
+                history = withDeadRunsEnded(history);
+            }
+            JobRun aged = ended.withAge(ended.timing().age().plus(client.since(calledAt)));
+            write(hold, history.with(aged, retention(history)));
+        });
+    }
+
+    /**
+     * Records the schedule of a job that has runs, unless it is recorded already. An earlier version drops it.
+     *
+     * @param schedule the job's schedule
+     * @throws InterruptedException if interrupted while another client updates the history
+     */
+    public void updateSchedule(JobSchedule schedule) throws InterruptedException {
+        if (decode(record.inspect().value())
+                .filter(history -> !history.schedule().equals(Optional.of(schedule)))
+                .isPresent()) {
+            record.update(hold -> write(hold, current(hold).with(schedule)));
+        }
+    }
+
+    /** Removes this client's run with the given token, even if another client has recorded it as dead. */
+    void remove(FencingToken token) throws InterruptedException {
+        record.update(hold -> {
+            JobHistory rest = current(hold).without(client.holder(), token);
+            if (rest.state() == JobState.UNKNOWN) {
+                hold.attach("", Duration.ZERO);
+            } else {
+                write(hold, rest);
+            }
+        });
+    }
+
+    private static JobHistory scheduled(JobHistory history, Optional<JobSchedule> schedule) {
+        return schedule.map(history::with).orElse(history);
+    }
+
+    /**
+     * No run can record its end while the caller holds the history's lock, so one read of the job's lock decides. A
+     * user who may not inspect that lock regards all runs as dead; a live one corrects this when it ends.
+     */
+    private JobHistory withDeadRunsEnded(JobHistory history) {
+        if (history.running().isEmpty()) {
+            return history;
+        }
+        try {
+            return history.checkedAgainst(
+                            client.statusOf(List.of(history.job())).get(0))
+                    .withDeadRunsEnded();
+        } catch (NotPermittedException refused) {
+            return history.withLiveness(start -> Liveness.DEAD).withDeadRunsEnded();
+        }
+    }
+
+    private void write(Hold hold, JobHistory history) {
+        Duration retention = retention(history);
+        record.write(hold, history.trimmed(retention).encode(), retention);
+    }
+
+    /** An overdue job stays visible for the minimum retention. */
+    private static Duration retention(JobHistory history) {
+        Duration due = history.schedule()
+                .map(schedule -> Collections.max(List.of(schedule.period(), schedule.overdueAfter())))
+                .orElse(Duration.ZERO);
+        return JobRecord.retention(due);
+    }
+
+    /**
+     * Deletes the history of a job.
+     *
+     * @return whether the job had recorded runs
+     * @throws InterruptedException if interrupted while another client updates the history
+     */
+    public boolean delete() throws InterruptedException {
+        return record.change(hold -> {
+            boolean existed = current(hold).state() != JobState.UNKNOWN;
+            hold.attach("", Duration.ZERO);
+            return existed;
+        });
+    }
+
+    private JobHistory current(Hold hold) {
+        Optional<AttachedValue> value =
+                hold.attached().filter(attached -> !attached.text().isEmpty());
+        return value.isEmpty() ? new JobHistory(job, List.of()) : decode(value).orElseThrow(record::foreignValue);
+    }
+
+    private Optional<JobHistory> decode(Optional<AttachedValue> stored) {
+        return stored.flatMap(value -> JobHistory.from(value, client.backendHasClock()));
+    }
+}

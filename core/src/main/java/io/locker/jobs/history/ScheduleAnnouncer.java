@@ -1,0 +1,172 @@
+package io.locker.jobs.history;
+
+import io.locker.api.DurationText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+/**
+ * Keeps the {@link AnnouncedSchedule} of a job in step with the timetable of one instance. The methods that return a
+ * write do no I/O. This class is thread-safe.
+ */
+public final class ScheduleAnnouncer {
+    /** After a deploy or a rollback, the schedule of the remaining instances prevails within this time. */
+    public static final Duration REVIEW_PERIOD = Duration.ofMinutes(1);
+
+    private final JobClient client;
+    private final ScheduleStore store;
+    private final Timetable timetable;
+    private final Witness witness;
+    private final long upSince;
+
+    /** When the record last had this timetable, on the client's clock. */
+    private volatile long agreedAt;
+
+    /** The instance that announces, and hears what the record shows of the others. */
+    public interface Witness {
+        /** A caller without a name, which reports nothing. */
+        Witness SILENT = new Witness() {};
+
+        /** Returns the name of the instance's application. */
+        default Optional<String> application() {
+            return Optional.empty();
+        }
+
+        /** Called with the application that has last written the record. */
+        default void sawApplication(String name) {}
+
+        /** Called with the fields of a message, after the instance has replaced a different schedule. */
+        default void replacedSchedule(String fields) {}
+
+        /** Returns why ticks were probably missed, for people. */
+        default String causeOfMisses() {
+            return ScheduleStore.UNKNOWN_CAUSE;
+        }
+    }
+
+    /** Creates the announcer of an instance that has just started. No I/O. */
+    public ScheduleAnnouncer(JobClient client, ScheduleStore store, Timetable timetable, Witness witness) {
+        this.client = client;
+        this.store = store;
+        this.timetable = timetable;
+        this.witness = witness;
+        upSince = client.time().nanos();
+        agreedAt = upSince;
+    }
+
+    /** Returns the write of a starting instance, which also stores the name of its application. */
+    public JobWrite announcement() {
+        return reviewUnless(
+                schedule -> witness.application().stream().allMatch(name -> name.equals(schedule.application)));
+    }
+
+    /** Returns the write that announces the ticks from the present time on, unless the record has them. */
+    public JobWrite review() {
+        return reviewUnless(schedule -> true);
+    }
+
+    private JobWrite reviewUnless(Predicate<AnnouncedSchedule> isSigned) {
+        Instant from = timetable.now();
+        long calledAt = client.time().nanos();
+        Predicate<AnnouncedSchedule> isCurrent =
+                schedule -> schedule.agreesWith(timetable) && !schedule.isStaleFor(timetable) && isSigned.test(schedule);
+        return () -> {
+            Optional<AnnouncedSchedule> found = store.read();
+            found.map(schedule -> schedule.application).ifPresent(witness::sawApplication);
+            if (found.filter(isCurrent).isPresent()) {
+                agreedAt = client.time().nanos();
+                return;
+            }
+            update((schedule, evidence) -> {
+                if (isCurrent.test(schedule)) {
+                    return false;
+                }
+                boolean unused = adopt(schedule, evidence, from, from.plus(client.since(calledAt)));
+                return true;
+            });
+        };
+    }
+
+    /**
+     * Returns the write that settles a tick whose run has ended, and announces the following ones.
+     *
+     * @param beganLate whether the run began after the tick had expired
+     * @param replaced the claim of another tick that the record named before this one
+     */
+    public JobWrite completion(Instant tick, boolean beganLate, Optional<StartedTicks.Claim> replaced) {
+        Instant endedAt = timetable.now();
+        long calledAt = client.time().nanos();
+        return () -> update((schedule, evidence) -> {
+            replaced.filter(claim -> !evidence.history().hasRunWith(claim.token()))
+                    .ifPresent(claim -> evidence.ticks().remove(claim.tick()));
+            if (beganLate && schedule.hasUnlistedMiss(timetable.tickAt(tick))) {
+                schedule.missedCount--;
+            }
+            Instant time = endedAt.plus(client.since(calledAt));
+            if (adopt(schedule, evidence, endedAt, time)) {
+                schedule.followClock(timetable, time);
+            }
+            schedule.started(tick);
+            return true;
+        });
+    }
+
+    /** Returns the write that settles a tick, or an interval, whose work another scheduler has taken on. */
+    public JobWrite coverage(Optional<Instant> tick) {
+        return () -> update((schedule, evidence) -> {
+            tick.ifPresent(schedule::started);
+            boolean unused = adopt(schedule, evidence, timetable.now(), timetable.now());
+            tick.ifPresent(schedule::started);
+            schedule.ranUnrecorded(schedule.now);
+            return true;
+        });
+    }
+
+    /** Gives the record this timetable, and returns whether it had it already. */
+    private boolean adopt(AnnouncedSchedule schedule, TickEvidence evidence, Instant from, Instant time) {
+        if (!timetable.isComplete() || !schedule.isAnnounced()) {
+            schedule.settle(evidence);
+            schedule.pending.removeIf(tick -> tick.at().isAfter(from));
+            schedule.replace(timetable, from, time);
+            return false;
+        }
+        if (schedule.agreesWith(timetable)) {
+            schedule.extend(timetable);
+            schedule.settle(evidence);
+            return true;
+        }
+        witness.replacedSchedule("announced="
+                + describe(Optional.ofNullable(schedule.horizon).map(last -> nextOr(last, schedule)), schedule.interval)
+                + " here=" + describe(timetable.tickAfter(time), timetable.interval().orElse(null)));
+        schedule.takeOver(timetable, client.since(upSince), client.since(agreedAt), time, evidence);
+        return false;
+    }
+
+    private static Tick nextOr(Tick last, AnnouncedSchedule schedule) {
+        return schedule.pending.stream()
+                .filter(tick -> tick.at().isAfter(schedule.now))
+                .findFirst()
+                .orElse(last);
+    }
+
+    private static List<String> describe(Optional<Tick> tick, Timetable.@Nullable Interval interval) {
+        return Stream.concat(
+                        tick.stream().map(first -> first.at() + ", " + first.next()),
+                        Stream.ofNullable(interval).map(every -> "every " + DurationText.of(every.length())))
+                .toList();
+    }
+
+    private void update(BiPredicate<AnnouncedSchedule, TickEvidence> change) throws InterruptedException {
+        boolean unused = store.update(witness::causeOfMisses, (schedule, evidence) -> {
+            Optional.ofNullable(schedule.application).ifPresent(witness::sawApplication);
+            boolean changed = change.test(schedule, evidence);
+            witness.application().ifPresent(name -> schedule.application = name);
+            return changed;
+        });
+        agreedAt = client.time().nanos();
+    }
+}

@@ -1,0 +1,153 @@
+package io.locker.jobs.history;
+
+import java.util.Collections;
+import java.util.function.Supplier;
+import io.locker.api.DurationText;
+import io.locker.api.Hold;
+import io.locker.api.JobScheduleInfo.Pause;
+import io.locker.api.LockException;
+import io.locker.api.LockInfo.AttachedValue;
+import io.locker.api.LockName;
+import io.locker.api.NotPermittedException;
+import io.locker.internal.failure.LogThrottle;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and writes the {@link AnnouncedSchedule} of a job. All I/O throws a {@link LockException} if it fails. */
+public final class ScheduleStore {
+    private static final Logger LOG = System.getLogger("io.locker.jobs");
+
+    /** The advice for missed ticks whose cause this client does not know. */
+    static final String UNKNOWN_CAUSE = "no instance was up and could start them";
+
+    private final JobClient client;
+    private final LockName job;
+    private final JobRecord record;
+    private final JobHistoryStore history;
+
+    /** Creates the access to a schedule. No I/O. */
+    public ScheduleStore(JobClient client, LockName job, JobHistoryStore history) {
+        this.client = client;
+        this.job = job;
+        this.history = history;
+        record = new JobRecord(client, job, JobRecordKind.SCHEDULE);
+    }
+
+    /** Returns the record. A user whose rights name only the job's other locks runs the job without one. */
+    Optional<AnnouncedSchedule> read() {
+        try {
+            return record.inspect().value().flatMap(this::decode);
+        } catch (NotPermittedException refused) {
+            if (refused.isLoginRefused()) {
+                throw refused;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private Optional<AnnouncedSchedule> decode(AttachedValue value) {
+        return AnnouncedScheduleCodec.decode(value, client.backendHasClock());
+    }
+
+    TickEvidence evidence() {
+        StartedTicks ticks = new JobReader(client::statusOf, client.backendHasClock()).ticksOf(job);
+        return new TickEvidence(history.readRuns(), ticks);
+    }
+
+    /** Reads the pause, with one request. */
+    public Optional<Pause> pause() {
+        return read().map(schedule -> schedule.pause);
+    }
+
+    /** Pauses the job, or resumes it if the pause is null, and returns whether that has changed anything. */
+    public boolean setPause(@Nullable Pause pause) throws InterruptedException {
+        return update(() -> UNKNOWN_CAUSE, (schedule, evidence) -> {
+            if ((pause != null) == (schedule.pause != null)) {
+                return false;
+            }
+            schedule.settle(evidence);
+            schedule.setPause(pause);
+            return true;
+        });
+    }
+
+    /** Returns the last tick before a time, if it was announced and nothing explains why it has not started. */
+    public Optional<Tick> unstartedAt(Instant time) {
+        return read().flatMap(schedule -> {
+            TickEvidence evidence = evidence();
+            schedule.settle(evidence);
+            return schedule.unstartedAt(time, evidence);
+        });
+    }
+
+    /**
+     * What the record expects at present.
+     *
+     * @param now the time on the record's clock
+     * @param pending the announced ticks whose fate is open, the earliest first
+     * @param interval the fixed rate or delay
+     * @param paused whether the job is paused
+     * @param history the runs
+     */
+    public record Outlook(
+            Instant now, List<Tick> pending, Optional<Duration> interval, boolean paused, JobHistory history) {}
+
+    /** Returns empty if the job has no such record. */
+    public Optional<Outlook> outlook() {
+        return read().map(schedule -> {
+            TickEvidence evidence = evidence();
+            schedule.settle(evidence);
+            return new Outlook(
+                    schedule.now,
+                    List.copyOf(schedule.pending),
+                    Optional.ofNullable(schedule.interval).map(Timetable.Interval::length),
+                    schedule.pause != null,
+                    evidence.history());
+        });
+    }
+
+    /** Notes a run that is not in the history and has no announced tick. It may be early by the given time. */
+    public void noteUnrecordedRun(Duration skew) throws InterruptedException {
+        boolean unused = update(() -> UNKNOWN_CAUSE, (schedule, evidence) -> {
+            schedule.settle(evidence);
+            Duration halfGap = schedule.horizon == null ? skew : schedule.horizon.gap().dividedBy(2);
+            schedule.ranUnrecorded(schedule.now.plus(Collections.min(List.of(skew, halfGap))));
+            return schedule.isAnnounced();
+        });
+    }
+
+    /** Applies a change under the record's lock, and writes the result if the change returns true. */
+    boolean update(Supplier<String> causeOfMisses, BiPredicate<AnnouncedSchedule, TickEvidence> change)
+            throws InterruptedException {
+        Optional<Long> missed = record.change(hold -> {
+            AnnouncedSchedule schedule = hold.attached()
+                    .filter(value -> !value.text().isEmpty())
+                    .map(value -> decode(value).orElseThrow(record::foreignValue))
+                    .orElseGet(() -> new AnnouncedSchedule(job, Instant.now()));
+            long readAt = client.time().nanos();
+            TickEvidence evidence = evidence();
+            schedule.now = schedule.now.plus(client.since(readAt));
+            long missedBefore = schedule.missedCount;
+            if (!change.test(schedule, evidence)) {
+                return Optional.empty();
+            }
+            schedule.settle(evidence);
+            record.write(hold, AnnouncedScheduleCodec.encode(schedule), schedule.retention());
+            return Optional.of(schedule.missedCount - missedBefore);
+        });
+        missed.filter(count -> count > 0)
+                .ifPresent(count -> LOG.log(
+                        Level.WARNING,
+                        "The job has missed ticks; locker jobs lists them. name=" + job + " count=" + count
+                                + " likelyCause=" + causeOfMisses.get()));
+        return missed.isPresent();
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The records of a job: its runs, its started ticks and its announced schedule. The library, the command and the page
+ * share this code. Not public API.
+ */
+@NullMarked
+package io.locker.jobs.history;
+
+import org.jspecify.annotations.NullMarked;

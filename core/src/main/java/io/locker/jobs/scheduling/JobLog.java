@@ -1,0 +1,237 @@
+package io.locker.jobs.scheduling;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockName;
+import io.locker.api.DurationText;
+import io.locker.api.OutcomeUnknownException;
+import io.locker.jobs.OutageListener;
+import io.locker.jobs.history.Tick;
+import io.locker.jobs.history.JobClient;
+import io.locker.jobs.history.ScheduleAnnouncer;
+import io.locker.internal.failure.LogThrottle;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+/**
+ * What one instance logs about a scheduled job. An outage takes one line at its start and one at its end, however many
+ * ticks and requests it fails. This class is thread-safe.
+ */
+final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
+    private static final Logger LOG = System.getLogger("io.locker.jobs");
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    /** Instances that keep two schedules for longer are not in a rolling deploy. */
+    private static final Duration LONGEST_DEPLOY = Duration.ofMinutes(30);
+
+    /** An instance of any version restores its own schedule within this time. */
+    private static final Duration END_OF_DISAGREEMENT = Duration.ofMinutes(11);
+
+    /** A shorter delay of a call may be Locker's own wait for the backend. */
+    private static final Duration SHORTEST_LATENESS = Duration.ofMinutes(1);
+
+    /** The review after a tick has expired finds it missed. */
+    private static final Duration MEMORY_OF_CAUSE = Tick.LONGEST_DELAY.plus(ScheduleAnnouncer.REVIEW_PERIOD.multipliedBy(2));
+
+    private final LockName job;
+    private final JobClient client;
+    private final JobHost host;
+    private final long upSince;
+    private final LogThrottle strayTicks = new LogThrottle(HOUR);
+    private final LogThrottle lateCalls = new LogThrottle(HOUR);
+    private final LogThrottle disagreements = new LogThrottle(HOUR);
+    private final Set<String> otherApplications = ConcurrentHashMap.newKeySet();
+    private final AtomicReference<@Nullable Long> outageSince = new AtomicReference<>();
+    private final AtomicReference<@Nullable Period> disagreement = new AtomicReference<>();
+    private volatile @Nullable Long failedAt;
+
+    /** The first and the latest sighting of something, on the client's clock. */
+    private record Period(long first, long latest) {}
+
+    JobLog(LockName job, JobClient client, JobHost host) {
+        this.job = job;
+        this.client = client;
+        this.host = host;
+        upSince = nanos();
+    }
+
+    // Outages.
+
+    /**
+     * Notes that the backend has delayed a run. At the start of an outage, returns the exception that tells the
+     * scheduler's error handler so. It has no stack trace, because that would show only Locker's own frames.
+     */
+    Optional<RuntimeException> startDelayed(RuntimeException failure, Instant deadline) {
+        if (!beginsOutage(failure)) {
+            return Optional.empty();
+        }
+        String message = "The job cannot start yet, and this instance keeps trying. name=" + job + " until=" + deadline
+                + " reason=" + failure.getMessage();
+        RuntimeException brief;
+        if (failure instanceof BackendUnavailableException) {
+            brief = new BackendUnavailableException(message, null);
+        } else if (failure instanceof OutcomeUnknownException) {
+            brief = new OutcomeUnknownException(message, null);
+        } else {
+            return Optional.of(failure);
+        }
+        brief.setStackTrace(new StackTraceElement[0]);
+        return Optional.of(brief);
+    }
+
+    @Override
+    public boolean recordDelayed(RuntimeException failure) {
+        if (beginsOutage(failure)) {
+            warn("Cannot record the run of a job yet, and this instance keeps trying.", "reason=" + failure.getMessage());
+        }
+        return true;
+    }
+
+    private boolean beginsOutage(RuntimeException failure) {
+        failedAt = nanos();
+        boolean begins = outageSince.compareAndSet(null, nanos());
+        if (begins) {
+            LOG.log(Level.DEBUG, "The backend has failed a job. name=" + job, failure);
+        }
+        return begins;
+    }
+
+    @Override
+    public void recordArrived() {
+        endOutage("the run is recorded");
+    }
+
+    void runBegins(Optional<Instant> tick) {
+        endOutage(describe(tick) + " runs now");
+    }
+
+    void catchesUp(Instant tick) {
+        info("The job catches up on a tick.", "tick=" + tick);
+    }
+
+    void skipped(Optional<Instant> tick, Finding finding) {
+        LOG.log(Level.DEBUG, () -> "The job does not run here. name=" + job + " run=" + describe(tick) + " reason=" + finding.reason());
+        if (finding != Finding.OUTAGE && finding != Finding.EXPIRED && finding != Finding.HELD_IDLY) {
+            endOutage(describe(tick) + " is skipped here, because " + finding.reason());
+        }
+    }
+
+    /** A review only reads, so it ends an outage only if no attempt fails any more. */
+    void reviewed() {
+        if (!hasFailedWithin(ScheduleAnnouncer.REVIEW_PERIOD)) {
+            endOutage("no run is waiting any more");
+        }
+    }
+
+    private void endOutage(String result) {
+        Long since = outageSince.getAndSet(null);
+        if (since != null) {
+            Duration length = client.since(since).truncatedTo(ChronoUnit.SECONDS);
+            info("The job reaches the backend again.", "after=" + DurationText.of(length) + " result=" + result);
+        }
+    }
+
+    private boolean hasFailedWithin(Duration time) {
+        Long last = failedAt;
+        return last != null && client.since(last).compareTo(time) < 0;
+    }
+
+    private static String describe(Optional<Instant> tick) {
+        return tick.map(at -> "the tick " + at).orElse("the due run");
+    }
+
+    // The scheduler.
+
+    /** Warns if the scheduler's own call comes so late that it has passed over a tick, or that its own has expired. */
+    void called(Tick tick, Instant now) {
+        Duration late = Duration.between(tick.at(), now);
+        if (now.isAfter(tick.expiresAt()) && late.compareTo(SHORTEST_LATENESS) > 0 && lateCalls.tryAcquire(nanos())) {
+            warn(
+                    "The scheduler has called the job late, most likely because other tasks kept all its threads busy."
+                            + " Ticks that pass meanwhile are missed unless another instance runs them; raise "
+                            + host.poolSetting() + ".",
+                    "tick=" + tick.at() + " late=" + DurationText.of(late.truncatedTo(ChronoUnit.SECONDS)));
+        }
+    }
+
+    void calledOffSchedule(Instant tick) {
+        if (strayTicks.tryAcquire(nanos())) {
+            warn(
+                    "The scheduler's tick is not in the job's schedule, so the instances may disagree, and each may run"
+                            + " the job; remove any random jitter.",
+                    "tick=" + tick);
+        }
+    }
+
+    void hasEndlessInterval() {
+        warn(
+                "The job's interval is so long that it seems to mean once for each start. But the interval outlasts"
+                        + " restarts, so the job runs only at its first deploy; use @Locked(onBusy = SKIP) instead of"
+                        + " @LockedJob.",
+                "");
+    }
+
+    @Override
+    public String causeOfMisses() {
+        if (hasFailedWithin(MEMORY_OF_CAUSE)) {
+            return "the backend was unavailable";
+        }
+        return client.since(upSince).compareTo(ScheduleAnnouncer.REVIEW_PERIOD) < 0
+                ? "no instance was up, or the scheduler had no free thread; see " + host.poolSetting()
+                : "the scheduler had no free thread, or another program held the lock; see " + host.poolSetting();
+    }
+
+    // Other instances.
+
+    @Override
+    public Optional<String> application() {
+        return host.name();
+    }
+
+    @Override
+    public void sawApplication(String other) {
+        String own = host.name().orElse(other);
+        if (!own.equals(other) && otherApplications.add(other)) {
+            warn(
+                    "An application with another name also schedules this job, so each tick runs in only one of the"
+                            + " two. Unless it was renamed, give each its own locker.namespace or job name.",
+                    "application=" + own + " other=" + other);
+        }
+    }
+
+    @Override
+    public void replacedSchedule(String fields) {
+        long now = nanos();
+        Period seen = Objects.requireNonNull(disagreement.updateAndGet(earlier ->
+                earlier == null || now - earlier.latest > END_OF_DISAGREEMENT.toNanos()
+                        ? new Period(now, now)
+                        : new Period(earlier.first, now)));
+        if (seen.first == now) {
+            info("The job had a different schedule. It runs on both until the instances with one have stopped.", fields);
+        } else if (now - seen.first > LONGEST_DEPLOY.toNanos() && disagreements.tryAcquire(now)) {
+            warn(
+                    "Another instance has had a different schedule for this job for half an hour, so the job runs on"
+                            + " both; give the instances the same zone, and no random values.",
+                    fields);
+        }
+    }
+
+    private long nanos() {
+        return client.time().nanos();
+    }
+
+    private void warn(String text, String fields) {
+        LOG.log(Level.WARNING, (text + " name=" + job + " " + fields).strip());
+    }
+
+    private void info(String text, String fields) {
+        LOG.log(Level.INFO, text + " name=" + job + " " + fields);
+    }
+}

@@ -1,0 +1,253 @@
+package io.locker.jobs.scheduling;
+
+import io.locker.api.LockException;
+import io.locker.jobs.TickCondition;
+import io.locker.jobs.LockJob;
+import io.locker.jobs.IntervalCondition;
+import io.locker.jobs.history.Timetable;
+import io.locker.jobs.history.Tick;
+import io.locker.jobs.history.JobBacklog;
+import io.locker.jobs.history.JobWrite;
+import io.locker.jobs.history.JobSchedule;
+import io.locker.jobs.history.JobRecord;
+import io.locker.jobs.history.ScheduleAnnouncer;
+import java.util.List;
+import java.util.Collections;
+import java.util.concurrent.atomic.AtomicBoolean;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.locker.api.DurationText;
+import io.locker.api.Hold;
+import io.locker.api.NotPermittedException;
+import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.holding.RunningCalls;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A job as one instance of an application schedules it. The framework supplies the times and a scheduler.
+ *
+ * <p>A tick starts at most once. It does start if an instance that was up at the tick reaches the backend before the
+ * tick expires, unless the job is running or paused. A tick that did not start is visible. This class is thread-safe.
+ */
+public final class ScheduledJob {
+    /** A delay that programs write for "never again", although it is less than a month. */
+    private static final Duration LARGEST_INT = Duration.ofMillis(Integer.MAX_VALUE);
+
+    private final LockJob job;
+    private final Timetable timetable;
+    private final RunningCalls calls;
+    private final JobLog log;
+    private final ScheduleAnnouncer announcer;
+    private final AtomicBoolean triesInBackground = new AtomicBoolean();
+
+    @GuardedBy("this")
+    private @Nullable IntervalCondition interval;
+
+    /** Creates the job. Its holds get a purpose, by which the instances tell each other from other holders. No I/O. */
+    public ScheduledJob(LockJob job, Timetable timetable, JobHost host) {
+        calls = host.calls();
+        this.job = job.options().purpose().isEmpty()
+                ? job.withOptions(job.options().purpose("scheduled job"))
+                : job;
+        this.timetable = timetable;
+        log = new JobLog(job.name(), job.client(), host);
+        announcer = new ScheduleAnnouncer(job.client(), job.schedules(), timetable, log);
+    }
+
+    /** Returns the time of an annotation's attribute, or throws an {@link IllegalArgumentException} that names it. */
+    public static Duration checkTime(String attribute, Duration time) {
+        if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(JobRecord.UNTIL_REPLACED) > 0) {
+            throw new IllegalArgumentException(
+                    "The time must be from 1 ms to ten years. " + attribute + "=" + DurationText.of(time));
+        }
+        return time.truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    public LockJob job() {
+        return job;
+    }
+
+    Timetable timetable() {
+        return timetable;
+    }
+
+    JobLog log() {
+        return log;
+    }
+
+    ScheduleAnnouncer announcer() {
+        return announcer;
+    }
+
+    /** One attempt at a time waits in the background, so an outage costs a frequent job only one thread. */
+    boolean tryEnterBackground() {
+        return triesInBackground.compareAndSet(false, true);
+    }
+
+    void leaveBackground() {
+        triesInBackground.set(false);
+    }
+
+    boolean hasStopped(JobScheduler scheduler) {
+        return calls.isStopping() || scheduler.isCancelled();
+    }
+
+    /** Begins an attempt, unless the instance is shutting down. */
+    Optional<RunningCalls.Call> beginAttempt() {
+        return calls.beginTick(job.name().value());
+    }
+
+    /** Keeps a shutdown from dropping the records that an outage has delayed. */
+    void protectBacklog() {
+        if (job.client().recoversFromOutages()) {
+            calls.awaitAtShutdown(job.client().backlog().whenSent());
+        }
+    }
+
+    /**
+     * Announces the coming ticks. Returns at once, and does all I/O on other threads.
+     *
+     * @param catchUp how old the latest tick may be for this instance to make it up; zero for never
+     */
+    public void announce(JobScheduler scheduler, Duration catchUp) {
+        Instant startedAt = timetable.now();
+        timetable
+                .interval()
+                .map(Timetable.Interval::length)
+                .filter(length -> length.compareTo(JobRecord.UNTIL_REPLACED) > 0 || length.equals(LARGEST_INT))
+                .ifPresent(endless -> log.hasEndlessInterval());
+        JobWrite announcement = announcer.announcement();
+        sendAndKeepReviewing(scheduler, () -> {
+            announcement.send();
+            if (!catchUp.isZero()) {
+                catchUp(startedAt, catchUp, scheduler);
+            }
+        });
+    }
+
+    private void sendAndKeepReviewing(JobScheduler scheduler, JobWrite write) {
+        JobBacklog backlog = job.client().backlog();
+        backlog.retry(job.name(), unlessStopped(scheduler, write), () -> {
+            if (!hasStopped(scheduler)) {
+                backlog.later(ScheduleAnnouncer.REVIEW_PERIOD, () -> sendAndKeepReviewing(scheduler, this::review));
+            }
+        });
+    }
+
+    private JobWrite unlessStopped(JobScheduler scheduler, JobWrite write) {
+        return () -> {
+            if (!hasStopped(scheduler)) {
+                write.send();
+            }
+        };
+    }
+
+    /** Announces the ticks again if the record has others, or too few, and counts those that were missed. */
+    private void review() throws InterruptedException {
+        try {
+            announcer.review().send();
+            log.reviewed();
+        } catch (NotPermittedException refused) {
+            // The first announcement has logged the refusal.
+        }
+    }
+
+    /** Accounts for an offer that has closed without a run. Does not wait for the backend. */
+    void skipped(Optional<Instant> tick, Finding finding) {
+        log.skipped(tick, finding);
+        if (finding.isWorkOfAnotherScheduler()) {
+            job.client().backlog().owe(job.name(), announcer.coverage(tick));
+        } else if (tick.isPresent() && (finding == Finding.NOT_DUE || finding == Finding.PAUSED)) {
+            job.client().backlog().threads().execute(this::reviewOnce);
+        }
+    }
+
+    /** While another scheduler wins the ticks, no run announces further ones, and they may run out within a minute. */
+    private void reviewOnce() {
+        try {
+            review();
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+        } catch (LockException | IllegalStateException failedOrClosed) {
+            // The regular review follows.
+        }
+    }
+
+    private void catchUp(Instant startedAt, Duration limit, JobScheduler scheduler) {
+        job.schedules().unstartedAt(startedAt).ifPresent(missed -> {
+            Instant tooOld = missed.at().plus(limit);
+            Instant deadline =
+                    timetable.timeAfter(startedAt).filter(tooOld::isAfter).orElse(tooOld);
+            if (timetable.now().isBefore(deadline)) {
+                new RunOffer(this, onceFor(missed.at(), missed.next()), new RunOffer.Terms(deadline, true), scheduler)
+                        .startOutOfTurn();
+            }
+        });
+    }
+
+    /** Returns the offer for the scheduler's call at a tick. No I/O. */
+    public RunOffer offerTick(Instant time, JobScheduler scheduler) {
+        if (timetable.timeAfter(time.minusMillis(1)).filter(time::isBefore).isPresent()) {
+            log.calledOffSchedule(time);
+        }
+        log.called(timetable.tickAt(time), timetable.now());
+        return newOffer(time, scheduler);
+    }
+
+    /** Offers the latest tick that has come since a time, if there is one. */
+    void offerLatestTickAfter(Instant since, JobScheduler scheduler) {
+        Instant now = timetable.now();
+        Stream.iterate(
+                        timetable.timeAfter(Collections.max(List.of(since, now.minus(Tick.LONGEST_DELAY)))),
+                        time -> time.isPresent() && !time.get().isAfter(now),
+                        time -> time.flatMap(timetable::timeAfter))
+                .flatMap(Optional::stream)
+                .max(Comparator.naturalOrder())
+                .ifPresent(latest -> newOffer(latest, scheduler).startOutOfTurn());
+    }
+
+    private RunOffer newOffer(Instant tick, JobScheduler scheduler) {
+        RunOffer.Terms terms = new RunOffer.Terms(timetable.tickAt(tick).expiresAt(), false);
+        return new RunOffer(this, onceFor(tick, timetable.timeAfter(tick).orElse(tick)), terms, scheduler);
+    }
+
+    private TickCondition onceFor(Instant tick, Instant next) {
+        return job.onceFor(tick, next).onClock(timetable::now);
+    }
+
+    /** Returns the offer for a call at the timetable's fixed rate or delay. No I/O. */
+    public synchronized RunOffer offerInterval(JobScheduler scheduler) {
+        Timetable.Interval every = timetable.interval().orElseThrow();
+        if (interval == null) {
+            interval = job.every(every.length(), every.countsFromEnd());
+        }
+        Instant deadline = new Tick(timetable.now(), every.length()).expiresAt();
+        return new RunOffer(this, interval, new RunOffer.Terms(deadline, false), scheduler);
+    }
+
+    /** Runs and records a direct call, under a hold that the caller has acquired and will release. */
+    public <X extends Throwable> void runUnder(Hold hold, LockJob.Work<X> work) throws X {
+        try {
+            job.runUnder(hold, () -> scheduleAfter(Instant.MIN), work);
+        } finally {
+            protectBacklog();
+        }
+    }
+
+    /** Returns when the job is due after a tick, counted from now. It limits a run, and serves readers of version 5. */
+    Optional<JobSchedule> scheduleAfter(Instant tick) {
+        Instant now = timetable.now();
+        Optional<Duration> untilTick =
+                timetable.timeAfter(now.isAfter(tick) ? now : tick).map(next -> Duration.between(now, next));
+        return Stream.concat(untilTick.stream(), timetable.interval().map(Timetable.Interval::length).stream())
+                .min(Comparator.naturalOrder())
+                .map(due -> JobSchedule.dueIn(due, timetable.overdueAfter().orElse(JobSchedule.graceFor(due))));
+    }
+}
