@@ -1,8 +1,8 @@
 package io.locker.client;
 
-import io.locker.api.Hold;
 import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
+import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
 import io.locker.hold.ClientHold;

@@ -1,11 +1,11 @@
 package io.locker.jobs;
 
-import io.locker.jobs.history.JobRecordKind;
-import io.locker.jobs.history.JobRecord;
-import io.locker.jobs.history.JobClient;
 import io.locker.api.Hold;
 import io.locker.api.LockInfo.AttachedValue;
 import io.locker.api.LockName;
+import io.locker.jobs.history.JobClient;
+import io.locker.jobs.history.JobRecord;
+import io.locker.jobs.history.JobRecordKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -112,7 +112,7 @@ public final class IntervalCondition implements RunCondition {
     }
 
     /** Returns the writer's wall clock in a record, or empty if the text is not such a record. */
-    static Optional<Instant> writtenAt(String text) {
+    public static Optional<Instant> writtenAt(String text) {
         Matcher fields = FORMAT.matcher(text);
         return fields.matches() ? Optional.of(Instant.ofEpochMilli(Long.parseLong(fields.group(1)))) : Optional.empty();
     }

@@ -1,25 +1,25 @@
 package io.locker.jobs;
 
 import io.locker.api.Hold;
-import io.locker.api.LockLostException;
 import io.locker.api.LockException;
-import io.locker.jobs.history.JobRun;
+import io.locker.api.LockLostException;
+import io.locker.internal.concurrent.Uninterruptibly;
+import io.locker.internal.holding.LossCheck;
+import io.locker.jobs.LockJob.Work;
 import io.locker.jobs.history.JobBacklog;
+import io.locker.jobs.history.JobClient;
+import io.locker.jobs.history.JobHistoryStore;
+import io.locker.jobs.history.JobRun;
 import io.locker.jobs.history.JobWrite;
 import io.locker.jobs.history.RecordedRun;
-import io.locker.jobs.history.JobHistoryStore;
-import io.locker.jobs.history.JobClient;
-import io.locker.internal.holding.LossCheck;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import io.locker.internal.concurrent.Uninterruptibly;
-import io.locker.jobs.LockJob.Work;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records a run of Java code under a job's lock. A failure to record does not fail the run.

@@ -1,16 +1,5 @@
 package io.locker.jobs;
 
-import io.locker.jobs.history.Tick;
-import io.locker.jobs.history.JobRecordKind;
-import io.locker.jobs.history.RecordedRun;
-import io.locker.jobs.history.JobSchedule;
-import io.locker.jobs.history.ScheduleStore;
-import io.locker.jobs.history.JobHistoryStore;
-import io.locker.jobs.history.JobRecord;
-import io.locker.jobs.history.JobClient;
-import io.locker.jobs.history.ScheduleAnnouncer;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedJob;
 import io.locker.api.DistributedLock.LockedAction;
@@ -21,12 +10,23 @@ import io.locker.api.JobScheduleInfo;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.failure.LogThrottle;
+import io.locker.jobs.history.JobClient;
+import io.locker.jobs.history.JobHistoryStore;
+import io.locker.jobs.history.JobRecord;
+import io.locker.jobs.history.JobRecordKind;
+import io.locker.jobs.history.JobSchedule;
+import io.locker.jobs.history.RecordedRun;
+import io.locker.jobs.history.ScheduleAnnouncer;
+import io.locker.jobs.history.ScheduleStore;
+import io.locker.jobs.history.Tick;
 import io.locker.spi.Capability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A job that is built on locks and their values. The command and the annotations also use its single steps. */
 public final class LockJob implements DistributedJob {

@@ -1,10 +1,10 @@
 package io.locker.jobs;
 
-import io.locker.jobs.history.JobRecord;
-import io.locker.jobs.history.JobClient;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.api.LockLostException;
+import io.locker.jobs.history.JobClient;
+import io.locker.jobs.history.JobRecord;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

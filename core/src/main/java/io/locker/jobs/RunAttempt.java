@@ -1,23 +1,24 @@
 package io.locker.jobs;
 
-import io.locker.api.Hold;
-import io.locker.api.Waiting;
 import io.locker.api.AcquireOptions;
+import io.locker.api.Hold;
 import io.locker.api.LockLostException;
-import io.locker.jobs.history.JobWrite;
-import io.locker.jobs.history.JobSchedule;
+import io.locker.api.Waiting;
 import io.locker.jobs.history.JobClient;
+import io.locker.jobs.history.JobSchedule;
+import io.locker.jobs.history.JobWrite;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Objects;
-import java.util.function.Supplier;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+
 /**
  * One attempt to run a job if it is due, not paused and not running. It does not wait for the lock.
  *
- * <p>After {@link #claim}, the caller either {@linkplain #abandon abandons} the run, or begins it and later calls {@link
- * #workEnded} and {@link #finish}. Each step may run on another thread, if the caller orders them.
+ * <p>After {@link #claim}, the caller either {@linkplain #abandon abandons} the run, or begins it and later calls
+ * {@link #workEnded} and {@link #finish}. Each step may run on another thread, if the caller orders them.
  */
 public final class RunAttempt {
 
@@ -100,7 +101,8 @@ public final class RunAttempt {
         condition.lockAcquired(taken.token());
         Outcome outcome;
         try {
-            outcome = hasExpired.getAsBoolean() ? Outcome.EXPIRED : condition.claim() ? Outcome.CLAIMED : Outcome.NOT_DUE;
+            outcome =
+                    hasExpired.getAsBoolean() ? Outcome.EXPIRED : condition.claim() ? Outcome.CLAIMED : Outcome.NOT_DUE;
         } catch (Throwable failure) {
             abandon();
             throw failure;

@@ -1,16 +1,15 @@
 package io.locker.jobs;
 
-import io.locker.jobs.history.StartedTicks;
-import io.locker.jobs.history.JobBacklog;
-import io.locker.jobs.history.JobRecordKind;
-import io.locker.jobs.history.JobRecord;
-import io.locker.jobs.history.JobClient;
-import java.util.function.Supplier;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.api.LockInfo.AttachedValue;
 import io.locker.api.LockName;
 import io.locker.internal.failure.LogThrottle;
+import io.locker.jobs.history.JobBacklog;
+import io.locker.jobs.history.JobClient;
+import io.locker.jobs.history.JobRecord;
+import io.locker.jobs.history.JobRecordKind;
+import io.locker.jobs.history.StartedTicks;
 import io.locker.jobs.history.StartedTicks.Claim;
 import io.locker.spi.TimeSource;
 import java.lang.System.Logger;
@@ -18,6 +17,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Lets one tick of a schedule start at most once. Not thread-safe.
@@ -61,7 +61,7 @@ public final class TickCondition implements RunCondition {
         Optional<Long> startedUntil = check(record.inspect().value()).endOfRangeWith(tick);
         startedUntil
                 .filter(last -> last - Math.max(tick, clock.get().toEpochMilli()) > SUSPICIOUS_LAG_MILLIS
- && warnings.tryAcquire(time.nanos()))
+                        && warnings.tryAcquire(time.nanos()))
                 .ifPresent(this::warnOfClocks);
         return startedUntil.isEmpty();
     }

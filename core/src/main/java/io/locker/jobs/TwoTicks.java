@@ -1,9 +1,9 @@
 package io.locker.jobs;
 
-import io.locker.jobs.history.Timetable;
-import io.locker.jobs.history.Tick;
-import io.locker.jobs.history.JobSchedule;
 import io.locker.jobs.history.JobClient;
+import io.locker.jobs.history.JobSchedule;
+import io.locker.jobs.history.Tick;
+import io.locker.jobs.history.Timetable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.locker.jobs;
 
 import io.locker.api.LockException;
-import io.locker.jobs.history.JobHistory;
-import io.locker.jobs.history.Tick;
-import io.locker.jobs.history.ScheduleStore;
 import io.locker.api.NotPermittedException;
+import io.locker.jobs.history.JobHistory;
+import io.locker.jobs.history.ScheduleStore;
+import io.locker.jobs.history.Tick;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;

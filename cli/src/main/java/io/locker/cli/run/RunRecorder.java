@@ -8,9 +8,9 @@ import io.locker.cli.run.RunOptions.History;
 import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.Terminal;
+import io.locker.jobs.LockJob;
 import io.locker.jobs.history.JobRun.Ending;
 import io.locker.jobs.history.JobSchedule;
-import io.locker.jobs.LockJob;
 import io.locker.jobs.history.RecordedRun;
 import java.util.Optional;
 

@@ -1,6 +1,5 @@
 package io.locker.jobs.history;
 
-import java.util.Set;
 import io.locker.api.JobScheduleInfo;
 import io.locker.api.JobScheduleInfo.MissedTick;
 import io.locker.api.JobScheduleInfo.Pause;
@@ -14,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -113,16 +113,19 @@ final class AnnouncedSchedule {
         return sameInterval
                 && Stream.concat(pending.stream(), Stream.of(horizon))
                         .skip(pending.size() > 1 && !pending.get(0).at().isAfter(now) ? 1 : 0)
-                        .filter(tick -> change == null || tick.equals(horizon) || tick.at().isAfter(change.after))
+                        .filter(tick -> change == null
+                                || tick.equals(horizon)
+                                || tick.at().isAfter(change.after))
                         .allMatch(tick ->
                                 timetable.tickAfter(tick.at().minusMillis(1)).equals(Optional.of(tick)));
     }
 
     /** Returns whether an instance that agrees should write the record: to announce ticks, or to settle old ones. */
     boolean isStaleFor(Timetable timetable) {
-        boolean runsLow = pending.stream().filter(tick -> tick.at().isAfter(now)).count() <= TICKS_AHEAD / 2
-                && horizon != null
-                && timetable.timeAfter(horizon.at()).isPresent();
+        boolean runsLow =
+                pending.stream().filter(tick -> tick.at().isAfter(now)).count() <= TICKS_AHEAD / 2
+                        && horizon != null
+                        && timetable.timeAfter(horizon.at()).isPresent();
         return runsLow
                 || pending.stream().anyMatch(this::hasExpired)
                 || !Optional.ofNullable(overdueAfter).equals(timetable.overdueAfter());
@@ -159,21 +162,25 @@ final class AnnouncedSchedule {
      */
     void takeOver(Timetable timetable, Duration upFor, Duration unlistedFor, Instant time, TickEvidence evidence) {
         Instant upSince = now.minus(upFor);
-        Instant supersededAt = doubt != null && (now.isBefore(doubt.until) || doubt.after.isAfter(upSince))
-                ? doubt.after
-                : upSince;
+        Instant supersededAt =
+                doubt != null && (now.isBefore(doubt.until) || doubt.after.isAfter(upSince)) ? doubt.after : upSince;
         pending.removeIf(tick -> tick.at().isAfter(supersededAt)
-                && timetable.timeAfter(tick.at().minusMillis(1)).filter(tick.at()::equals).isEmpty());
+                && timetable
+                        .timeAfter(tick.at().minusMillis(1))
+                        .filter(tick.at()::equals)
+                        .isEmpty());
         doubt = null;
         settle(evidence);
         // No tick counts twice, so none is added whose miss is listed, or may have left the list.
         Instant listedUntil = time.minus(unlistedFor);
         Instant from = Collections.max(List.of(listedUntil.minus(Tick.LONGEST_DELAY), time.minus(upFor)));
         if (missedCount > misses.size() && !misses.isEmpty()) {
-            from = Collections.max(List.of(from, Collections.min(List.of(misses.get(0).tick.at(), time))));
+            from = Collections.max(
+                    List.of(from, Collections.min(List.of(misses.get(0).tick.at(), time))));
         }
         replace(timetable, from, time);
-        pending.removeIf(tick -> hasExpired(tick) && (isListedAsMissed(tick) || !tick.expiresAt().isAfter(listedUntil)));
+        pending.removeIf(tick ->
+                hasExpired(tick) && (isListedAsMissed(tick) || !tick.expiresAt().isAfter(listedUntil)));
         doubt = new Doubt(now, now.plus(TIME_TO_OBJECT));
     }
 
@@ -345,9 +352,18 @@ final class AnnouncedSchedule {
         }
         return new ScheduleStatus(
                 new JobScheduleInfo(
-                        open.stream().filter(tick -> !hasExpired(tick)).findFirst().map(Tick::at), missedCount, latest, Optional.ofNullable(pause)),
+                        open.stream()
+                                .filter(tick -> !hasExpired(tick))
+                                .findFirst()
+                                .map(Tick::at),
+                        missedCount,
+                        latest,
+                        Optional.ofNullable(pause)),
                 !awaited.isEmpty(),
-                awaited.stream().filter(tick -> isOverdue(tick) && !isInDoubt(tick)).findFirst().map(Tick::at),
+                awaited.stream()
+                        .filter(tick -> isOverdue(tick) && !isInDoubt(tick))
+                        .findFirst()
+                        .map(Tick::at),
                 Optional.ofNullable(resumedAt).map(time -> Duration.between(time, now)));
     }
 

@@ -48,7 +48,9 @@ final class AnnouncedScheduleCodec {
         lines.add(HEADER + schedule.job.value());
         lines.add("clock " + schedule.now.toEpochMilli() + " " + Instant.now().toEpochMilli());
         schedule.pending.forEach(tick -> lines.add("tick " + text(tick)));
-        if (schedule.horizon != null && !schedule.pending.contains(schedule.horizon)) {
+        List<Tick> pending = schedule.pending;
+        if (schedule.horizon != null
+                && (pending.isEmpty() || !pending.get(pending.size() - 1).equals(schedule.horizon))) {
             lines.add("horizon " + text(schedule.horizon));
         }
         Interval interval = schedule.interval;
@@ -136,7 +138,8 @@ final class AnnouncedScheduleCodec {
                 case "paused-since" -> into.exemptions.beginPause(time(fields, 1));
                 case "exempt" -> into.exemptions.add(time(fields, 1), time(fields, 2));
                 case "doubt" -> into.doubt = new AnnouncedSchedule.Doubt(time(fields, 1), time(fields, 2));
-                case "application" -> into.application = Stream.of(fields).skip(1).collect(Collectors.joining(" "));
+                case "application" ->
+                    into.application = Stream.of(fields).skip(1).collect(Collectors.joining(" "));
                 default -> {}
             }
         } catch (IllegalArgumentException malformed) {

@@ -2,10 +2,11 @@ package io.locker.jobs.history;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+
 /**
  * The times in which an {@link AnnouncedSchedule} expects no tick to start: its pauses, and the times in which another
  * scheduler ran the job. They are kept because a tick can be announced long after its time. Not thread-safe.

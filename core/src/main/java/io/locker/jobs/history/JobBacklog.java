@@ -1,8 +1,7 @@
 package io.locker.jobs.history;
 
-import io.locker.api.FencingToken;
-import org.jspecify.annotations.Nullable;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.locker.api.FencingToken;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the jobs of one client know of outages, and still owe the backend: writes that an outage has delayed, and claims

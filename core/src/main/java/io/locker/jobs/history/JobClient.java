@@ -1,9 +1,8 @@
 package io.locker.jobs.history;
 
-import io.locker.api.Hold;
-import java.util.concurrent.CompletableFuture;
 import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
+import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
 import io.locker.spi.Capabilities;
@@ -11,6 +10,7 @@ import io.locker.spi.Capability;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** What jobs need of their client. */
 public interface JobClient {

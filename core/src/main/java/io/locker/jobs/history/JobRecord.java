@@ -1,6 +1,5 @@
 package io.locker.jobs.history;
 
-import java.util.function.Consumer;
 import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
@@ -12,6 +11,7 @@ import io.locker.api.NotPermittedException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Reads and writes one record of one job. All I/O throws a {@link LockException} if the backend fails or refuses. */
 public final class JobRecord {

@@ -5,10 +5,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Keeps the {@link AnnouncedSchedule} of a job in step with the timetable of one instance. The methods that return a
  * write do no I/O. This class is thread-safe.
@@ -72,8 +73,8 @@ public final class ScheduleAnnouncer {
     private JobWrite reviewUnless(Predicate<AnnouncedSchedule> isSigned) {
         Instant from = timetable.now();
         long calledAt = client.time().nanos();
-        Predicate<AnnouncedSchedule> isCurrent =
-                schedule -> schedule.agreesWith(timetable) && !schedule.isStaleFor(timetable) && isSigned.test(schedule);
+        Predicate<AnnouncedSchedule> isCurrent = schedule ->
+                schedule.agreesWith(timetable) && !schedule.isStaleFor(timetable) && isSigned.test(schedule);
         return () -> {
             Optional<AnnouncedSchedule> found = store.read();
             found.map(schedule -> schedule.application).ifPresent(witness::sawApplication);
@@ -141,7 +142,8 @@ public final class ScheduleAnnouncer {
         }
         witness.replacedSchedule("announced="
                 + describe(Optional.ofNullable(schedule.horizon).map(last -> nextOr(last, schedule)), schedule.interval)
-                + " here=" + describe(timetable.tickAfter(time), timetable.interval().orElse(null)));
+                + " here="
+                + describe(timetable.tickAfter(time), timetable.interval().orElse(null)));
         schedule.takeOver(timetable, client.since(upSince), client.since(agreedAt), time, evidence);
         return false;
     }

@@ -1,24 +1,19 @@
 package io.locker.jobs.history;
 
-import java.util.Collections;
-import java.util.function.Supplier;
-import io.locker.api.DurationText;
-import io.locker.api.Hold;
 import io.locker.api.JobScheduleInfo.Pause;
 import io.locker.api.LockException;
 import io.locker.api.LockInfo.AttachedValue;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.failure.LogThrottle;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the {@link AnnouncedSchedule} of a job. All I/O throws a {@link LockException} if it fails. */
@@ -118,7 +113,8 @@ public final class ScheduleStore {
     public void noteUnrecordedRun(Duration skew) throws InterruptedException {
         boolean unused = update(() -> UNKNOWN_CAUSE, (schedule, evidence) -> {
             schedule.settle(evidence);
-            Duration halfGap = schedule.horizon == null ? skew : schedule.horizon.gap().dividedBy(2);
+            Duration halfGap =
+                    schedule.horizon == null ? skew : schedule.horizon.gap().dividedBy(2);
             schedule.ranUnrecorded(schedule.now.plus(Collections.min(List.of(skew, halfGap))));
             return schedule.isAnnounced();
         });

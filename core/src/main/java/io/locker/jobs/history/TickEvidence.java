@@ -2,8 +2,6 @@ package io.locker.jobs.history;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** What the other records of a job say about its announced ticks. */

@@ -1,8 +1,8 @@
 package io.locker.jobs.history;
 
-import java.time.temporal.ChronoUnit;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /** The times at which one instance's scheduler calls a job. Implementations are thread-safe, and do no I/O. */

@@ -2,16 +2,17 @@ package io.locker.jobs.scheduling;
 
 import io.locker.api.LockInfo;
 import io.locker.api.NotPermittedException;
-import io.locker.jobs.TickCondition;
-import io.locker.jobs.UnrecordedRuns;
 import io.locker.jobs.LockJob;
 import io.locker.jobs.RunAttempt;
 import io.locker.jobs.RunCondition;
-import io.locker.jobs.history.StartedTicks;
-import io.locker.jobs.history.JobRun;
+import io.locker.jobs.TickCondition;
+import io.locker.jobs.UnrecordedRuns;
 import io.locker.jobs.history.JobHistory;
+import io.locker.jobs.history.JobRun;
+import io.locker.jobs.history.StartedTicks;
 import java.time.Duration;
 import java.util.List;
+
 /** Reads why an attempt could not claim its run. Failures of the backend reach the caller. */
 record FindingReader(LockJob job, RunCondition condition) {
 
@@ -52,7 +53,8 @@ record FindingReader(LockJob job, RunCondition condition) {
 
     private Finding holder() {
         try {
-            List<LockInfo.Holder> holders = job.client().lock(job.name()).inspect().holders();
+            List<LockInfo.Holder> holders =
+                    job.client().lock(job.name()).inspect().holders();
             if (holders.stream().anyMatch(holder -> holder.grant().released())) {
                 return Finding.HELD_AFTER_WORK;
             }
@@ -62,7 +64,9 @@ record FindingReader(LockJob job, RunCondition condition) {
             if (!job.history().readRuns().running().isEmpty()) {
                 return Finding.RUNNING;
             }
-            return holders.stream().allMatch(holder -> holder.purpose().equals(job.options().purpose()))
+            return holders.stream()
+                            .allMatch(holder ->
+                                    holder.purpose().equals(job.options().purpose()))
                     ? Finding.HELD_IDLY
                     : Finding.HELD_BY_STRANGER;
         } catch (NotPermittedException refused) {

@@ -3,6 +3,7 @@ package io.locker.jobs.scheduling;
 import io.locker.internal.holding.RunningCalls;
 import java.util.Optional;
 import java.util.stream.Collectors;
+
 /**
  * The application that schedules a job.
  *

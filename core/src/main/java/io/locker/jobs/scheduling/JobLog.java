@@ -1,25 +1,26 @@
 package io.locker.jobs.scheduling;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.api.LockName;
 import io.locker.api.DurationText;
+import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.failure.LogThrottle;
 import io.locker.jobs.OutageListener;
-import io.locker.jobs.history.Tick;
 import io.locker.jobs.history.JobClient;
 import io.locker.jobs.history.ScheduleAnnouncer;
-import io.locker.internal.failure.LogThrottle;
+import io.locker.jobs.history.Tick;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Optional;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+
 /**
  * What one instance logs about a scheduled job. An outage takes one line at its start and one at its end, however many
  * ticks and requests it fails. This class is thread-safe.
@@ -38,7 +39,8 @@ final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
     private static final Duration SHORTEST_LATENESS = Duration.ofMinutes(1);
 
     /** The review after a tick has expired finds it missed. */
-    private static final Duration MEMORY_OF_CAUSE = Tick.LONGEST_DELAY.plus(ScheduleAnnouncer.REVIEW_PERIOD.multipliedBy(2));
+    private static final Duration MEMORY_OF_CAUSE =
+            Tick.LONGEST_DELAY.plus(ScheduleAnnouncer.REVIEW_PERIOD.multipliedBy(2));
 
     private final LockName job;
     private final JobClient client;
@@ -51,6 +53,7 @@ final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
     private final AtomicReference<@Nullable Long> outageSince = new AtomicReference<>();
     private final AtomicReference<@Nullable Period> disagreement = new AtomicReference<>();
     private volatile @Nullable Long failedAt;
+    private volatile Instant offeredUntil = Instant.MIN;
 
     /** The first and the latest sighting of something, on the client's clock. */
     private record Period(long first, long latest) {}
@@ -69,6 +72,7 @@ final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
      * scheduler's error handler so. It has no stack trace, because that would show only Locker's own frames.
      */
     Optional<RuntimeException> startDelayed(RuntimeException failure, Instant deadline) {
+        offeredUntil = deadline;
         if (!beginsOutage(failure)) {
             return Optional.empty();
         }
@@ -89,7 +93,9 @@ final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
     @Override
     public boolean recordDelayed(RuntimeException failure) {
         if (beginsOutage(failure)) {
-            warn("Cannot record the run of a job yet, and this instance keeps trying.", "reason=" + failure.getMessage());
+            warn(
+                    "Cannot record the run of a job yet, and this instance keeps trying.",
+                    "reason=" + failure.getMessage());
         }
         return true;
     }
@@ -117,15 +123,18 @@ final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
     }
 
     void skipped(Optional<Instant> tick, Finding finding) {
-        LOG.log(Level.DEBUG, () -> "The job does not run here. name=" + job + " run=" + describe(tick) + " reason=" + finding.reason());
+        LOG.log(
+                Level.DEBUG,
+                () -> "The job does not run here. name=" + job + " run=" + describe(tick) + " reason="
+                        + finding.reason());
         if (finding != Finding.OUTAGE && finding != Finding.EXPIRED && finding != Finding.HELD_IDLY) {
             endOutage(describe(tick) + " is skipped here, because " + finding.reason());
         }
     }
 
-    /** A review only reads, so it ends an outage only if no attempt fails any more. */
-    void reviewed() {
-        if (!hasFailedWithin(ScheduleAnnouncer.REVIEW_PERIOD)) {
+    /** A review only reads, so it ends an outage only if the delayed run has expired, and nothing fails any more. */
+    void reviewed(Instant now) {
+        if (now.isAfter(offeredUntil) && !hasFailedWithin(ScheduleAnnouncer.REVIEW_PERIOD)) {
             endOutage("no run is waiting any more");
         }
     }
@@ -209,12 +218,14 @@ final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
     @Override
     public void replacedSchedule(String fields) {
         long now = nanos();
-        Period seen = Objects.requireNonNull(disagreement.updateAndGet(earlier ->
-                earlier == null || now - earlier.latest > END_OF_DISAGREEMENT.toNanos()
+        Period seen = Objects.requireNonNull(disagreement.updateAndGet(
+                earlier -> earlier == null || now - earlier.latest > END_OF_DISAGREEMENT.toNanos()
                         ? new Period(now, now)
                         : new Period(earlier.first, now)));
         if (seen.first == now) {
-            info("The job had a different schedule. It runs on both until the instances with one have stopped.", fields);
+            info(
+                    "The job had a different schedule. It runs on both until the instances with one have stopped.",
+                    fields);
         } else if (now - seen.first > LONGEST_DEPLOY.toNanos() && disagreements.tryAcquire(now)) {
             warn(
                     "Another instance has had a different schedule for this job for half an hour, so the job runs on"

@@ -1,6 +1,7 @@
 package io.locker.jobs.scheduling;
 
 import java.time.Duration;
+
 /** A framework's scheduler, as far as a job needs it for calls out of turn. Any thread may call it. */
 public interface JobScheduler {
 

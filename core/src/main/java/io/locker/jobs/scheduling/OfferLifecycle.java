@@ -3,11 +3,12 @@ package io.locker.jobs.scheduling;
 import io.locker.internal.failure.Backoff;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import java.util.Objects;
 import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Decides the course of one {@link RunOffer}. It has no threads, clocks or I/O, and is not thread-safe. Times are those
  * of the scheduler's clock.
@@ -99,7 +100,8 @@ final class OfferLifecycle {
             case CLAIMED -> Duty.BEGIN_CLAIMED_RUN;
             case WITHDRAWN -> {
                 // A scheduler that is never idle would otherwise never come in time.
-                patience = Collections.max(List.of(patience, Duration.between(claimedAt, now).multipliedBy(2)));
+                patience = Collections.max(
+                        List.of(patience, Duration.between(claimedAt, now).multipliedBy(2)));
                 yield Duty.ATTEMPT_IN_BACKGROUND;
             }
             case CLOSED -> Duty.NOTHING;

@@ -1,27 +1,27 @@
 package io.locker.jobs.scheduling;
 
-import io.locker.api.LockName;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.LockException;
-import io.locker.jobs.TickCondition;
+import io.locker.api.LockName;
+import io.locker.internal.holding.RunningCalls.Call;
+import io.locker.jobs.IntervalCondition;
 import io.locker.jobs.LockJob;
 import io.locker.jobs.RunAttempt;
-import io.locker.jobs.IntervalCondition;
 import io.locker.jobs.RunCondition;
-import io.locker.jobs.history.Timetable;
+import io.locker.jobs.TickCondition;
 import io.locker.jobs.history.JobBacklog;
 import io.locker.jobs.history.JobSchedule;
+import io.locker.jobs.history.Timetable;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import java.util.Objects;
 import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.locker.internal.holding.RunningCalls.Call;
 
 /**
  * One instance's offer to run a tick, or the next run of an interval. It runs one {@link OfferLifecycle} on the threads
@@ -69,7 +69,9 @@ public final class RunOffer {
         return condition instanceof TickCondition tick ? Optional.of(tick.tick()) : Optional.empty();
     }
 
-    /** Handles a call of the scheduler like {@link #begin}, runs the work if it is to run, and returns whether it did. */
+    /**
+     * Handles a call of the scheduler like {@link #begin}, runs the work if it is to run, and returns whether it did.
+     */
     public <X extends Throwable> boolean run(LockJob.Work<X> work) throws X, InterruptedException {
         ScheduledRun run = begin().orElse(null);
         if (run != null) {
@@ -189,7 +191,8 @@ public final class RunOffer {
                 () -> scheduled.scheduleAfter(tick().orElse(Instant.MIN)).or(() -> Optional.of(JobSchedule.neverDue())),
                 scheduled.log());
         if (condition instanceof TickCondition tick) {
-            boolean late = !now().isBefore(scheduled.timetable().tickAt(tick.tick()).expiresAt());
+            boolean late =
+                    !now().isBefore(scheduled.timetable().tickAt(tick.tick()).expiresAt());
             return attempt.followedBy(() -> scheduled.announcer().completion(tick.tick(), late, tick.replacedClaim()));
         }
         return attempt;
@@ -332,7 +335,8 @@ public final class RunOffer {
     /** A scheduler omits the ticks that pass during its own call, even if that call only waits for the backend. */
     private void offerOvertakenTick(boolean inTurn, Instant idleSince) {
         if (inTurn) {
-            tick().ifPresent(tick -> scheduled.offerLatestTickAfter(Collections.max(List.of(idleSince, tick)), scheduler));
+            tick().ifPresent(tick ->
+                    scheduled.offerLatestTickAfter(Collections.max(List.of(idleSince, tick)), scheduler));
         }
     }
 

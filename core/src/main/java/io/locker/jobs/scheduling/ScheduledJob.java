@@ -1,32 +1,32 @@
 package io.locker.jobs.scheduling;
 
-import io.locker.api.LockException;
-import io.locker.jobs.TickCondition;
-import io.locker.jobs.LockJob;
-import io.locker.jobs.IntervalCondition;
-import io.locker.jobs.history.Timetable;
-import io.locker.jobs.history.Tick;
-import io.locker.jobs.history.JobBacklog;
-import io.locker.jobs.history.JobWrite;
-import io.locker.jobs.history.JobSchedule;
-import io.locker.jobs.history.JobRecord;
-import io.locker.jobs.history.ScheduleAnnouncer;
-import java.util.List;
-import java.util.Collections;
-import java.util.concurrent.atomic.AtomicBoolean;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.DurationText;
 import io.locker.api.Hold;
+import io.locker.api.LockException;
+import io.locker.api.LockLostException;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.failure.LogThrottle;
 import io.locker.internal.holding.RunningCalls;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import io.locker.jobs.IntervalCondition;
+import io.locker.jobs.JobExecution;
+import io.locker.jobs.LockJob;
+import io.locker.jobs.TickCondition;
+import io.locker.jobs.history.JobBacklog;
+import io.locker.jobs.history.JobRecord;
+import io.locker.jobs.history.JobSchedule;
+import io.locker.jobs.history.JobWrite;
+import io.locker.jobs.history.ScheduleAnnouncer;
+import io.locker.jobs.history.Tick;
+import io.locker.jobs.history.Timetable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -153,7 +153,7 @@ public final class ScheduledJob {
     private void review() throws InterruptedException {
         try {
             announcer.review().send();
-            log.reviewed();
+            log.reviewed(timetable.now());
         } catch (NotPermittedException refused) {
             // The first announcement has logged the refusal.
         }
@@ -239,6 +239,24 @@ public final class ScheduledJob {
         } finally {
             protectBacklog();
         }
+    }
+
+    /**
+     * Records the start of a direct call like {@link #runUnder}, and returns what records its end, given its failure or
+     * null. The caller reports a loss itself.
+     */
+    public Consumer<@Nullable Throwable> beginUnder(Hold hold) {
+        JobExecution execution = job.execution(hold, () -> scheduleAfter(Instant.MIN));
+        execution.recordStart();
+        return failure -> {
+            try {
+                execution.finish(failure, () -> {});
+            } catch (LockLostException recorded) {
+                // The history shows the loss.
+            } finally {
+                protectBacklog();
+            }
+        };
     }
 
     /** Returns when the job is due after a tick, counted from now. It limits a run, and serves readers of version 5. */

@@ -1,14 +1,14 @@
 package io.locker.jobs.scheduling;
 
-import io.locker.api.LockLostException;
-import java.lang.System.Logger.Level;
 import io.locker.api.Hold;
+import io.locker.api.LockLostException;
+import io.locker.internal.holding.RunningCalls.Call;
 import io.locker.jobs.RunAttempt;
 import io.locker.jobs.history.JobBacklog;
-import java.util.function.Supplier;
+import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import io.locker.internal.holding.RunningCalls.Call;
 
 /**
  * A run whose work has begun on an offer. Its owner calls {@link #end} once, on any thread. A shutdown waits until the
@@ -31,7 +31,8 @@ public final class ScheduledRun {
         NONE
     }
 
-    private ScheduledRun(RunAttempt attempt, Call call, JobBacklog backlog, Patience patience, Supplier<Runnable> atEnd) {
+    private ScheduledRun(
+            RunAttempt attempt, Call call, JobBacklog backlog, Patience patience, Supplier<Runnable> atEnd) {
         this.attempt = attempt;
         this.call = call;
         this.backlog = backlog;
@@ -112,7 +113,10 @@ public final class ScheduledRun {
             attempt.throwIfLost();
         } catch (LockLostException lost) {
             System.getLogger("io.locker.jobs")
-                    .log(Level.WARNING, "The job has lost its lock during its run. name=" + hold().name() + " reason=" + lost.loss().reason());
+                    .log(
+                            Level.WARNING,
+                            "The job has lost its lock during its run. name=" + hold().name() + " reason="
+                                    + lost.loss().reason());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.locker.jobs.history;
 
+import io.locker.jobs.LockJob;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,9 +1,9 @@
 package io.locker.quarkus;
 
-import io.locker.jobs.scheduling.JobHost;
 import io.locker.internal.holding.RunningCalls;
-import io.locker.jobs.scheduling.JobScheduler;
 import io.locker.jobs.LockJob;
+import io.locker.jobs.scheduling.JobHost;
+import io.locker.jobs.scheduling.JobScheduler;
 import io.locker.jobs.scheduling.RunOffer;
 import io.locker.jobs.scheduling.ScheduledJob;
 import io.quarkus.scheduler.ScheduledExecution;

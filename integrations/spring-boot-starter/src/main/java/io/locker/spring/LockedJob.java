@@ -17,14 +17,15 @@ import org.springframework.scheduling.annotation.Scheduled;
  *   <li>With {@code cron}, each tick starts at most once, even if the clocks differ or the run fails.
  *   <li>With {@code fixedRate} or {@code fixedDelay}, all instances together keep the interval.
  *   <li>Runs never overlap. A scheduled call that finds the job running or done returns at once. If the backend cannot
- *       be reached, the scheduler's error handler gets the exception, and the call is repeated for up to an hour, but
- *       not past the next tick.
+ *       be reached, the scheduler's error handler gets one exception for the outage, and the call is repeated for up to
+ *       an hour, but not past the next tick.
  *   <li>Any other call through the bean's proxy waits for the lock, runs, and uses up no tick. It also runs while the
  *       job is paused.
  * </ul>
  *
  * <p>Transactions and a lost lock are treated as with {@link Locked}, and {@link CurrentHolds} returns the hold. The
- * method must finish its work before it returns, so it must not be {@code @Async} or reactive.
+ * method must not be {@code @Async} or return a future. If it returns a {@code Mono}, a {@code Flux} or a {@code Flow},
+ * or is a suspending function, each subscription counts as a call, and the run lasts until its work has ended.
  */
 @Documented
 @Locked

@@ -7,6 +7,7 @@ import io.locker.spring.call.CallHolds;
 import io.locker.spring.call.CallStyle;
 import io.locker.spring.jobs.JobMethod;
 import io.locker.spring.jobs.JobStyle;
+import io.locker.spring.jobs.ReactiveJobStyle;
 import io.locker.spring.jobs.ScheduledJobs;
 import io.locker.spring.jpa.EntityRules;
 import io.locker.spring.method.LockedMethod;
@@ -205,7 +206,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
                 }
             });
             Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(result), bean);
-            jobMethods.forEach(method -> jobs.add(method.addBean(target), beanName));
+            jobMethods.forEach(method -> jobs.add(method.addBean(target, result.getClass()), beanName));
             moveInsideAsync(proxy);
             addInnerAdvisors(proxy);
             for (String lockerName : beans.getBeanNamesForType(Locker.class, false, false)) {
@@ -268,7 +269,10 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
             HandlerSignature handler = new HandlerSignature(method);
             if (method.isJob()) {
                 JobMethod job = new JobMethod(method, calls, beans);
-                return new AdvisedMethod(method, new JobStyle(method, job, jobs, calls), handler, job);
+                CallStyle style = method.returnKind().isReactive()
+                        ? new ReactiveJobStyle(method, job, jobs, calls)
+                        : new JobStyle(method, job, jobs, calls);
+                return new AdvisedMethod(method, style, handler, job);
             }
             JobMethod.hintIfScheduled(method);
             Function<ProxyMethodInvocation, CallHolds> locks =

@@ -10,9 +10,11 @@ import java.time.ZoneOffset;
 import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
 /** Instances of an application that share a {@link TestLocker}, each with a {@link ManualScheduler}. */
@@ -61,7 +63,12 @@ final class JobCluster implements AutoCloseable {
     }
 
     Instance start(Instant clock, Class<?>... beans) {
+        return start(clock, Map.of(), beans);
+    }
+
+    Instance start(Instant clock, Map<String, Object> properties, Class<?>... beans) {
         AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+        context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("test", properties));
         Instance instance = new Instance(context, new ManualScheduler(clock));
         context.getBeanFactory().registerSingleton("taskScheduler", instance.scheduler);
         context.getBeanFactory().registerSingleton("locker", locks.locker());

@@ -17,6 +17,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
@@ -36,7 +37,6 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.transaction.annotation.Transactional;
-import reactor.core.publisher.Mono;
 
 /** What a call of a {@link LockedJob} method does, and which methods are refused. */
 @Tag("ci")
@@ -304,11 +304,11 @@ class LockedJobTest {
         }
     }
 
-    static class Reactive {
+    static class ReturningAFuture {
         @Scheduled(cron = "@hourly")
         @LockedJob("job")
-        Mono<Void> run() {
-            return Mono.empty();
+        CompletableFuture<Void> run() {
+            return CompletableFuture.allOf();
         }
     }
 
@@ -321,7 +321,7 @@ class LockedJobTest {
                 Asynchronous.class,
                 AlsoLocked.class,
                 Computed.class,
-                Reactive.class
+                ReturningAFuture.class
             })
     void anInvalidJobDeclarationFailsTheStart(Class<?> bean) {
         assertThatThrownBy(() -> cluster.start(bean))

@@ -1,10 +1,5 @@
 package io.locker.jobs;
 
-import io.locker.jobs.history.Timetable;
-import io.locker.jobs.scheduling.JobHost;
-import io.locker.jobs.scheduling.ScheduledJob;
-import io.locker.jobs.scheduling.RunOffer;
-import io.locker.jobs.scheduling.JobScheduler;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
@@ -14,6 +9,11 @@ import io.locker.api.LockLostException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.holding.RunningCalls;
+import io.locker.jobs.history.Timetable;
+import io.locker.jobs.scheduling.JobHost;
+import io.locker.jobs.scheduling.JobScheduler;
+import io.locker.jobs.scheduling.RunOffer;
+import io.locker.jobs.scheduling.ScheduledJob;
 import io.locker.memory.MemoryBackendProvider;
 import io.locker.memory.VirtualTime;
 import io.locker.spi.BackendProvider.OpenRequest;
@@ -127,7 +127,8 @@ final class JobInstances implements AutoCloseable {
 
         Instance(Duration lease) {
             Locker client = connect(failing(StoreBackend.class, open()), "instance-" + clients.size(), lease);
-            job = new ScheduledJob(LockJob.of(client.job("job")), this, new JobHost(Optional.empty(), "pool", new RunningCalls(time)));
+            job = new ScheduledJob(
+                    LockJob.of(client.job("job")), this, new JobHost(Optional.empty(), "pool", new RunningCalls(time)));
         }
 
         void plant(Fault planted) {

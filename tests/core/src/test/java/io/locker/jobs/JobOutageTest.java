@@ -1,6 +1,5 @@
 package io.locker.jobs;
 
-import io.locker.jobs.history.Timetable;
 import static io.locker.jobs.JobInstances.HOUR;
 import static io.locker.jobs.JobInstances.hour;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +8,7 @@ import io.locker.api.JobInfo;
 import io.locker.api.JobState;
 import io.locker.jobs.JobInstances.Fault;
 import io.locker.jobs.JobInstances.Instance;
+import io.locker.jobs.history.Timetable;
 import io.locker.testkit.Await;
 import java.time.Duration;
 import java.util.List;
@@ -91,7 +91,10 @@ class JobOutageTest {
             } else {
                 announce();
             }
-            all.skipTo(scenario == Scenario.PAUSE ? hour(1).minusSeconds(1_200) : hour(scenario == Scenario.CATCH_UP ? 3 : 1));
+            all.skipTo(
+                    scenario == Scenario.PAUSE
+                            ? hour(1).minusSeconds(1_200)
+                            : hour(scenario == Scenario.CATCH_UP ? 3 : 1));
             victim.sharesThreads = scenario == Scenario.SHARED_THREADS || scenario == Scenario.CATCH_UP;
             victim.plant(fault);
             switch (scenario) {

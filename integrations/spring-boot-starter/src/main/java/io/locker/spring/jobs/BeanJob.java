@@ -1,11 +1,10 @@
 package io.locker.spring.jobs;
 
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import io.locker.api.LockName;
-import io.locker.jobs.scheduling.JobScheduler;
 import io.locker.jobs.scheduling.ScheduledJob;
 import io.locker.spring.LockedJob;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,6 @@
 package io.locker.spring.jobs;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.locker.jobs.scheduling.RunOffer;
 import io.locker.jobs.history.Timetable;
 import java.lang.annotation.Target;
 import java.time.Clock;

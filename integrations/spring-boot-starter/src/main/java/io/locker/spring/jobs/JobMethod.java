@@ -1,11 +1,11 @@
 package io.locker.spring.jobs;
 
-import io.locker.jobs.scheduling.JobHost;
 import io.locker.Locker;
 import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.jobs.LockJob;
+import io.locker.jobs.scheduling.JobHost;
 import io.locker.jobs.scheduling.RunOffer;
 import io.locker.jobs.scheduling.ScheduledJob;
 import io.locker.spring.Locked;
@@ -19,7 +19,6 @@ import java.lang.System.Logger.Level;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -42,6 +42,8 @@ import org.springframework.util.function.SingletonSupplier;
  * a lost lock.
  */
 public final class JobMethod {
+    private static final Pattern PROXY_SUFFIX = Pattern.compile("\\$\\$SpringCGLIB\\$\\$\\d+");
+
     private final Method method;
     private final JobName name;
     private final AcquireOptions options;
@@ -50,7 +52,8 @@ public final class JobMethod {
     private final Optional<Duration> overdueAfter;
     private final Duration catchUp;
     private final Map<LockName, BeanJob> jobs = new ConcurrentHashMap<>();
-    private final Set<String> taskNames = new HashSet<>();
+    private final Set<String> taskNames = ConcurrentHashMap.newKeySet();
+    private final boolean isReactive;
 
     /** Throws an {@link IllegalArgumentException} if the method cannot be a job. */
     public JobMethod(LockedMethod locked, CallContext context, ConfigurableListableBeanFactory beans) {
@@ -58,10 +61,10 @@ public final class JobMethod {
         Class<?> beanClass = locked.beanClass();
         LockedMethod.require(!method.isAnnotationPresent(Locked.class), "A job must not also be @Locked.");
         LockedMethod.require(
-                ReturnKind.of(method, beanClass) == ReturnKind.VALUE
-                        && ReturnKind.locksOnCallersThread(method, beanClass),
-                "A job must not be @Async, or return a future or a publisher, because the lock ends with the call;"
-                        + " do the work in the method.");
+                locked.returnKind() != ReturnKind.FUTURE && !ReturnKind.isAsync(method, beanClass),
+                "A job must not be @Async or return a future, because the lock ends with the call; do the work in the"
+                        + " method, or return a Mono.");
+        isReactive = locked.returnKind().isReactive();
         this.context = context;
         options = locked.jobOptions();
         this.beans = beans;
@@ -118,8 +121,11 @@ public final class JobMethod {
         return catchUp;
     }
 
-    /** Creates the job of a new bean. */
-    public BeanJob addBean(Object bean) {
+    /** Creates the job of a new bean. Spring names the task of a reactive method after the class of its proxy. */
+    public BeanJob addBean(Object bean, Class<?> proxyClass) {
+        if (isReactive) {
+            taskNames.add(ClassUtils.getUserClass(proxyClass).getName() + "." + method.getName());
+        }
         try {
             BeanJob job = newJob(name.of(bean));
             LockedMethod.require(job.name().equals(name.of(bean)), "The name of a job must not change.");
@@ -158,7 +164,7 @@ public final class JobMethod {
 
     /** Spring names a task after its method, or after the declaration in an interface if the proxy has only that. */
     boolean isCalledBy(String taskName) {
-        return taskNames.contains(taskName);
+        return taskNames.contains(isReactive ? PROXY_SUFFIX.matcher(taskName).replaceAll("") : taskName);
     }
 
     /** Runs a call of the scheduler if it is due. The body finds the hold among those of its thread. */

@@ -19,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -67,7 +68,8 @@ public final class ScheduledJobs {
                     "Another method has the same job name, so each would suppress the other. other="
                             + ClassUtils.getQualifiedMethodName(earlier.method().method()),
                     null);
-        } else if (earlier.isCancelled() || (beanName.equals(earlierBean) && job.method().hasOneInstance(beanName))) {
+        } else if (earlier.isCancelled()
+                || (beanName.equals(earlierBean) && job.method().hasOneInstance(beanName))) {
             earlier.cancel();
             beanNames.put(job.name(), beanName);
             jobs.put(job.name(), job);
@@ -157,6 +159,17 @@ public final class ScheduledJobs {
             firings.remove();
             return body.run();
         });
+    }
+
+    /** Returns the scheduler's call that this thread is making for a job, or empty for a direct call. Uses it up. */
+    Optional<Supplier<Optional<RunOffer>>> takeCall(BeanJob job) {
+        Firing firing = firings.get();
+        if (firing == null || !job.method().isCalledBy(firing.taskName)) {
+            warnIfDisabled(job);
+            return Optional.empty();
+        }
+        firings.remove();
+        return Optional.of(() -> firing.offer.apply(job));
     }
 
     private void warnIfDisabled(BeanJob job) {

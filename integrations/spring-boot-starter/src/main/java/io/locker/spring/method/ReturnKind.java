@@ -101,7 +101,8 @@ public enum ReturnKind {
                 "A suspending function or a Flow needs the libraries kotlinx-coroutines-reactor and kotlin-reflect.");
     }
 
-    private static boolean isAsync(Method method, Class<?> beanClass) {
+    /** Returns whether Spring runs the method on another thread. */
+    public static boolean isAsync(Method method, Class<?> beanClass) {
         return AnnotatedElementUtils.hasAnnotation(method, Async.class)
                 || AnnotatedElementUtils.hasAnnotation(beanClass, Async.class);
     }

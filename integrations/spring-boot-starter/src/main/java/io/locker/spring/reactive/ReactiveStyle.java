@@ -14,8 +14,12 @@ import io.locker.spring.transaction.R2dbcGuard;
 import io.locker.spring.transaction.TransactionGuard;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
@@ -42,6 +46,29 @@ public final class ReactiveStyle implements CallStyle {
                 .locked(scope -> proceed(call, scope))
                 .onErrorResume(ScopeLocks.Busy.class, busy -> whenBusy(call, busy.timeout));
         return toResult(locked);
+    }
+
+    /**
+     * Returns a publisher that takes one lock for each subscription, and records the work under it.
+     *
+     * @param recorder records the start, and returns what records the end before the release; both may block
+     */
+    public Flux<Object> recorded(
+            ProxyMethodInvocation call, LockRequest lock, Function<Hold, Consumer<@Nullable Throwable>> recorder) {
+        Executor stages = Stages.forCaller();
+        return new ReactiveCall.Assembly(
+                        method, call, List.of(lock), context.threads().runningCalls(), stages)
+                .locked(scope -> {
+                    AtomicReference<@Nullable Throwable> failure = new AtomicReference<>(new CancellationException());
+                    CompletableFuture<Consumer<@Nullable Throwable>> begun = CompletableFuture.supplyAsync(
+                            () -> recorder.apply(scope.plainHolds().get(0)), stages);
+                    scope.atEnd(() -> begun.thenAcceptAsync(end -> end.accept(failure.get()), stages));
+                    return ReactiveThreads.await(begun, stages)
+                            .thenMany(RunningTasks.track(scope, proceed(call, scope)))
+                            .doOnComplete(() -> failure.set(null))
+                            .doOnError(failure::set);
+                })
+                .onErrorResume(ScopeLocks.Busy.class, busy -> whenBusy(call, busy.timeout));
     }
 
     /**

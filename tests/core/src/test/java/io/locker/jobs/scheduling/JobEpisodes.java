@@ -1,11 +1,12 @@
 package io.locker.jobs.scheduling;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** What happens to a {@link JobWorld}: one random episode after another, with a quiet time after each. */
 final class JobEpisodes {
@@ -44,7 +45,8 @@ final class JobEpisodes {
             world.passUntilJustBeforeTick();
             world.pass(3 + random.nextInt(ticks(1)));
             Episode episode = Episode.values()[random.nextInt(Episode.values().length)];
-            story.add(episode + " at " + JobWorld.START.plus(world.now()) + " every " + world.gap + " on " + world.up.size());
+            story.add(episode + " at " + JobWorld.START.plus(world.now()) + " every " + world.gap + " on "
+                    + world.up.size());
             play(episode);
             world.pass(3);
             world.readersLag = false;

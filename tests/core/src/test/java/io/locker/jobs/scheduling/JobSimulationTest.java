@@ -1,12 +1,12 @@
 package io.locker.jobs.scheduling;
 
-import java.time.Duration;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.jobs.scheduling.JobWorld.Bug;
 import io.locker.testsupport.Repetitions;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,30 +1,31 @@
 package io.locker.jobs.scheduling;
 
-import io.locker.api.AcquireOptions;
-import io.locker.api.LockName;
-import io.locker.api.JobState;
-import io.locker.api.JobScheduleInfo;
-import io.locker.jobs.LockJob;
-import io.locker.jobs.history.JobHistory;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.Comparator;
-import java.util.Random;
-import java.util.stream.Stream;
-import io.locker.spi.TimeSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.api.AcquireOptions;
+import io.locker.api.JobScheduleInfo;
+import io.locker.api.JobState;
+import io.locker.api.LockName;
+import io.locker.jobs.LockJob;
+import io.locker.jobs.history.JobHistory;
 import io.locker.memory.VirtualTime;
+import io.locker.spi.TimeSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /**
- * Instances that share a job, on one thread and in virtual time. Every few minutes, what an operator sees is compared with the
- * {@link TickLedger}. Ticks lie on whole minutes, and all other events well between them, so that no fate is a tie.
+ * Instances that share a job, on one thread and in virtual time. Every few minutes, what an operator sees is compared
+ * with the {@link TickLedger}. Ticks lie on whole minutes, and all other events well between them, so that no fate is a
+ * tie.
  */
 final class JobWorld {
     static final Instant START = Instant.parse("2021-01-01T00:00:00Z");
@@ -169,7 +170,10 @@ final class JobWorld {
         if (!readersLag && info.missedCount() < lost.size()) {
             throw failure("A lost tick does not count as missed.", seen);
         }
-        if (!readersLag && ledger.isOverdue(now()) && !ledger.isRunning() && !seen.state().needsAttention()) {
+        if (!readersLag
+                && ledger.isOverdue(now())
+                && !ledger.isRunning()
+                && !seen.state().needsAttention()) {
             throw failure("The job raises no alarm although a run is owed.", seen);
         }
     }

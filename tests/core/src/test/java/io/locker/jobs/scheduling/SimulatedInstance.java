@@ -1,20 +1,20 @@
 package io.locker.jobs.scheduling;
 
-import io.locker.api.Hold;
-import io.locker.api.BackendUnavailableException;
 import io.locker.api.AcquireOptions;
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.Hold;
 import io.locker.api.LockLostException;
-import io.locker.jobs.UnrecordedRuns;
-import io.locker.jobs.LockJob;
-import io.locker.jobs.history.Timetable;
 import io.locker.internal.holding.RunningCalls;
+import io.locker.jobs.LockJob;
+import io.locker.jobs.UnrecordedRuns;
+import io.locker.jobs.history.Timetable;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
-import java.util.Set;
-import java.util.HashSet;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**

@@ -1,35 +1,35 @@
 package io.locker.jobs.scheduling;
 
-import io.locker.api.OutcomeUnknownException;
-import io.locker.api.Hold;
-import io.locker.api.BackendUnavailableException;
-import io.locker.api.LockInfo;
-import io.locker.api.DistributedLock;
 import io.locker.api.AcquireOptions;
-import io.locker.api.LockLostException;
-import io.locker.api.LockName;
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.DistributedLock;
 import io.locker.api.FencingToken;
-import io.locker.api.Loss;
-import io.locker.api.LockStatus;
-import io.locker.api.LockMode;
-import io.locker.jobs.history.JobBacklog;
-import java.time.Duration;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Optional;
-import java.util.Set;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import io.locker.spi.TimeSource;
-import io.locker.spi.Capabilities;
-import io.locker.spi.Capability;
+import io.locker.api.Hold;
+import io.locker.api.LockInfo;
 import io.locker.api.LockInfo.AttachedValue;
+import io.locker.api.LockLostException;
+import io.locker.api.LockMode;
+import io.locker.api.LockName;
+import io.locker.api.LockStatus;
+import io.locker.api.Loss;
+import io.locker.api.OutcomeUnknownException;
+import io.locker.jobs.history.JobBacklog;
 import io.locker.jobs.history.JobClient;
 import io.locker.memory.VirtualTime;
+import io.locker.spi.Capabilities;
+import io.locker.spi.Capability;
+import io.locker.spi.TimeSource;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Locks with values, and their clients, on one thread. A request takes no time, and fails at once in an outage. */
 final class SimulatedStore {
@@ -153,7 +153,8 @@ final class SimulatedStore {
 
         private void attach(String text) {
             client.request(true);
-            values.compute(name, (same, old) -> text.isEmpty() ? null : new Value(writeFilter.apply(text), time.nanos()));
+            values.compute(
+                    name, (same, old) -> text.isEmpty() ? null : new Value(writeFilter.apply(text), time.nanos()));
         }
 
         private void release(String method) {

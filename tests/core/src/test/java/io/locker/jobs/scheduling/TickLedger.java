@@ -1,13 +1,14 @@
 package io.locker.jobs.scheduling;
 
 import java.time.Duration;
-import java.util.List;
-import java.util.Set;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.HashSet;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+
 /**
  * The true fate of each tick, from what the simulation did. It reads none of Locker's records, and uses none of its
  * rules. Times are durations since the start.

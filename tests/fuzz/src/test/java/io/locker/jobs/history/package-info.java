@@ -1,5 +1,5 @@
 /** Tests with any input. */
 @NullMarked
-package io.locker.jobs;
+package io.locker.jobs.history;
 
 import org.jspecify.annotations.NullMarked;
