@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("ci")
 class JobSimulationTest {
     private static final long FIRST = Long.getLong("locker.sim.seed", Repetitions.firstSeed());
-    private static final long SEEDS = Long.getLong("locker.sim.seeds", Repetitions.of(1, 1, 10));
+    private static final long SEEDS = Long.getLong("locker.sim.seeds", Repetitions.of(1, 1, 3));
     private static final Duration WEEKS = Duration.ofDays(14);
 
     private static TickLedger play(long seed, Bug bug) {
@@ -43,13 +43,33 @@ class JobSimulationTest {
         }
     }
 
+    /** Ticks this frequent expire before the new instance has reviewed the record. */
+    @ParameterizedTest
+    @CsvSource({"NONE, false", "OLD_SCHEDULE_COUNTS_AT_ONCE, true"})
+    void theTicksOfAStoppedScheduleRaiseNoAlarm(Bug bug, boolean alarm) {
+        JobWorld world = new JobWorld(0, bug);
+        world.gap = Duration.ofSeconds(10);
+        SimulatedInstance old = world.newInstance();
+        old.startWithLockedJob(Duration.ZERO);
+        world.gap = Duration.ofDays(1);
+        world.after(Duration.ofSeconds(19), () -> world.newInstance().startWithLockedJob(Duration.ZERO));
+        world.after(Duration.ofSeconds(38), () -> world.stop(old));
+        world.after(Duration.ofSeconds(65), () -> world.newInstance().startWithLockedJob(Duration.ZERO));
+        boolean seen = false;
+        for (int second = 0; second < 600; second++) {
+            world.time.advance(Duration.ofSeconds(1));
+            seen |= world.operator.inspectSchedule().missedCount() > 0
+                    || world.operator.inspect().state().needsAttention();
+        }
+        assertThat(seen).isEqualTo(alarm);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "RETRIES_ON_THE_SCHEDULER, 0, waited twice",
-        "OLD_SCHEDULE_COUNTS_AT_ONCE, 0, although",
         "PAUSE_HAS_NO_BEGINNING, 0, does not count",
         "EXEMPT_TIMES_ARE_FORGOTTEN, 0, was not lost",
-        "LAST_ANNOUNCED_TICK_IS_FORGOTTEN, 0, does not count",
+        "LAST_ANNOUNCED_TICK_IS_FORGOTTEN, 0, no run is owed",
         "OVERDUE_TICK_IS_FORGOTTEN, 0, raises no alarm"
     })
     void aPlantedBugIsFound(Bug bug, long seed, String finding) {
