@@ -76,6 +76,7 @@ public final class LockerAutoConfiguration {
                     Binder.get(context.getEnvironment()).bindOrCreate("locker", LockerProperties.class);
             return properties.afterMigrations()
                     && (properties.use() == LockerProperties.Connection.DATA_SOURCE
+                            || properties.use() == LockerProperties.Connection.R2DBC
                             || String.valueOf(properties.at()).matches("(?is)\\s*(jdbc:|postgres|mysql|mariadb).*"));
         }
     }

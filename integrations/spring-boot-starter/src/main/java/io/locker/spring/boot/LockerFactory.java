@@ -94,7 +94,7 @@ record LockerFactory(
     private void checkProperties(String at, LockerProperties.@Nullable Connection use) {
         if (at.isBlank() == (use == null)) {
             throw new IllegalStateException("Set either locker.at to an address such as redis://localhost,"
-                    + " or locker.use to data-source, mongo or redis.");
+                    + " or locker.use to data-source, r2dbc, mongo or redis.");
         }
         if (use == null && properties.namespace() != null) {
             throw new IllegalStateException(
@@ -192,6 +192,10 @@ record LockerFactory(
     private Supplier<StoreBackend> storeOn(LockerProperties.Connection use) {
         return switch (use) {
             case MONGO -> ApplicationMongo.opener(beans, properties, options.requestTimeout());
+            case R2DBC -> {
+                BackendUri uri = ApplicationR2dbc.address(beans, properties);
+                yield opener(lazyProviderOf(uri), uri);
+            }
             case REDIS -> ApplicationRedis.opener(beans, properties, options.requestTimeout());
             case DATA_SOURCE -> ApplicationDatabase.opener(beans, properties, options.requestTimeout());
         };

@@ -37,6 +37,7 @@ record LockerProperties(
     enum Connection {
         DATA_SOURCE("javax.sql.DataSource"),
         MONGO("com.mongodb.client.MongoClient"),
+        R2DBC("io.r2dbc.spi.ConnectionFactory"),
         REDIS("org.springframework.data.redis.connection.RedisConnectionFactory");
 
         final String beanType;
