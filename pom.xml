@@ -931,6 +931,7 @@
         <module>ui</module>
         <module>server</module>
         <module>tests/fuzz</module>
+        <module>integrations/framework-tests</module>
         <module>cli</module>
         <module>examples</module>
         <module>benchmarks</module>

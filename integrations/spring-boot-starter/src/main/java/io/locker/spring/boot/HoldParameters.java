@@ -3,12 +3,17 @@ package io.locker.spring.boot;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.spring.Locked;
+import io.locker.spring.listener.ListenerPostProcessor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Role;
 import org.springframework.core.MethodParameter;
+import org.springframework.core.env.Environment;
 import org.springframework.web.bind.support.WebDataBinderFactory;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
@@ -20,7 +25,7 @@ import org.springframework.web.reactive.result.method.annotation.ArgumentResolve
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Keeps Spring's web frameworks from binding a request to the parameters that {@link Locked} fills in. */
+/** Keeps Spring from binding a request or a message to the parameters that {@link Locked} fills in. */
 @Configuration(proxyBeanMethods = false)
 final class HoldParameters {
 
@@ -45,6 +50,19 @@ final class HoldParameters {
         WebFluxConfigurer lockerWebFluxHoldParameters() {
             return new WebFluxResolver();
         }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = ListenerPostProcessor.MESSAGE_MAPPING)
+    static final class Listeners {
+        @Bean
+        @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+        static ListenerPostProcessor lockerListenerPostProcessor(
+                ConfigurableListableBeanFactory beans, Environment environment) {
+            return new ListenerPostProcessor(beans, environment);
+        }
+
+        Listeners() {}
     }
 
     static final class MvcResolver implements WebMvcConfigurer, HandlerMethodArgumentResolver {

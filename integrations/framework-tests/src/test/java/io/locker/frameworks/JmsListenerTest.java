@@ -1,0 +1,167 @@
+package io.locker.frameworks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.api.FencingToken;
+import io.locker.api.Hold;
+import io.locker.frameworks.ListenerApplication.Calls;
+import io.locker.spring.Locked;
+import io.locker.spring.boot.LockerDisabledAutoConfiguration;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.activemq.autoconfigure.ActiveMQAutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jms.autoconfigure.JmsAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.core.convert.support.DefaultConversionService;
+import org.springframework.jms.annotation.JmsListener;
+import org.springframework.jms.annotation.JmsListenerConfigurer;
+import org.springframework.jms.config.JmsListenerEndpointRegistry;
+import org.springframework.jms.core.JmsMessagingTemplate;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.handler.annotation.Header;
+import org.springframework.messaging.handler.annotation.SendTo;
+import org.springframework.messaging.handler.annotation.support.DefaultMessageHandlerMethodFactory;
+
+/** Listeners on a broker inside this process. */
+@Tag("ci")
+class JmsListenerTest {
+    private final ApplicationContextRunner application = ListenerApplication.with(
+                    ActiveMQAutoConfiguration.class, JmsAutoConfiguration.class)
+            .withPropertyValues("spring.activemq.broker-url=vm://" + UUID.randomUUID()
+                    + "?broker.persistent=false&broker.useJmx=false");
+
+    static class Listeners {
+        private final Calls calls;
+
+        Listeners(Calls calls) {
+            this.calls = calls;
+        }
+
+        @JmsListener(destination = "orders")
+        @SendTo("receipts")
+        @Locked("order/#{#id}")
+        public String order(Hold hold, String id, @Header String shop, @Header @Nullable String coupon) {
+            calls.add("order of " + shop + " with " + coupon, hold);
+            return "receipt " + id;
+        }
+
+        @JmsListener(destination = "orders-by-header")
+        @Locked("header/#{#id}")
+        public void byHeader(String id, @Header(required = false) Hold hold) {
+            calls.add("optional header", hold);
+        }
+
+        @JmsListener(destination = "receipts")
+        @Locked("receipts")
+        public void receipt(Message<?> message, FencingToken token) {
+            calls.add(message.getPayload().toString(), token);
+        }
+    }
+
+    abstract static class GenericListener<T> {
+        abstract void handle(T payload, Hold hold);
+
+        @JmsListener(destination = "numbers")
+        @Locked("number/#{#payload}")
+        public void receive(T payload, Hold hold) {
+            handle(payload, hold);
+        }
+    }
+
+    static class NumberListener extends GenericListener<Integer> {
+        private final Calls calls;
+
+        NumberListener(Calls calls) {
+            this.calls = calls;
+        }
+
+        @Override
+        void handle(Integer payload, Hold hold) {
+            calls.add("successor " + (payload + 1), hold);
+        }
+    }
+
+    static class NullableHoldListener {
+        private final Calls calls;
+
+        NullableHoldListener(Calls calls) {
+            this.calls = calls;
+        }
+
+        @JmsListener(destination = "orders")
+        @Locked("order/#{#id}")
+        public void order(String id, @Nullable Hold hold) {
+            calls.add(id + " under " + hold);
+        }
+    }
+
+    @Test
+    void aListenerGetsItsHoldBesideHeadersAndSendsItsReply() {
+        application.withBean(Listeners.class).run(context -> {
+            context.getBean(JmsMessagingTemplate.class).convertAndSend("orders", "42", Map.of("shop", "north"));
+
+            context.getBean(Calls.class).await("order of north with null under order/42", "receipt 42 with a token");
+        });
+    }
+
+    @Test
+    void aHoldMayBeDeclaredAsAnOptionalHeader() {
+        application.withBean(Listeners.class).run(context -> {
+            context.getBean(JmsMessagingTemplate.class).convertAndSend("orders-by-header", "42");
+
+            context.getBean(Calls.class).await("optional header under header/42");
+        });
+    }
+
+    @Test
+    void theApplicationsOwnFactoryAndRegistryAreUsed() {
+        JmsListenerEndpointRegistry registry = new JmsListenerEndpointRegistry();
+        DefaultMessageHandlerMethodFactory factory = new DefaultMessageHandlerMethodFactory();
+        DefaultConversionService conversions = new DefaultConversionService();
+        conversions.addConverter(String.class, Integer.class, String::length);
+        factory.setConversionService(conversions);
+        factory.afterPropertiesSet();
+        JmsListenerConfigurer configurer = registrar -> {
+            registrar.setMessageHandlerMethodFactory(factory);
+            registrar.setEndpointRegistry(registry);
+        };
+        application
+                .withBean(NumberListener.class)
+                .withBean("own", JmsListenerEndpointRegistry.class, () -> registry)
+                .withBean(JmsListenerConfigurer.class, () -> configurer)
+                .run(context -> {
+                    context.getBean(JmsMessagingTemplate.class).convertAndSend("numbers", "seven");
+
+                    context.getBean(Calls.class).await("successor 6 under number/5");
+                    assertThat(registry.getListenerContainers()).hasSize(1);
+                });
+    }
+
+    @Test
+    void aListenerThatIsCreatedAfterTheStartGetsItsHold() {
+        application.run(context -> {
+            context.getAutowireCapableBeanFactory().createBean(NumberListener.class);
+
+            context.getBean(JmsMessagingTemplate.class).convertAndSend("numbers", "7");
+
+            context.getBean(Calls.class).await("successor 8 under number/7");
+        });
+    }
+
+    @Test
+    void withoutLockerAListenerGetsNoHold() {
+        application
+                .withConfiguration(AutoConfigurations.of(LockerDisabledAutoConfiguration.class))
+                .withPropertyValues("locker.enabled=false")
+                .withBean(NullableHoldListener.class)
+                .run(context -> {
+                    context.getBean(JmsMessagingTemplate.class).convertAndSend("orders", "42");
+
+                    context.getBean(Calls.class).await("42 under null");
+                });
+    }
+}

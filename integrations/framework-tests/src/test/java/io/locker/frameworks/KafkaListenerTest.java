@@ -1,0 +1,236 @@
+package io.locker.frameworks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.Locker;
+import io.locker.api.ClaimObserver;
+import io.locker.api.FencingToken;
+import io.locker.api.Hold;
+import io.locker.api.LockException;
+import io.locker.frameworks.ListenerApplication.Calls;
+import io.locker.frameworks.ListenerApplication.Order;
+import io.locker.spring.Locked;
+import io.locker.testkit.Await;
+import io.locker.testsupport.server.KafkaLaunchConfig;
+import io.locker.testsupport.server.TestServers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Logger;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.kafka.annotation.KafkaHandler;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.listener.ConsumerSeekAware;
+import org.springframework.kafka.listener.DefaultErrorHandler;
+import org.springframework.kafka.listener.adapter.ConsumerRecordMetadata;
+import org.springframework.kafka.support.converter.StringJacksonJsonMessageConverter;
+import org.springframework.util.backoff.FixedBackOff;
+
+class KafkaListenerTest {
+    private final String topic = "orders-" + UUID.randomUUID();
+    private final ApplicationContextRunner application = ListenerApplication.with(KafkaAutoConfiguration.class)
+            .withPropertyValues(
+                    "orders.topic=" + topic,
+                    "spring.kafka.consumer.auto-offset-reset=earliest",
+                    "spring.kafka.consumer.group-id=" + topic)
+            .withBean(StringJacksonJsonMessageConverter.class, StringJacksonJsonMessageConverter::new);
+
+    static class OrderListener {
+        private final Calls calls;
+
+        OrderListener(Calls calls) {
+            this.calls = calls;
+        }
+
+        // region kafka-listener
+        @KafkaListener(topics = "${orders.topic}")
+        @Locked("order/#{#order.id}")
+        public void onOrder(Order order, Hold hold) {
+            ship(order, hold.token());
+        }
+        // endregion
+
+        private void ship(Order order, FencingToken token) {
+            calls.add("order " + order.id(), token);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    static class Recipe {
+        // region kafka-error-handler
+        @Bean
+        DefaultErrorHandler kafkaErrorHandler() {
+            FixedBackOff forever = new FixedBackOff(100, FixedBackOff.UNLIMITED_ATTEMPTS);
+            DefaultErrorHandler handler = new DefaultErrorHandler();
+            handler.setBackOffFunction((record, failure) -> failure instanceof LockException ? forever : null);
+            return handler;
+        }
+        // endregion
+    }
+
+    /** Starts at the beginning only if its container tells it of its partitions. */
+    static class OtherSignatures implements ConsumerSeekAware {
+        private final Calls calls;
+
+        OtherSignatures(Calls calls) {
+            this.calls = calls;
+        }
+
+        @Override
+        public void onPartitionsAssigned(Map<TopicPartition, Long> assigned, ConsumerSeekCallback seeks) {
+            seeks.seekToBeginning(assigned.keySet());
+        }
+
+        @KafkaListener(
+                topics = "${orders.topic}",
+                groupId = "${orders.topic}-first",
+                properties = "auto.offset.reset=latest")
+        @Locked("first/#{#order.id}")
+        public void first(Hold hold, Order order, ConsumerRecordMetadata metadata) {
+            calls.add("offset " + metadata.offset(), hold);
+        }
+
+        @KafkaListener(topics = "${orders.topic}", groupId = "${orders.topic}-record")
+        @Locked("record/#{#record.key()}")
+        public void record(ConsumerRecord<String, String> record, Hold hold) {
+            calls.add("record", hold);
+        }
+
+        @KafkaListener(topics = "${orders.topic}", groupId = "${orders.topic}-batch", batch = "true")
+        @Locked("batch")
+        public void batch(List<ConsumerRecord<String, String>> records, FencingToken token) {
+            calls.add("batch of " + records.size(), token);
+        }
+    }
+
+    @KafkaListener(topics = "${orders.topic}", groupId = "${orders.topic}-class")
+    static class Handlers {
+        private final Calls calls;
+
+        Handlers(Calls calls) {
+            this.calls = calls;
+        }
+
+        @KafkaHandler(isDefault = true)
+        @Locked("handler")
+        public void any(Object payload, Hold hold) {
+            calls.add("handler", hold);
+        }
+    }
+
+    private ApplicationContextRunner onBroker() {
+        return application
+                .withPropertyValues("spring.kafka.bootstrap-servers=127.0.0.1:"
+                        + TestServers.shared(KafkaLaunchConfig.PLAIN).port())
+                .withBean(NewTopic.class, () -> new NewTopic(topic, 1, (short) 1));
+    }
+
+    @SuppressWarnings("unchecked")
+    private void send(ApplicationContext context, String id) {
+        KafkaTemplate<String, String> kafka = context.getBean(KafkaTemplate.class);
+        kafka.send(topic, id, "{\"id\":\"" + id + "\"}").join();
+    }
+
+    @Test
+    @Tag("slow")
+    void everyKindOfListenerGetsItsHoldAndItsPayload() {
+        onBroker()
+                .withBean(OrderListener.class)
+                .withBean(OtherSignatures.class)
+                .withBean(Handlers.class)
+                .run(context -> {
+                    send(context, "42");
+
+                    context.getBean(Calls.class)
+                            .await(
+                                    "order 42 with a token",
+                                    "offset 0 under first/42",
+                                    "record under record/42",
+                                    "batch of 1 with a token",
+                                    "handler under handler");
+                });
+    }
+
+    @Test
+    @Tag("slow")
+    void byDefaultARecordWhoseLockStaysBusyIsSkipped() {
+        onBroker()
+                .withPropertyValues("locker.wait-time=10ms")
+                .withBean(OrderListener.class)
+                .run(context -> {
+                    Hold busy = context.getBean(Locker.class).lock("order/1").acquire();
+
+                    send(context, "1");
+                    send(context, "2");
+
+                    context.getBean(Calls.class).await("order 2 with a token");
+                    busy.close();
+                });
+    }
+
+    @Test
+    @Tag("slow")
+    void theRecipeKeepsARecordUntilItsLockIsFree() {
+        onBroker()
+                .withPropertyValues("locker.wait-time=10ms")
+                .withUserConfiguration(Recipe.class)
+                .withBean(OrderListener.class)
+                .run(context -> {
+                    Locker locker = context.getBean(Locker.class);
+                    Hold busy = locker.lock("order/1").acquire();
+                    AtomicInteger timeouts = new AtomicInteger();
+                    locker.addObserver((template, mode) -> new ClaimObserver() {
+                        @Override
+                        public void notGranted(Duration waited, Outcome outcome) {
+                            timeouts.incrementAndGet();
+                        }
+                    });
+
+                    send(context, "1");
+                    send(context, "2");
+                    Await.until("the default would have given up", () -> timeouts.get() > 11);
+                    busy.close();
+
+                    context.getBean(Calls.class).await("order 1 with a token", "order 2 with a token");
+                });
+    }
+
+    @Test
+    @Tag("ci")
+    void onlyAListenerThatWouldSkipRecordsIsWarnedOf() {
+        ApplicationContextRunner idle = application
+                .withPropertyValues("spring.kafka.listener.auto-startup=false", "spring.kafka.admin.auto-create=false")
+                .withBean(OrderListener.class);
+        ApplicationContextRunner limited = idle.withPropertyValues("locker.wait-time=5s");
+
+        assertThat(warningsOf(limited)).singleElement().asString().contains("skips a record", "OrderListener.onOrder");
+        assertThat(warningsOf(limited.withUserConfiguration(Recipe.class))).isEmpty();
+        assertThat(warningsOf(idle)).isEmpty();
+    }
+
+    private static List<String> warningsOf(ApplicationContextRunner runner) {
+        List<String> warnings = new ArrayList<>();
+        Thread starting = Thread.currentThread();
+        Logger logger = Logger.getLogger(Locked.class.getName());
+        logger.setFilter(logged -> !starting.equals(Thread.currentThread()) || warnings.add(logged.getMessage()));
+        try {
+            runner.run(context -> assertThat(context).hasNotFailed());
+        } finally {
+            logger.setFilter(null);
+        }
+        return warnings;
+    }
+}
