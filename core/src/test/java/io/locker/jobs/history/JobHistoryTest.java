@@ -1,6 +1,5 @@
 package io.locker.jobs.history;
 
-import io.locker.jobs.LockJob;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import io.locker.api.JobState;
 import io.locker.api.Liveness;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
+import io.locker.jobs.LockJob;
 import io.locker.jobs.history.JobRun.Ending;
 import io.locker.memory.VirtualTime;
 import java.time.Duration;
