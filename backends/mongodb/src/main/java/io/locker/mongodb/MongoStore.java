@@ -32,15 +32,15 @@ import org.jspecify.annotations.Nullable;
  * each version is random. The server adds its time to each document that it returns.
  *
  * <p>MongoDB's manual promises {@code linearizable} only for a single document, since a range is not read from one
- * snapshot. A list needs no snapshot, only each earlier write and none that can be undone. The server's {@code
- * waitForLinearizableReadConcern} ensures that whatever the filter is: after the read, it confirms that it is still the
- * primary, and waits until a majority has a new entry of its oplog. A list follows the index of {@code _id}, in which
- * no document moves. {@code MongoReplicaSetTest} checks that a primary without a majority answers no list.
+ * snapshot. A list needs no snapshot, only each earlier write and none that can be undone. The server's
+ * {@code waitForLinearizableReadConcern} ensures that whatever the filter is: after the read, it confirms that it is
+ * still the primary, and waits until a majority has a new entry of its oplog. A list follows the index of {@code _id},
+ * in which no document moves. {@code MongoReplicaSetTest} checks that a primary without a majority answers no list.
  *
- * <p>For {@code w: "majority"}, a standalone server only starts a flush of its journal, and responds at once ({@code
- * write_concern.cpp}). So the store writes there with {@code w: 1} and {@code j: true}. If the response comes from a
- * replica set after all, the outcome is unknown. {@code MongoDocumentGuard} sees no responses, and so follows each
- * change with such a write that matches nothing.
+ * <p>For {@code w: "majority"}, a standalone server only starts a flush of its journal, and responds at once
+ * ({@code write_concern.cpp}). So the store writes there with {@code w: 1} and {@code j: true}. If the response comes
+ * from a replica set after all, the outcome is unknown. {@code MongoDocumentGuard} sees no responses, and so follows
+ * each change with such a write that matches nothing.
  */
 final class MongoStore extends AbstractVersionedStore {
     static final String SUBSCRIBERS = "subscribers";
