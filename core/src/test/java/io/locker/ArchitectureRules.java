@@ -47,7 +47,9 @@ final class ArchitectureRules {
         rooms.put("views", List.of("api", "spi", "internal"));
         rooms.put("election", List.of("api", "spi", "internal", "views"));
         rooms.put("sharding", List.of("api", "spi", "internal"));
-        rooms.put("jobs", List.of("api", "spi", "internal"));
+        rooms.put("jobs.history", List.of("api", "spi", "internal"));
+        rooms.put("jobs", List.of("api", "spi", "internal", "jobs.history"));
+        rooms.put("jobs.scheduling", List.of("api", "spi", "internal", "jobs.history", "jobs"));
         rooms.put("merging", List.of("api", "spi", "internal"));
         rooms.put(
                 "driver",
@@ -67,6 +69,7 @@ final class ArchitectureRules {
                         "views",
                         "election",
                         "sharding",
+                        "jobs.history",
                         "jobs",
                         "merging"));
         return rooms;
@@ -160,6 +163,7 @@ final class ArchitectureRules {
     }
 
     private String in(String room) {
-        return root + "." + room + "..";
+        boolean hasRoomsInside = MAY_IMPORT.keySet().stream().anyMatch(other -> other.startsWith(room + "."));
+        return root + "." + room + (hasRoomsInside ? "" : "..");
     }
 }

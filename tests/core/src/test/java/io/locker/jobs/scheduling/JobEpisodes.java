@@ -10,6 +10,7 @@ import java.util.Random;
 
 /** What happens to a {@link JobWorld}: one random episode after another, with a quiet time after each. */
 final class JobEpisodes {
+    private static final List<Episode> EPISODES = List.of(Episode.values());
     private static final List<Integer> GAPS = List.of(2, 2, 3, 3, 5, 10, 15, 90);
 
     /** The episodes so far, for the message of a failure. */
@@ -44,7 +45,7 @@ final class JobEpisodes {
         while (world.now().compareTo(time) < 0) {
             world.passUntilJustBeforeTick();
             world.pass(3 + random.nextInt(ticks(1)));
-            Episode episode = Episode.values()[random.nextInt(Episode.values().length)];
+            Episode episode = EPISODES.get(random.nextInt(EPISODES.size()));
             story.add(episode + " at " + JobWorld.START.plus(world.now()) + " every " + world.gap + " on "
                     + world.up.size());
             play(episode);

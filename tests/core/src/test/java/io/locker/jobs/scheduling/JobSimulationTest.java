@@ -34,6 +34,7 @@ class JobSimulationTest {
         return world.ledger;
     }
 
+    @Tag("scales")
     @Test
     void eachTickIsAccountedForExactlyOnce() {
         for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {

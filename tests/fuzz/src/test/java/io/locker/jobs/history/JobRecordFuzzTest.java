@@ -22,7 +22,8 @@ class JobRecordFuzzTest {
                         "locker ticks/1 10,30,40 9223372036854775807,4611686018427387934,7",
                         "locker schedule/1 job\nclock 9 9\ntick 1 2\nrate 0 1\nmissed 1\nmiss 0 1 1\nresumed 2",
                         "locker schedule/1 job\nclock 9 9\nunserved 0 1\noverdue-after 3\npaused 4 a b",
-                        "locker schedule/1 job\nclock 9 9\nhorizon 1 2\nresumed 3\nexempt 1 4\ndoubt 2 99\napplication a b",
+                        "locker schedule/1 job\nclock 9 9\nhorizon 1 2\nresumed 3\nexempt 1 4",
+                        "locker schedule/1 job\nclock 9 9\ntick 1 2\ndoubt 0 99\napplication a b",
                         "locker schedule/1 job\nclock 9 9\ntick 1 2\npaused 4 a\npaused-since 5",
                         "locker interval/1 7 -999999999999999999",
                         "locker runs/1 job\n1 2 3 1 5 a\nexception a.B\nschedule 6 12\nstarted 1 2 7 b")
