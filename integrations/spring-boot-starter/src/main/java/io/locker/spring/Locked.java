@@ -18,8 +18,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <ul>
  *   <li>The lock is taken before the method's transaction begins. It is released after that transaction, or the
  *       caller's, has ended. If the hold is lost before the commit, the transaction is rolled back.
- *   <li>A Spring MVC handler takes the lock before {@code @ModelAttribute} methods and argument binding run, if these
- *       can load data and the name needs only the path, request parameters or headers.
+ *   <li>A Spring MVC handler takes the lock before {@code @ModelAttribute} methods and argument binding run, if the
+ *       name needs only the path, request parameters or headers; see {@link #timing()}.
  *   <li>With {@code @Async}, the task's thread takes the lock. If the method returns a {@code CompletionStage}, the
  *       lock is held until that completes.
  *   <li>A {@code Mono}, a {@code Flux} or a Kotlin {@code Flow} takes the lock for each subscription, and a suspending
@@ -89,6 +89,9 @@ public @interface Locked {
      * @return whether to return the connection
      */
     boolean returnConnection() default false;
+
+    /** {@return whether a Spring MVC handler takes its lock before or after binding; other methods ignore this} */
+    LockTiming timing() default LockTiming.AUTO;
 
     /** {@return whether the loss of the hold interrupts the thread that runs the method or its coroutine} */
     boolean interruptOnLoss() default false;

@@ -25,7 +25,7 @@ import org.springframework.web.servlet.support.RequestContextUtils;
 
 /**
  * Takes the lock of a {@link Locked} handler before Spring MVC runs {@code @ModelAttribute} methods and binds
- * arguments, if these can load data, and after all filters and interceptors. The handler's advice takes the lock over,
+ * arguments, if these may load data, and after all filters and interceptors. The handler's advice takes the lock over,
  * and releases it as for any other call. The starter registers this adapter, which leaves all other work to the
  * application's own.
  */
@@ -65,7 +65,7 @@ public final class LockingHandlerAdapter implements HandlerAdapter, Ordered, Sma
         return handler instanceof HandlerMethod method
                 && method.hasMethodAnnotation(Locked.class)
                 && AopUtils.isAopProxy(method.getBean())
-                && signatureOf(method).canLockBeforeBinding();
+                && signatureOf(method).watchesBinding();
     }
 
     private HandlerSignature signatureOf(HandlerMethod handler) {

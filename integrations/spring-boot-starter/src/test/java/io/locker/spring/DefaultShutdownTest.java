@@ -15,6 +15,8 @@ import java.util.Arrays;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -75,6 +77,24 @@ class DefaultShutdownTest {
         void destroy() {
             destroyed.complete(true);
         }
+    }
+
+    static class Relay {
+        private volatile boolean stopping;
+
+        // region relay
+        @Locked("outbox")
+        public void forward(Runnable nextMessage) {
+            while (!stopping) {
+                nextMessage.run();
+            }
+        }
+
+        @PreDestroy
+        void stop() {
+            stopping = true;
+        }
+        // endregion
     }
 
     /** Depends on no other bean. */
@@ -161,6 +181,26 @@ class DefaultShutdownTest {
         Await.get(closing, PROMPTLY);
         assertThat(Await.get(loop)).isTrue();
         assertThat(other.lock("a").tryAcquire()).isPresent();
+    }
+
+    @Test
+    void aRelayEndsAtItsDestroyMethod() throws Exception {
+        context.registerBean(Relay.class);
+        start();
+        Relay relay = context.getBean(Relay.class);
+        AtomicBoolean running = new AtomicBoolean();
+        DaemonThreads.start(
+                "relay",
+                () -> relay.forward(() -> {
+                    running.set(true);
+                    LockSupport.parkNanos(10_000_000);
+                }));
+        Await.until("the relay runs", running::get);
+
+        DaemonThreads.start("closer", closing);
+
+        Await.get(closing, PROMPTLY);
+        assertThat(other.lock("outbox").tryAcquire()).isPresent();
     }
 
     @Test

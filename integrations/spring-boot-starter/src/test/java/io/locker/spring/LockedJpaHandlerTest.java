@@ -122,6 +122,27 @@ class LockedJpaHandlerTest {
         }
     }
 
+    static class BasketService {
+        private final EntityManager entities = APPLICATION.entities;
+
+        // region load-before-lock
+        @Locked("basket/#{#id}")
+        @Transactional
+        public void addOne(int id, Basket basket) {
+            basket.total++; // WRONG: the caller has loaded the basket before the lock
+            entities.merge(basket);
+        }
+        // endregion
+
+        // region lock-before-load
+        @Locked("basket/#{#id}")
+        @Transactional
+        public void addOne(int id) {
+            entities.find(Basket.class, id).total++;
+        }
+        // endregion
+    }
+
     /** Spring Security's web module is missing, so MVC creates the user from the request's parameters. */
     public record User(int id) {}
 
@@ -203,6 +224,7 @@ class LockedJpaHandlerTest {
         context.setServletContext(new MockServletContext());
         context.register(
                 TestLockerConfiguration.class, Web.class, Baskets.class, Probes.class, LockerAutoConfiguration.class);
+        context.register(BasketService.class);
         context.refresh();
         return context;
     }
@@ -222,6 +244,19 @@ class LockedJpaHandlerTest {
 
     private String answer(RequestBuilder request) throws Exception {
         return send(request).getContentAsString();
+    }
+
+    @Test
+    void onlyAMethodThatLoadsUnderItsLockSeesThePreviousWrite() {
+        BasketService service = context.getBean(BasketService.class);
+        Basket detached = APPLICATION.entities.find(Basket.class, 1);
+        APPLICATION.anotherWriter("update basket set total = 5");
+
+        service.addOne(1);
+        assertThat(APPLICATION.number("select total from basket where id = 1")).isEqualTo(6);
+        service.addOne(1, detached);
+        assertThat(APPLICATION.number("select total from basket where id = 1")).isOne();
+        assertThat(warnings.containing("merges a detached argument")).hasSize(1);
     }
 
     /** A third of the requests have no open view, and a third occupy a connection while they wait. */

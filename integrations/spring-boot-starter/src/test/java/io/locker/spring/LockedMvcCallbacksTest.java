@@ -46,7 +46,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAdapter;
 import org.springframework.web.servlet.support.RequestContextUtils;
 
-/** The application's validators and deserializers run under a handler's lock, and other handlers lock after binding. */
+/** The application's validators and deserializers run under a handler's lock, and so do its constructors. */
 @Tag("ci")
 class LockedMvcCallbacksTest {
     private static final String ORDER = "{\"item\": \"pen\"}";
@@ -102,10 +102,6 @@ class LockedMvcCallbacksTest {
         @PostMapping("/validForm")
         @Locked("stock")
         public void validForm(@Validated Order order) {}
-
-        @PostMapping("/cart")
-        @Locked("stock")
-        public void cart(@RequestBody Cart cart) {}
 
         @PostMapping("/validCart")
         @Locked("stock")
@@ -185,29 +181,28 @@ class LockedMvcCallbacksTest {
     }
 
     @Test
-    void aHandlerWithoutSuchCallbacksLocksAfterBinding() throws Exception {
+    void theConstructorOfAnArgumentRunsUnderTheLock() throws Exception {
         start();
         for (String path : List.of("/body", "/validBody", "/validForm")) {
-            assertThat(isLockedIn("constructor", path, ORDER)).as(path).isFalse();
+            assertThat(isLockedIn("constructor", path, ORDER)).as(path).isTrue();
         }
     }
 
     @Test
     void aValidatorOfABinderRunsUnderTheLock() throws Exception {
         start(BinderValidator.class);
-        assertOnlyValidatedHandlersLockEarly();
+        assertValidatorRunsUnderTheLock();
     }
 
     @Test
     void theGlobalValidatorRunsUnderTheLock() throws Exception {
         start(GlobalValidator.class);
-        assertOnlyValidatedHandlersLockEarly();
+        assertValidatorRunsUnderTheLock();
     }
 
-    private void assertOnlyValidatedHandlersLockEarly() throws Exception {
+    private void assertValidatorRunsUnderTheLock() throws Exception {
         assertThat(isLockedIn("validator", "/validBody", ORDER)).isTrue();
         assertThat(isLockedIn("validator", "/validForm", "")).isTrue();
-        assertThat(isLockedIn("constructor", "/body", ORDER)).isFalse();
     }
 
     @Test
@@ -216,7 +211,6 @@ class LockedMvcCallbacksTest {
         String cart = "{\"orders\": [" + ORDER + "]}";
         assertThat(isLockedIn("constructor", "/validCart", cart)).isTrue();
         assertThat(isLockedIn("constructor", "/validParameter", "")).isTrue();
-        assertThat(isLockedIn("constructor", "/cart", cart)).isFalse();
     }
 
     @Test
@@ -239,7 +233,6 @@ class LockedMvcCallbacksTest {
                                     }
                                 })));
         assertThat(isLockedIn("deserializer", "/body", "\"pen\"")).isTrue();
-        assertThat(isLockedIn("constructor", "/validForm", "")).isFalse();
     }
 
     @Test

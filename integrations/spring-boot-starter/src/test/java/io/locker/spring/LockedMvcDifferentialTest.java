@@ -153,16 +153,24 @@ class LockedMvcDifferentialTest {
     }
 
     private static List<String> pathsOf(String handler) {
-        return Stream.of("/bare/", "/model/", "/inspecting/")
+        Stream<String> paths = Stream.of("/bare/", "/model/", "/inspecting/")
                 .flatMap(controller ->
-                        Stream.of("", "?id=7", "?source=shop").map(query -> controller + handler + "/7" + query))
+                        Stream.of("", "?id=7", "?source=shop").map(query -> controller + handler + "/7" + query));
+        // The next test has the one handler whose resolvers change their order.
+        return Stream.concat(
+                        paths, handler.equals("chained") ? Stream.empty() : Stream.of("/preparing/" + handler + "/7"))
                 .toList();
+    }
+
+    @Test
+    void anOvertakenResolverCatchesUpWhenItsAttributeIsMissed() throws IOException {
+        assertThat(send("Tomcat", "/preparing/chained/7", JSON)).endsWith(", 13] resolved=prepared;length;stream;");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Tomcat", "Jetty"})
-    void theLockPrecedesOnlyBindingThatCanLoad(String container) throws IOException {
-        assertThat(send(container, "/bare/heldInBinding/7?probe=x", JSON)).startsWith("200 [false]");
+    void theLockPrecedesEditorsConvertersAndResolvers(String container) throws IOException {
+        assertThat(send(container, "/bare/heldInBinding/7?probe=x", JSON)).startsWith("200 [true]");
         assertThat(send(container, "/model/heldInBinding/7?probe=x", JSON)).startsWith("200 [true]");
         assertThat(send(container, "/bare/heldInConverter/7", JSON)).startsWith("200 [true]");
         assertThat(send(container, "/bare/heldInResolver/7?id=7", JSON)).isEqualTo("200 [true] resolved=ticket;held;");
@@ -173,7 +181,7 @@ class LockedMvcDifferentialTest {
     @Test
     void noResolverOvertakesAMethodThatHasOnlySideEffects() throws IOException {
         assertThat(send("Tomcat", "/preparing/heldInResolver/7?id=7", JSON))
-                .isEqualTo("200 [false] resolved=prepared;ticket;held;");
+                .isEqualTo("200 [true] resolved=prepared;ticket;held;");
     }
 
     @Test
@@ -194,7 +202,15 @@ class LockedMvcDifferentialTest {
             stall(container, controller + "body/7;stalled", POSTED_FORM);
             stall(container, controller + "body/7;stalled?source=shop", POSTED_FORM);
             stall(container, controller + "form/7;stalled", POSTED_FORM);
+            stall(container, controller + "userThenForm/7;stalled", POSTED_FORM);
+            stall(container, controller + "userThenBody/7;stalled?source=shop", POSTED_FORM);
         }
+        stall(container, "/preparing/userThenForm/7;stalled", POSTED_FORM);
+    }
+
+    @Test
+    void aStalledUploadThatDoesNotFitInMemoryDoesNotHoldTheLock() throws IOException {
+        stall("Tomcat", "/bare/digest/7;stalled", new Body("POST", "text/plain", "long!".repeat(3_500_000), false));
     }
 
     private static void stall(String container, String path, Body body) throws IOException {

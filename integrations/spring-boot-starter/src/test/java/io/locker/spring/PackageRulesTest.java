@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Holds the starter's packages to their table in ARCHITECTURE.md. */
 class PackageRulesTest {
     private static final Path SOURCES = Path.of("src/main/java/io/locker/spring");
-    private static final Set<String> ANNOTATIONS = Set.of("Locked", "LockedJob", "OnBusy");
+    private static final Set<String> ANNOTATIONS = Set.of("Locked", "LockedJob", "OnBusy", "LockTiming");
 
     /** The package that declares the beans, and so may import all others. */
     private static final String TOP = "boot";

@@ -63,7 +63,9 @@ class WebhookApplication implements WebMvcConfigurer, HandlerMethodArgumentResol
             "userThenName",
             "signedName",
             "ticket",
-            "chained");
+            "chained",
+            "userThenForm",
+            "userThenBody");
 
     @Retention(RetentionPolicy.RUNTIME)
     @interface Custom {
@@ -109,7 +111,7 @@ class WebhookApplication implements WebMvcConfigurer, HandlerMethodArgumentResol
         @RequestMapping("/bodyAndRequest/{id}")
         @Locked("hook/#{#id}")
         public String bodyAndRequest(@PathVariable int id, HttpServletRequest request, @RequestBody String body) {
-            return describe(body, request.getParameter("paid"));
+            return describe(body, request.getParameter("paid"), request.getClass());
         }
 
         @RequestMapping("/parameters/{id}")
@@ -188,6 +190,24 @@ class WebhookApplication implements WebMvcConfigurer, HandlerMethodArgumentResol
         @Locked("hook/#{#id}")
         public String chained(@Custom("stream") String body, @Custom("length") String id) {
             return describe(body, id);
+        }
+
+        @RequestMapping("/userThenForm/{id}")
+        @Locked("hook/#{#user}")
+        public String userThenForm(@Custom("user") String user, Payment payment) {
+            return describe(payment);
+        }
+
+        @RequestMapping("/userThenBody/{id}")
+        @Locked("hook/#{#user}")
+        public String userThenBody(@Custom("user") String user, @RequestBody(required = false) String body) {
+            return describe(body);
+        }
+
+        @RequestMapping("/digest/{id}")
+        @Locked("hook/#{#id}")
+        public String digest(@PathVariable int id, @RequestBody byte[] body) {
+            return describe(body.length, Arrays.hashCode(body));
         }
 
         @RequestMapping("/heldInResolver/{id}")
@@ -319,6 +339,7 @@ class WebhookApplication implements WebMvcConfigurer, HandlerMethodArgumentResol
             case "reader" -> request.getReader().lines().toList().toString();
             case "length" -> String.valueOf(request.getAttribute("length"));
             case "ticket" -> Objects.requireNonNull(request.getParameter("id"));
+            case "user" -> "7";
             case "model" ->
                 String.valueOf(Objects.requireNonNull(container).getModel().get("tenant"));
             default -> String.valueOf(isHeld());

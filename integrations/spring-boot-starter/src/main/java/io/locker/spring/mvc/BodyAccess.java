@@ -1,5 +1,6 @@
 package io.locker.spring.mvc;
 
+import io.locker.spring.method.MethodWarnings;
 import io.locker.spring.mvc.BoundParameter.BodyUse;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
@@ -14,6 +15,9 @@ import org.springframework.web.bind.annotation.ResponseBody;
 import org.springframework.web.bind.annotation.ValueConstants;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.multipart.MultipartRequest;
+import org.springframework.web.multipart.support.MultipartResolutionDelegate;
+import org.springframework.web.multipart.support.StandardMultipartHttpServletRequest;
+import org.springframework.web.util.WebUtils;
 
 /**
  * Receives the body of a request ahead of an early lock, so that a slow client does not hold that lock. It does so only
@@ -26,6 +30,8 @@ final class BodyAccess {
     private final List<BoundParameter> handler;
     private final List<BoundParameter> model;
     private final BodyUse firstUse;
+    private final List<BodyUse> usesUnderLock;
+    private final MethodWarnings warnings;
     private final boolean readByConverter;
     private final boolean mayBeReadByResolver;
 
@@ -34,27 +40,42 @@ final class BodyAccess {
      *
      * @param method the handler
      * @param handler the parameters of the handler
-     * @param model the parameters of its {@code @ModelAttribute} methods, which run first and in no fixed order
-     * @param bindsAllForms whether none of those methods turns off the binding of its attribute
+     * @param modelMethods its {@code @ModelAttribute} methods
+     * @param usesUnderLock the {@linkplain #usesOf uses} by the steps that follow the lock
+     * @param warnings the handler's warnings
      */
-    BodyAccess(HandlerMethod method, List<BoundParameter> handler, List<BoundParameter> model, boolean bindsAllForms) {
+    BodyAccess(
+            HandlerMethod method,
+            List<BoundParameter> handler,
+            List<ControllerMethod> modelMethods,
+            List<BodyUse> usesUnderLock,
+            MethodWarnings warnings) {
         this.handler = handler;
-        this.model = model;
+        this.usesUnderLock = usesUnderLock;
+        this.warnings = warnings;
+        model = ControllerMethod.parametersOf(modelMethods);
+        firstUse = usesOf(modelMethods, handler).stream().findFirst().orElse(BodyUse.NONE);
         List<BoundParameter> all =
                 Stream.concat(model.stream(), handler.stream()).toList();
-        // The handler itself gets its hands on the request only after binding.
-        Stream<BoundParameter> steps =
-                Stream.concat(model.stream(), handler.stream().filter(each -> !each.isRequest()));
-        firstUse = uses(model.stream()).distinct().count() > 1
-                ? BodyUse.UNKNOWN
-                : steps.map(each -> each.isFormObject() && !bindsAllForms ? BodyUse.UNKNOWN : each.bodyUse())
-                        .filter(use -> use != BodyUse.NONE)
-                        .findFirst()
-                        .orElse(BodyUse.NONE);
         boolean mayStream = handler.stream().anyMatch(each -> each.isRequest() || each.bodyUse() == BodyUse.STREAM);
         readByConverter = all.stream().anyMatch(each -> each.bodyUse() == BodyUse.MESSAGE);
         mayBeReadByResolver =
                 all.stream().anyMatch(BoundParameter::hasCustomResolver) && !mayStream && !mayForward(method);
+    }
+
+    /** Returns how binding uses the body, in order. Model methods run first, and in no fixed order. */
+    static List<BodyUse> usesOf(List<ControllerMethod> modelMethods, List<BoundParameter> handler) {
+        List<BoundParameter> model = ControllerMethod.parametersOf(modelMethods);
+        if (uses(model.stream()).distinct().count() > 1) {
+            return List.of(BodyUse.UNKNOWN);
+        }
+        boolean bindsAllForms = modelMethods.stream()
+                .allMatch(each -> ModelMethods.annotationOf(each).binding());
+        // The handler itself gets its hands on the request only after binding.
+        return Stream.concat(model.stream(), handler.stream().filter(each -> !each.isRequest()))
+                .map(each -> each.isFormObject() && !bindsAllForms ? BodyUse.UNKNOWN : each.bodyUse())
+                .filter(use -> use != BodyUse.NONE)
+                .toList();
     }
 
     /** A view gets the container's own request, and may forward it to a handler that reads the body. */
@@ -72,23 +93,50 @@ final class BodyAccess {
         return FORM.matcher(String.valueOf(request.getContentType())).matches();
     }
 
-    /** Returns the request that binding must use. Throws as binding would if the container refuses a form. */
+    /** Parses a form if binding would begin with that. */
+    void parseForm(HttpServletRequest request) {
+        if (isForm(request) && parses(firstUse, request)) {
+            FormRefusedException.parse(request);
+        }
+    }
+
+    /** Returns the request that binding must use, with any body that is not a parsed form. */
     HttpServletRequest receive(HttpServletRequest request) {
         boolean form = isForm(request);
-        boolean parsedFirst = firstUse == BodyUse.FORM
-                || (firstUse == BodyUse.PARTS && request instanceof MultipartRequest)
-                || (firstUse == BodyUse.MESSAGE && form && isRebuiltBySpring(request));
-        if (form && parsedFirst) {
-            request.getParameterMap();
-            return request;
-        }
-        if (request instanceof MultipartRequest || (form && firstUse != BodyUse.MESSAGE)) {
+        if (request instanceof MultipartRequest
+                || (form && (firstUse != BodyUse.MESSAGE || isRebuiltBySpring(request)))) {
             return request;
         }
         if (readByConverter) {
-            return PrefetchedRequest.of(request);
+            return PrefetchedRequest.of(request, warnings);
         }
-        return mayBeReadByResolver ? PrefetchedRequest.replaceCurrent(request) : request;
+        return mayBeReadByResolver ? PrefetchedRequest.replaceCurrent(request, warnings) : request;
+    }
+
+    /** Receives a form whose next use has become known, because the steps before the lock have had their turn. */
+    HttpServletRequest receiveForm(HttpServletRequest request, boolean mayWrap) {
+        boolean multipart = MultipartResolutionDelegate.isMultipartRequest(request);
+        BodyUse next = usesUnderLock.stream()
+                .filter(use -> multipart || use != BodyUse.PARTS)
+                .findFirst()
+                .orElse(BodyUse.NONE);
+        if (next == BodyUse.PARTS) {
+            MultipartRequest resolved = WebUtils.getNativeRequest(request, MultipartRequest.class);
+            (resolved != null ? resolved : new StandardMultipartHttpServletRequest(request)).getFileMap();
+        } else if (isForm(request) && parses(next, request)) {
+            request.getParameterMap();
+        } else if (next == BodyUse.MESSAGE
+                && mayWrap
+                && !(request instanceof PrefetchedRequest || request instanceof MultipartRequest)) {
+            return PrefetchedRequest.of(request, warnings);
+        }
+        return request;
+    }
+
+    private static boolean parses(BodyUse use, HttpServletRequest form) {
+        return use == BodyUse.FORM
+                || (use == BodyUse.PARTS && form instanceof MultipartRequest)
+                || (use == BodyUse.MESSAGE && isRebuiltBySpring(form));
     }
 
     /** Returns whether Spring's message converters get a form that is rebuilt from the request's parameters. */

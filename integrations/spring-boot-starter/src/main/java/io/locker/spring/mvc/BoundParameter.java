@@ -3,14 +3,12 @@ package io.locker.spring.mvc;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
 import java.io.InputStream;
 import java.io.Reader;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.security.Principal;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -18,36 +16,45 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.MethodParameter;
-import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedMethod;
-import org.springframework.core.convert.ConversionService;
 import org.springframework.core.io.InputStreamResource;
-import org.springframework.core.io.Resource;
-import org.springframework.http.HttpEntity;
-import org.springframework.util.MultiValueMap;
-import org.springframework.util.ReflectionUtils;
+import org.springframework.http.HttpHeaders;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.CookieValue;
 import org.springframework.web.bind.annotation.ModelAttribute;
-import org.springframework.web.bind.annotation.RequestAttribute;
-import org.springframework.web.bind.annotation.SessionAttribute;
-import org.springframework.web.bind.support.ConfigurableWebBindingInitializer;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RequestPart;
 import org.springframework.web.context.request.WebRequest;
 import org.springframework.web.method.HandlerMethod;
-import org.springframework.web.method.annotation.AbstractNamedValueMethodArgumentResolver;
 import org.springframework.web.method.annotation.ModelAttributeMethodProcessor;
 import org.springframework.web.method.annotation.RequestParamMapMethodArgumentResolver;
 import org.springframework.web.method.annotation.RequestParamMethodArgumentResolver;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
+import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.multipart.MultipartRequest;
 import org.springframework.web.multipart.support.MultipartResolutionDelegate;
 import org.springframework.web.servlet.mvc.method.annotation.AbstractMessageConverterMethodArgumentResolver;
-import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 import org.springframework.web.servlet.mvc.method.annotation.RequestPartMethodArgumentResolver;
 
 /** A parameter of a handler or a {@code @ModelAttribute} method, and what Spring MVC does to resolve it. */
 record BoundParameter(MethodParameter parameter, @Nullable HandlerMethodArgumentResolver resolver) {
     private static final Pattern SPRING =
             Pattern.compile("org\\.springframework\\.(web|http|security|data\\.web)\\..*");
-    private static final Pattern LIBRARY = Pattern.compile("(java|javax|jakarta|kotlin|org\\.springframework)\\..*");
+    private static final Set<Class<?>> HARMLESS_ANNOTATIONS =
+            Set.of(PathVariable.class, RequestParam.class, RequestHeader.class, CookieValue.class, RequestPart.class);
+    private static final List<Class<?>> HARMLESS_TYPES = List.of(
+            ServletRequest.class,
+            ServletResponse.class,
+            InputStream.class,
+            Reader.class,
+            MultipartFile.class,
+            HttpHeaders.class,
+            Principal.class,
+            Model.class,
+            Hold.class,
+            FencingToken.class);
 
     /** How a parameter uses the body. A container gives out a form either parsed or raw, so the first use decides. */
     enum BodyUse {
@@ -94,11 +101,9 @@ record BoundParameter(MethodParameter parameter, @Nullable HandlerMethodArgument
     }
 
     boolean hasCustomResolver() {
-        return resolver != null && isCustom(resolver) && !isOneOf(Hold.class, FencingToken.class);
-    }
-
-    private static boolean isCustom(Object component) {
-        return !SPRING.matcher(component.getClass().getName()).matches();
+        return resolver != null
+                && !SPRING.matcher(resolver.getClass().getName()).matches()
+                && !isOneOf(Hold.class, FencingToken.class);
     }
 
     boolean isSimple() {
@@ -111,21 +116,6 @@ record BoundParameter(MethodParameter parameter, @Nullable HandlerMethodArgument
 
     boolean isFormObject() {
         return resolver instanceof ModelAttributeMethodProcessor;
-    }
-
-    boolean isMessage() {
-        return resolver instanceof AbstractMessageConverterMethodArgumentResolver;
-    }
-
-    /** Returns the class that a message is deserialized into, or null if it stays text, bytes, a file or a form. */
-    @Nullable
-    Class<?> mappedType() {
-        ResolvableType type = ResolvableType.forMethodParameter(parameter);
-        Class<?> content = (isOneOf(HttpEntity.class, Optional.class) ? type.getGeneric() : type).toClass();
-        boolean raw = MultipartResolutionDelegate.isMultipartArgument(parameter.nestedIfOptional())
-                || Stream.of(String.class, byte[].class, Resource.class, MultiValueMap.class)
-                        .anyMatch(each -> each.isAssignableFrom(content));
-        return raw ? null : content;
     }
 
     BodyUse bodyUse() {
@@ -146,79 +136,21 @@ record BoundParameter(MethodParameter parameter, @Nullable HandlerMethodArgument
                 || (isFormObject() && (attribute == null || attribute.binding()))) {
             return BodyUse.FORM;
         }
-        return isMessage() ? BodyUse.MESSAGE : BodyUse.NONE;
+        return resolver instanceof AbstractMessageConverterMethodArgumentResolver ? BodyUse.MESSAGE : BodyUse.NONE;
     }
 
     private boolean isOneOf(Class<?>... types) {
         return Stream.of(types).anyMatch(type -> type.isAssignableFrom(parameter.getParameterType()));
     }
 
-    /** Returns whether the argument can hold an entity, or what a resolver or converter of the application makes. */
-    boolean canLoad(RequestMappingHandlerAdapter adapter, boolean hasInitBinders) {
-        ResolvableType type = ResolvableType.forMethodParameter(parameter);
-        if (hasCustomResolver() || HandlerSignature.containsEntity(type)) {
-            return true;
-        }
-        if (resolver instanceof AbstractNamedValueMethodArgumentResolver) {
-            return !parameter.hasParameterAnnotation(RequestAttribute.class)
-                    && !parameter.hasParameterAnnotation(SessionAttribute.class)
-                    && !applicationTypes().isEmpty();
-        }
-        if (isFormObject()) {
-            Set<Class<?>> types = applicationTypes();
-            // An @InitBinder method may register an editor for the type of a field.
-            return (hasInitBinders && types.size() > 1)
-                    || types.stream().anyMatch(each -> isEntity(each) || isConverted(each, adapter));
-        }
-        return isMessage()
-                && applicationTypes().stream()
-                        .anyMatch(each -> isEntity(each)
-                                || adapter.getMessageConverters().stream()
-                                        .anyMatch(converter -> isCustom(converter) && converter.canRead(each, null)));
-    }
-
-    private static boolean isEntity(Class<?> type) {
-        return HandlerSignature.containsEntity(ResolvableType.forClass(type));
-    }
-
-    private static boolean isConverted(Class<?> type, RequestMappingHandlerAdapter adapter) {
-        ConversionService conversions =
-                adapter.getWebBindingInitializer() instanceof ConfigurableWebBindingInitializer known
-                        ? known.getConversionService()
-                        : null;
-        return conversions == null || conversions.canConvert(String.class, type);
-    }
-
-    /** Returns the application's classes in the type, its type arguments and its fields, except for enums. */
-    Set<Class<?>> applicationTypes() {
-        Set<Class<?>> found = new HashSet<>();
-        Set<Object> seen = new HashSet<>();
-        List<ResolvableType> open = new ArrayList<>(List.of(ResolvableType.forMethodParameter(parameter)));
-        while (!open.isEmpty()) {
-            ResolvableType next = open.remove(open.size() - 1);
-            Class<?> type = next.toClass();
-            if (seen.add(List.of(next.getType(), type))) {
-                open.addAll(next.isArray() ? List.of(next.getComponentType()) : List.of(next.getGenerics()));
-                if (!(type.isPrimitive()
-                                || type.isArray()
-                                || type.isEnum()
-                                || LIBRARY.matcher(type.getName()).matches())
-                        && found.add(type)) {
-                    addFieldTypes(type, open);
-                }
-            }
-        }
-        return found;
-    }
-
-    private static void addFieldTypes(Class<?> type, List<ResolvableType> types) {
-        try {
-            ReflectionUtils.doWithFields(
-                    type,
-                    field -> types.add(ResolvableType.forField(field, type)),
-                    field -> !Modifier.isStatic(field.getModifiers()));
-        } catch (IllegalStateException | TypeNotPresentException typeOfAFieldIsMissing) {
-            // No request can fill such a field.
-        }
+    /** Returns whether the parameter is on the short list of those whose binding cannot load data. */
+    boolean isHarmless() {
+        Class<?> type = parameter.getParameterType();
+        boolean plainValue = type.isPrimitive()
+                || (BeanUtils.isSimpleValueType(type) && type.getName().startsWith("java."));
+        return !hasCustomResolver()
+                && Stream.of(parameter.getParameterAnnotations())
+                        .allMatch(each -> HARMLESS_ANNOTATIONS.contains(each.annotationType()))
+                && (plainValue || HARMLESS_TYPES.stream().anyMatch(each -> each.isAssignableFrom(type)));
     }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.ui.ModelMap;
 import org.springframework.web.bind.support.WebDataBinderFactory;
@@ -41,11 +42,19 @@ final class EarlyArgument {
         }
     };
 
-    EarlyArgument(BoundParameter bound, ServletWebRequest request, WebDataBinderFactory binders) {
+    /** Runs the resolver, and reports each request attribute that it is about to miss. */
+    EarlyArgument(
+            BoundParameter bound,
+            ServletWebRequest request,
+            WebDataBinderFactory binders,
+            Consumer<String> whenMissing) {
         var watched = new HttpServletRequestWrapper(request.getRequest()) {
             @Override
             public @Nullable Object getAttribute(String name) {
                 attributeNames.add(name);
+                if (super.getAttribute(name) == null) {
+                    whenMissing.accept(name);
+                }
                 return super.getAttribute(name);
             }
         };
@@ -64,6 +73,14 @@ final class EarlyArgument {
     /** Notes the attributes that the resolver has looked for, as the early resolvers have left them. */
     void noteAttributes(HttpServletRequest request) {
         attributeNames.forEach(name -> seenAttributes.put(name, request.getAttribute(name)));
+    }
+
+    boolean hasValue() {
+        return value != null;
+    }
+
+    boolean hasFailed() {
+        return failure != null;
     }
 
     /** Returns the argument, or throws what the resolver has thrown. */

@@ -2,14 +2,12 @@ package io.locker.spring.mvc;
 
 import io.locker.spring.call.CallContext;
 import io.locker.spring.call.CallHolds;
-import io.locker.spring.method.LockedMethod;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -50,32 +48,87 @@ public final class HandlerLocking {
             HandlerMethod target,
             ServletWebRequest exchange)
             throws Exception {
-        HttpServletRequest request = exchange.getRequest();
-        HttpServletResponse response = Objects.requireNonNull(exchange.getResponse());
         HandlerSignature signature = signatures.apply(target);
-        LockedMethod method = signature.method();
         HandlerBinding binding = bindings.computeIfAbsent(
                 new BindingKey(mvc, target.getBeanType(), target.getMethod()),
-                key -> new HandlerBinding(mvc, context, target, signature.nameParameters(), replaying));
+                key -> new HandlerBinding(mvc, context, target, signature, replaying));
+        HttpServletResponse response = Objects.requireNonNull(exchange.getResponse());
         if (!binding.locksEarly()) {
-            return mvc.handle(request, response, target);
+            return mvc.handle(exchange.getRequest(), response, target);
         }
-        HttpServletRequest received = binding.body().receive(request);
-        Map<MethodParameter, EarlyArgument> resolved = new HashMap<>();
-        Callable<@Nullable ModelAndView> handling =
-                () -> replaying.offer(resolved, () -> mvc.handle(received, response, target));
-        CallHolds locks;
+        var handling = new Handling(binding, target, binding.body.receive(exchange.getRequest()), response);
         try {
-            locks = calls.holdsFor(
-                    method, binding.resolve(target, new ServletWebRequest(received, response), resolved));
-        } catch (FormRefusedException refused) {
-            return replaying.offer(resolved, () -> mvc.handle(refused.repeatIn(received), response, target));
-        } catch (Exception noName) {
-            // Spring MVC reports an invalid request in its usual way, or else the advice takes the lock.
-            return handling.call();
+            return earlyHolds.releasingUntaken(
+                    () -> binding.modelBeforeLock.isEmpty() ? handling.lockFirst(mvc) : handling.prepareFirst(mvc));
+        } finally {
+            PrefetchedRequest.discard(handling.request);
         }
-        locks.enterBeforeBinding(
-                signature.hasEntityParameter() || binding.modelHasEntity() || method.isTransactional());
-        return earlyHolds.offer(locks, handling);
+    }
+
+    /** One request. */
+    private final class Handling {
+        private final HandlerBinding binding;
+        private final HandlerMethod target;
+        private final HttpServletResponse response;
+        private final Map<MethodParameter, EarlyArgument> resolved = new HashMap<>();
+        private HttpServletRequest request;
+
+        Handling(
+                HandlerBinding binding,
+                HandlerMethod target,
+                HttpServletRequest request,
+                HttpServletResponse response) {
+            this.binding = binding;
+            this.target = target;
+            this.request = request;
+            this.response = response;
+        }
+
+        @Nullable
+        ModelAndView lockFirst(RequestMappingHandlerAdapter mvc) throws Exception {
+            try {
+                lock(true);
+            } catch (FormRefusedException refused) {
+                request = refused.repeatIn(request);
+            }
+            return replaying.offer(
+                    resolved, ReplayingResolver.FirstStep.NONE, () -> mvc.handle(request, response, target));
+        }
+
+        @Nullable
+        ModelAndView prepareFirst(RequestMappingHandlerAdapter mvc) throws Exception {
+            ModelMethods methods = new ModelMethods(binding.modelMethods, target, request);
+            ReplayingResolver.FirstStep lockBetweenMethods = (model, web, binders) -> {
+                methods.run(binding.modelBeforeLock, model, web, binders);
+                try {
+                    lock(false);
+                } catch (FormRefusedException refused) {
+                    throw refused.refusal;
+                }
+                methods.run(binding.modelUnderLock, model, web, binders);
+            };
+            try {
+                return replaying.offer(resolved, lockBetweenMethods, () -> mvc.handle(request, response, target));
+            } finally {
+                methods.restoreFlashAttributes();
+            }
+        }
+
+        private void lock(boolean mayWrapRequest) {
+            binding.body.parseForm(request);
+            CallHolds locks;
+            try {
+                locks = calls.holdsFor(
+                        signatures.apply(target).method(),
+                        binding.name.resolve(target, new ServletWebRequest(request, response), binding.body, resolved));
+            } catch (FormRefusedException refused) {
+                throw refused;
+            } catch (Exception noName) {
+                return; // Spring MVC reports an invalid request in its usual way, or else the advice takes the lock.
+            }
+            request = binding.body.receiveForm(request, mayWrapRequest);
+            locks.enterBeforeBinding(binding.needsConnection);
+            earlyHolds.offer(locks);
+        }
     }
 }

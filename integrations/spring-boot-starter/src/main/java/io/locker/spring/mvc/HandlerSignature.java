@@ -1,5 +1,6 @@
 package io.locker.spring.mvc;
 
+import io.locker.spring.LockTiming;
 import io.locker.spring.Locked;
 import io.locker.spring.method.LockedMethod;
 import io.locker.spring.method.ReturnKind;
@@ -55,6 +56,10 @@ public final class HandlerSignature {
         canLockBeforeBinding = handler
                 && ReturnKind.locksOnCallersThread(method, beanClass)
                 && nameParameters.stream().map(parameters::get).allMatch(HandlerSignature::isRequestValue);
+        LockedMethod.require(
+                canLockBeforeBinding || !handler || timing() != LockTiming.BEFORE_BINDING,
+                "timing = BEFORE_BINDING needs a handler that is neither @Async nor reactive, and a name that needs"
+                        + " no entity, form object or body.");
         if (!canLockBeforeBinding || parameters.stream().anyMatch(HandlerSignature::isEntityFromEarlier)) {
             warnOfLateLock();
         }
@@ -104,12 +109,31 @@ public final class HandlerSignature {
         return hasEntityParameter;
     }
 
-    public boolean canLockBeforeBinding() {
+    LockTiming timing() {
+        return locked.annotation().timing();
+    }
+
+    /** Returns whether the method is a handler that must lock before binding, or else warn. */
+    public boolean watchesBinding() {
+        return locked.isHandler() && timing() != LockTiming.AFTER_BINDING;
+    }
+
+    boolean canLockBeforeBinding() {
         return canLockBeforeBinding;
     }
 
+    /** Warns that the name of the lock needs steps of binding that may load data. */
+    void warnOfEarlyBinding(String why) {
+        locked.warnings()
+                .warn(
+                        "A @Locked handler cannot take its lock before all of its binding, so updates can be lost if"
+                                + " that binding loads the protected data. Name the lock only by path variables,"
+                                + " request parameters and headers, or choose with the attribute timing.",
+                        "why=" + why);
+    }
+
     void warnOfLateLock() {
-        if (hasEntityParameter) {
+        if (hasEntityParameter && watchesBinding()) {
             locked.warnings()
                     .warn(
                             "A @Locked handler receives an entity before it has its lock, so updates can be lost."

@@ -1,45 +1,36 @@
 package io.locker.spring.mvc;
 
-import jakarta.servlet.ReadListener;
+import io.locker.spring.method.MethodWarnings;
+import io.locker.spring.reflect.PrivateField;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import java.io.BufferedReader;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.lang.reflect.Field;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.http.server.ServletServerHttpRequest;
-import org.springframework.util.ReflectionUtils;
-import org.springframework.util.StreamUtils;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
-/** A request whose body has been received. It replays the bytes, and then a failure of the transfer. */
+/** A request whose body has been received. */
 final class PrefetchedRequest extends HttpServletRequestWrapper {
-    /** Bounds the memory of a waiting request. The rest of a longer body arrives under the lock. */
-    private static final int MAX_BYTES = 16 << 20;
-
     /** New attributes would not share the request's scoped beans, or be inherited, so the existing ones are changed. */
-    private static final @Nullable Field CURRENT_REQUEST =
-            ReflectionUtils.findField(ServletRequestAttributes.class, "request");
+    private static final PrivateField CURRENT_REQUEST = new PrivateField(ServletRequestAttributes.class, "request");
 
-    private final Body body;
+    private final ReceivedBody body;
     private @Nullable BufferedReader reader;
 
-    private PrefetchedRequest(HttpServletRequest request) throws IOException {
+    private PrefetchedRequest(HttpServletRequest request, MethodWarnings warnings) throws IOException {
         super(request);
-        body = new Body(request.getInputStream());
+        body = new ReceivedBody(request.getInputStream(), warnings);
     }
 
-    static HttpServletRequest of(HttpServletRequest request) {
+    static HttpServletRequest of(HttpServletRequest request, MethodWarnings warnings) {
         try {
-            return new PrefetchedRequest(request);
+            return new PrefetchedRequest(request, warnings);
         } catch (IOException e) {
             // Spring MVC's own type for this failure, which applications handle as a bad request.
             throw new HttpMessageNotReadableException(
@@ -53,20 +44,30 @@ final class PrefetchedRequest extends HttpServletRequestWrapper {
      * Receives a body that binding may leave unread, and keeps it readable for beans that have the request injected.
      * Returns the request itself if that is impossible, or if it announces no body.
      */
-    static HttpServletRequest replaceCurrent(HttpServletRequest request) {
-        Field field = CURRENT_REQUEST;
+    static HttpServletRequest replaceCurrent(HttpServletRequest request, MethodWarnings warnings) {
         boolean announced = request.getContentLengthLong() > 0
                 || request.getHeader("Transfer-Encoding") != null
                 || (request.getContentLengthLong() < 0 && request.getContentType() != null);
-        if (!announced
-                || field == null
-                || !field.trySetAccessible()
-                || !(RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current)) {
+        if (!announced || !(RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current)) {
             return request;
         }
-        HttpServletRequest received = of(request);
-        ReflectionUtils.setField(field, current, received);
+        if (!CURRENT_REQUEST.holds(current, current.getRequest())) {
+            warnings.warn(
+                    "@Locked cannot receive a body ahead of the lock with this version of Spring, so a slow client can"
+                            + " hold the lock. Set maxHold, or upgrade Locker.",
+                    "field=" + CURRENT_REQUEST);
+            return request;
+        }
+        HttpServletRequest received = of(request, warnings);
+        CURRENT_REQUEST.set(current, received);
         return received;
+    }
+
+    /** Deletes the file of a long body, unless an asynchronous handler may still read it. */
+    static void discard(HttpServletRequest request) throws IOException {
+        if (request instanceof PrefetchedRequest received && !request.isAsyncStarted()) {
+            received.body.deleteFile();
+        }
     }
 
     /** A filter may have made the body repeatable. Later readers then get a new stream from it. */
@@ -84,67 +85,5 @@ final class PrefetchedRequest extends HttpServletRequestWrapper {
                     new InputStreamReader(stream, Objects.requireNonNullElse(getCharacterEncoding(), "ISO-8859-1")));
         }
         return reader;
-    }
-
-    private static final class Body extends ServletInputStream {
-        private final ByteArrayInputStream start;
-        private final ServletInputStream rest;
-        private @Nullable Exception failure;
-        private boolean touched;
-
-        Body(ServletInputStream stream) {
-            rest = stream;
-            ByteArrayOutputStream received = new ByteArrayOutputStream();
-            try {
-                StreamUtils.copyRange(stream, received, 0, MAX_BYTES - 1);
-            } catch (IOException | RuntimeException e) {
-                failure = e;
-            }
-            start = new ByteArrayInputStream(received.toByteArray());
-        }
-
-        private InputStream source() throws IOException {
-            touched = true;
-            if (start.available() > 0) {
-                return start;
-            }
-            if (failure instanceof IOException broken) {
-                throw broken;
-            }
-            if (failure instanceof RuntimeException refused) {
-                throw refused;
-            }
-            return rest;
-        }
-
-        @Override
-        public int read() throws IOException {
-            return source().read();
-        }
-
-        @Override
-        public int read(byte[] buffer, int offset, int length) throws IOException {
-            return source().read(buffer, offset, length);
-        }
-
-        @Override
-        public int available() throws IOException {
-            return start.available() > 0 ? start.available() : rest.available();
-        }
-
-        @Override
-        public boolean isFinished() {
-            return start.available() == 0 && rest.isFinished();
-        }
-
-        @Override
-        public boolean isReady() {
-            return start.available() > 0 || rest.isReady();
-        }
-
-        @Override
-        public void setReadListener(ReadListener listener) {
-            rest.setReadListener(listener);
-        }
     }
 }

@@ -1,6 +1,5 @@
 package io.locker.spring.mvc;
 
-import jakarta.servlet.ServletRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import java.net.URLDecoder;
@@ -35,19 +34,12 @@ final class QueryFirstRequest extends HttpServletRequestWrapper {
         return values;
     }
 
-    private ServletRequest parsed() {
-        try {
-            getRequest().getParameterMap();
-            return getRequest();
-        } catch (RuntimeException e) {
-            throw new FormRefusedException(e);
-        }
-    }
-
     @Override
     public String @Nullable [] getParameterValues(String name) {
         String[] values = query().get(name);
-        return values == null && mayParseForm ? parsed().getParameterValues(name) : values;
+        return values == null && mayParseForm
+                ? FormRefusedException.parse(getRequest()).getParameterValues(name)
+                : values;
     }
 
     @Override
@@ -58,6 +50,6 @@ final class QueryFirstRequest extends HttpServletRequestWrapper {
 
     @Override
     public Map<String, String[]> getParameterMap() {
-        return mayParseForm ? parsed().getParameterMap() : query();
+        return mayParseForm ? FormRefusedException.parse(getRequest()).getParameterMap() : query();
     }
 }

@@ -17,11 +17,19 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 
 /** Gives Spring MVC the arguments that were resolved for the name of a lock, so that no resolver runs twice. */
 final class ReplayingResolver implements HandlerMethodArgumentResolver {
+    private static final ThreadLocal<@Nullable Offer> OFFERED = new ThreadLocal<>();
+
     private final Map<MethodParameter, HandlerMethodArgumentResolver> replaced = new ConcurrentHashMap<>();
     private final Set<MethodParameter> dependent = ConcurrentHashMap.newKeySet();
 
-    /** The early arguments of the request that each thread is handling. */
-    private final Map<Thread, Map<MethodParameter, EarlyArgument>> offered = new ConcurrentHashMap<>();
+    /** A step of Locker's that precedes the handler's first argument. */
+    interface FirstStep {
+        FirstStep NONE = (model, request, binders) -> {};
+
+        void run(ModelAndViewContainer model, NativeWebRequest request, WebDataBinderFactory binders) throws Exception;
+    }
+
+    private record Offer(Map<MethodParameter, EarlyArgument> arguments, FirstStep first) {}
 
     /** Puts this resolver first. Call it only before the adapter serves requests, because its setter is not atomic. */
     void addTo(RequestMappingHandlerAdapter adapter) {
@@ -50,13 +58,15 @@ final class ReplayingResolver implements HandlerMethodArgumentResolver {
         return dependent.contains(bound.parameter());
     }
 
-    <T extends @Nullable Object> T offer(Map<MethodParameter, EarlyArgument> arguments, Callable<T> handling)
-            throws Exception {
-        var outer = offered.put(Thread.currentThread(), arguments);
+    /** Offers the early arguments while this thread handles their request. */
+    <T extends @Nullable Object> T offer(
+            Map<MethodParameter, EarlyArgument> arguments, FirstStep first, Callable<T> handling) throws Exception {
+        Offer outer = OFFERED.get();
+        OFFERED.set(new Offer(arguments, first));
         try {
             return handling.call();
         } finally {
-            offered.compute(Thread.currentThread(), (thread, inner) -> outer);
+            OFFERED.set(outer);
         }
     }
 
@@ -72,14 +82,22 @@ final class ReplayingResolver implements HandlerMethodArgumentResolver {
             NativeWebRequest request,
             @Nullable WebDataBinderFactory binders)
             throws Exception {
-        var arguments = offered.get(Thread.currentThread());
-        EarlyArgument early = arguments == null ? null : arguments.remove(parameter);
-        if (early != null && container != null) {
-            if (early.isValidFor(container, request)) {
-                return early.replay(container);
+        Offer offer = OFFERED.get();
+        if (offer != null && container != null && binders != null) {
+            if (parameter.getParameterIndex() == 0) {
+                OFFERED.set(new Offer(offer.arguments, FirstStep.NONE)); // the handler may forward to another one
+                offer.first.run(container, request, binders);
             }
-            dependent.add(parameter);
+            EarlyArgument early = offer.arguments.remove(parameter);
+            if (early != null && early.isValidFor(container, request)) {
+                return early.replay(container);
+            } else if (early != null) {
+                dependent.add(parameter);
+            }
         }
-        return Objects.requireNonNull(replaced.get(parameter)).resolveArgument(parameter, container, request, binders);
+        Object argument =
+                Objects.requireNonNull(replaced.get(parameter)).resolveArgument(parameter, container, request, binders);
+        // A converter uses up the received body, and the handler may cast the request to the class of a filter.
+        return argument instanceof PrefetchedRequest received ? received.getRequest() : argument;
     }
 }
