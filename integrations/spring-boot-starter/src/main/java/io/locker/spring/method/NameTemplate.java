@@ -52,7 +52,8 @@ final class NameTemplate {
         for (int at = 0; at < method.getParameterCount(); at++) {
             positions.putIfAbsent("p" + at, at);
             positions.putIfAbsent("a" + at, at);
-            if (names != null) {
+            // Kotlin does not name the last parameter of a suspending function.
+            if (names != null && at < names.length) {
                 positions.put(names[at], at);
             }
         }

@@ -2,7 +2,6 @@ package io.locker.spring.reactive;
 
 import io.locker.spring.hold.InterruptScope;
 import io.locker.spring.method.LockedMethod;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -99,10 +98,11 @@ final class Coroutines extends AbstractCoroutineContextElement
 
     private void count(Job job) {
         if (counted.add(job)) {
-            List<HoldScope> used = scope.withEnclosing().filter(HoldScope::join).toList();
+            CompletableFuture<Boolean> ended = new CompletableFuture<>();
+            scope.withEnclosing().forEach(used -> used.joinUntil(ended));
             job.invokeOnCompletion(failure -> {
                 counted.remove(job);
-                used.forEach(HoldScope::leaveAtOnce);
+                ended.complete(true);
                 return Unit.INSTANCE;
             });
         }

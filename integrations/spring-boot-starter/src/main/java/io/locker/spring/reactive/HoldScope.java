@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -34,6 +35,7 @@ final class HoldScope {
     private final Map<LockName, Turns> turns = new ConcurrentHashMap<>();
     private final Deque<Release> releases = new ConcurrentLinkedDeque<>();
     private final Map<Object, Object> transactions = new ConcurrentHashMap<>();
+    private final Set<CompletableFuture<?>> coroutines = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Boolean> idle = new CompletableFuture<>();
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
 
@@ -110,6 +112,23 @@ final class HoldScope {
     /** As {@link #leave()}, for a user that does not wait. */
     void leaveAtOnce() {
         CompletableFuture<?> unused = leave();
+    }
+
+    /** Adds a coroutine as a user until it ends, unless the scope has ended. */
+    @SuppressWarnings("CollectionUndefinedEquality") // a future equals only itself
+    void joinUntil(CompletableFuture<?> coroutine) {
+        if (join()) {
+            coroutines.add(coroutine);
+            CompletableFuture<?> unused = coroutine.thenRun(() -> {
+                coroutines.remove(coroutine);
+                leaveAtOnce();
+            });
+        }
+    }
+
+    /** Completes when the coroutines that are running now have ended. */
+    CompletableFuture<Void> coroutinesEnded() {
+        return CompletableFuture.allOf(coroutines.toArray(CompletableFuture<?>[]::new));
     }
 
     /** Adds a step to the end of the scope. Later steps start first. The caller must be a user. */

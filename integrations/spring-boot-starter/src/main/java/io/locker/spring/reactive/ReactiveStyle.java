@@ -131,7 +131,10 @@ public final class ReactiveStyle implements CallStyle {
             if (scope.transaction() != null && method.suspendsTransaction()) {
                 ReactiveTransactions.joinSuspending(scope, subscriber);
             }
-            return RunningTasks.track(scope, work);
+            Flux<Object> tracked = RunningTasks.track(scope, work);
+            return hasCoroutines() && (scope.transaction() == null || method.suspendsTransaction())
+                    ? ReactiveTransactions.rollingBackAfterCoroutines(scope, subscriber, tracked)
+                    : tracked;
         })));
     }
 
@@ -147,11 +150,17 @@ public final class ReactiveStyle implements CallStyle {
                 Object result = ((ProxyMethodInvocation) inner).invocableClone().proceed();
                 return isFlow ? Coroutines.counted(method, result, scope) : result;
             }));
+            // A cancellation passes a flow with a delay, so it may have reached the transaction but not yet the guard.
+            Flux<Object> wanted = method.isTransactional() ? TransactionStart.inside(work) : work;
             return method.annotation().guard()
                     ? R2dbcGuard.check(guard, scope.plainHolds(), Stages.forCaller())
-                            .thenMany(work)
-                    : work;
+                            .thenMany(wanted)
+                    : wanted;
         }));
+    }
+
+    private boolean hasCoroutines() {
+        return method.isSuspending() || method.returnKind() == ReturnKind.FLOW;
     }
 
     private static HoldScope scopeIn(ContextView subscriber) {

@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.reactive.TransactionSynchronization;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
@@ -92,6 +94,26 @@ final class ReactiveTransactions {
         if (transaction != null) {
             join(scope, transaction, scope);
         }
+    }
+
+    /**
+     * Delays the rollback of the method's own transaction until its cancelled coroutines have ended. A statement that
+     * they sent after the rollback would be committed by itself.
+     */
+    static Flux<Object> rollingBackAfterCoroutines(HoldScope scope, ContextView context, Flux<Object> work) {
+        TransactionContext transaction = activeIn(context);
+        Set<TransactionSynchronization> registered = transaction == null ? null : transaction.getSynchronizations();
+        if (registered == null) {
+            return work;
+        }
+        AtomicBoolean terminated = new AtomicBoolean();
+        registered.add(new TransactionSynchronization() {
+            @Override
+            public Mono<Void> beforeCompletion() {
+                return Mono.defer(() -> terminated.get() ? Mono.empty() : Mono.fromFuture(scope.coroutinesEnded()));
+            }
+        });
+        return work.doOnTerminate(() -> terminated.set(true));
     }
 
     /** Returns false if the transaction calls no synchronizations. */
