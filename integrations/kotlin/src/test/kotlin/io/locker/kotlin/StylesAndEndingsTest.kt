@@ -11,6 +11,7 @@ import io.r2dbc.spi.ConnectionFactories
 import io.r2dbc.spi.ConnectionFactory
 import java.util.UUID
 import java.util.concurrent.CompletableFuture
+import java.util.concurrent.Executor
 import java.util.concurrent.TimeoutException
 import java.util.function.Supplier
 import kotlin.concurrent.thread
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest
 import org.junit.jupiter.params.provider.Arguments
 import org.junit.jupiter.params.provider.MethodSource
 import org.springframework.context.annotation.AnnotationConfigApplicationContext
+import org.springframework.context.support.GenericApplicationContext
 import org.springframework.jdbc.core.JdbcTemplate
 import org.springframework.jdbc.datasource.DataSourceTransactionManager
 import org.springframework.jdbc.datasource.DriverManagerDataSource
@@ -48,7 +50,7 @@ class StylesAndEndingsTest {
     private val jdbc = JdbcTemplate(source).apply { execute(SCHEMA) }
 
     enum class Style(val call: (Counter) -> Mono<Int>) {
-        BLOCKING({ Mono.fromFuture(CompletableFuture.supplyAsync({ it.blocking(null) }, { task -> Thread(task).start() })) }),
+        BLOCKING({ Mono.fromFuture(CompletableFuture.supplyAsync({ it.blocking(null) }, NEW_THREAD)) }),
         FUTURE({ Mono.fromFuture(it.future(null)) }),
         MONO({ it.mono(null) }),
         FLUX({ it.flux(null).single() }),
@@ -93,7 +95,7 @@ class StylesAndEndingsTest {
         Locker.open(address).use { other ->
             val witness = Witness(other, point)
             start(address, witness).use { context ->
-                val rival = witness.hold.thenRunAsync({ incrementAs(other) }, { task -> Thread(task).start() })
+                val rival = witness.hold.thenRunAsync({ incrementAs(other) }, NEW_THREAD)
                 val failure = run(context, other, style, ending)
                 Await.get(rival)
                 judge(witness, ending, failure, "seed=$seed")
@@ -109,7 +111,7 @@ class StylesAndEndingsTest {
     private fun number(query: String): Int = jdbc.queryForObject(query, Int::class.java)!!
 
     /** Returns the failure that the caller sees. */
-    private fun run(context: AnnotationConfigApplicationContext, other: Locker, style: Style, ending: Ending): Throwable? {
+    private fun run(context: GenericApplicationContext, other: Locker, style: Style, ending: Ending): Throwable? {
         val witness = context.getBean(Witness::class.java)
         val signal = Sinks.one<Int>()
         val closer = thread(start = false) { context.close() }
@@ -129,8 +131,10 @@ class StylesAndEndingsTest {
                 }
             }
         }
-        val call = Mono.defer { style.call(context.getBean(Counter::class.java)) }.subscribeOn(Schedulers.boundedElastic())
-        val ended = if (ending == Ending.TIMEOUT) call.timeout(signal.asMono()) else call.takeUntilOther(signal.asMono())
+        val counter = context.getBean(Counter::class.java)
+        val call = Mono.defer { style.call(counter) }.subscribeOn(Schedulers.boundedElastic())
+        val stop = signal.asMono()
+        val ended = if (ending == Ending.TIMEOUT) call.timeout(stop) else call.takeUntilOther(stop)
         val failure = Await.get(ended.toFuture().handle { _, failure -> listOfNotNull(failure) }).firstOrNull()
         closer.join()
         return failure
@@ -185,16 +189,18 @@ class StylesAndEndingsTest {
     private class WitnessedR2dbc(connections: ConnectionFactory, private val witness: Witness) :
         R2dbcTransactionManager(connections) {
 
-        override fun doCommit(manager: TransactionSynchronizationManager, status: GenericReactiveTransaction): Mono<Void> =
+        override fun doCommit(manager: TransactionSynchronizationManager, status: GenericReactiveTransaction) =
             Mono.fromRunnable<Void> { witness.pass(Point.COMMITTING) }
                 .then(super.doCommit(manager, status))
                 .doOnSuccess { witness.pass(Point.COMMITTED) }
 
-        override fun doRollback(manager: TransactionSynchronizationManager, status: GenericReactiveTransaction): Mono<Void> =
+        override fun doRollback(manager: TransactionSynchronizationManager, status: GenericReactiveTransaction) =
             super.doRollback(manager, status).doOnSuccess { witness.pass(Point.ROLLED_BACK) }
     }
 
     private companion object {
+        val NEW_THREAD = Executor { task -> Thread(task).start() }
+
         /** The trigger makes each commit last, as a slow disk does. */
         const val SCHEMA = """
             create table counter as select 0 as n;

@@ -5,17 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
 import io.locker.spring.boot.LockerAutoConfiguration;
-import io.locker.testkit.Await;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.locker.testkit.TestProcess;
 import java.time.Duration;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.reactive.TransactionalOperator;
@@ -28,24 +26,12 @@ import reactor.core.publisher.Mono;
 class EventLoopTest {
 
     @Test
-    void noCallBlocksAnEventLoop(@TempDir Path directory) throws Exception {
-        Path output = directory.resolve("output");
-        Process program = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+AllowRedefinitionToAddDeleteMethods",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Program.class.getName())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            Await.get(program.onExit(), Duration.ofMinutes(4));
-        } finally {
-            program.destroyForcibly();
-        }
-        assertThat(Files.readString(output)).contains("control=true blocked=0");
+    void noCallBlocksAnEventLoop() {
+        List<String> options = List.of("-XX:TieredStopAtLevel=1", "-XX:+AllowRedefinitionToAddDeleteMethods");
+        String output = TestProcess.java(options, Program.class)
+                .run(Duration.ofMinutes(4))
+                .requireSuccess();
+        assertThat(output).contains("control=true blocked=0");
     }
 
     static class Stock {

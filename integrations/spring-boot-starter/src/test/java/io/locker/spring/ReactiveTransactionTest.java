@@ -230,14 +230,14 @@ class ReactiveTransactionTest {
     }
 
     @Test
-    void aMethodWithItsOwnNewTransactionDoesNotKeepItsLockForTheCallers() {
+    void aNewTransactionFreesTheLockBeforeTheCallersEnds() {
         Mono<Boolean> lockedAfterwards = stock.separate(Mono.just("done")).map(done -> locks.isLocked("a"));
         assertThat(transaction.transactional(lockedAfterwards).block(Await.SOON))
                 .isFalse();
     }
 
     @Test
-    void aMethodWithItsOwnNewTransactionKeepsItsLockThroughACancelledCommit() {
+    void aNewTransactionKeepsTheLockThroughACancelledCommit() {
         CompletableFuture<Void> commit = manager.delay("commit");
         Sinks.One<String> timer = Sinks.one();
         transaction

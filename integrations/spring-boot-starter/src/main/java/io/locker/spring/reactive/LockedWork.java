@@ -49,8 +49,8 @@ final class LockedWork {
             method.warnings()
                     .warn(
                             "A @Locked method was cancelled outside of a transaction. A write that it had already"
-                                    + " sent can take effect after the release. If the method writes, add @Transactional,"
-                                    + " or check the fencing token where it writes.",
+                                    + " sent can take effect after the release. If the method writes, add"
+                                    + " @Transactional, or check the fencing token where it writes.",
                             "",
                             ReactiveThreads::log);
         }
