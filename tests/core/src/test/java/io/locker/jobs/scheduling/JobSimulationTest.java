@@ -3,6 +3,7 @@ package io.locker.jobs.scheduling;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.locker.api.JobState;
 import io.locker.jobs.scheduling.JobWorld.Bug;
 import io.locker.testsupport.Repetitions;
 import java.time.Duration;
@@ -60,7 +61,7 @@ class JobSimulationTest {
         for (int second = 0; second < 600; second++) {
             world.time.advance(Duration.ofSeconds(1));
             seen |= world.operator.inspectSchedule().missedCount() > 0
-                    || world.operator.inspect().state().needsAttention();
+                    || world.operator.inspect().state() == JobState.OVERDUE;
         }
         assertThat(seen).isEqualTo(alarm);
     }
