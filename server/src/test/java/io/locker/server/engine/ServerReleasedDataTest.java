@@ -15,12 +15,14 @@ import io.locker.testsupport.server.TestServers;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the back-up of each release, and the data directory of its killed node: a snapshot and later entries. */
@@ -28,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ServerReleasedDataTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555"})
+    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e"})
     void aBackupIsRead(String release) throws IOException {
         ReleasedData data = ReleasedData.named(release);
 
@@ -36,7 +38,7 @@ class ServerReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555"})
+    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e"})
     void aSnapshotAndTheLaterEntriesAreRead(String release, @TempDir Path directory) throws IOException {
         ReleasedData data = ReleasedData.named(release);
         Path node = data.extractTo(directory);
@@ -46,7 +48,7 @@ class ServerReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555"})
+    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e"})
     void aRestoredNodeKeepsTheHoldsAndRaisesTokens(String release, @TempDir Path directory) throws Exception {
         ReleasedData data = ReleasedData.named(release);
         NodeAddress self =
@@ -64,6 +66,27 @@ class ServerReleasedDataTest {
                 assertThat(hold.token().value()).isGreaterThan(data.greatestToken());
                 assertThat(locker.lock("orders/42").tryAcquire()).isEmpty();
             }
+        }
+    }
+
+    /** A founder derives the id from its data directory, and a restored node has stored it. */
+    @ParameterizedTest
+    @CsvSource({"c352309e, founder, 17432, ''", "c352309e, restored, 17442, second"})
+    void aNodeKeepsTheIdOfItsCluster(String release, String node, int peerPort, String name, @TempDir Path directory)
+            throws Exception {
+        ReleasedData data = ReleasedData.named(release + "/cluster-ids/" + node);
+        // The peer port is a part of the node's name.
+        NodeAddress self = new NodeAddress("127.0.0.1", peerPort, TestServers.freePort(), TestServers.freePort());
+        ServerConfig.Cluster cluster = new ServerConfig.Cluster(List.of(self), true, Duration.ofMillis(500), name);
+        ServerConfig config =
+                new ServerConfig(data.extractTo(directory), self, self.host(), cluster, ServerLimits.defaults());
+
+        try (LockerServer server = LockerServer.start(config)) {
+            Await.get(server.ready());
+
+            assertThat(server.log().clusterId().id())
+                    .isEqualTo(
+                            Files.readString(data.directory().resolve("id.txt")).strip());
         }
     }
 
