@@ -7,6 +7,7 @@ import io.locker.Locker;
 import io.locker.guards.Offer;
 import io.locker.jdbc.postgresql.PostgresOptions;
 import io.locker.test.TestLocker;
+import io.locker.testkit.ChildJvm;
 import io.locker.testkit.TestProcess;
 import java.io.File;
 import java.io.IOException;
@@ -54,6 +55,7 @@ class ModulePathTest {
 
     private Path directory;
     private String core;
+    private List<String> backend;
     private String others;
     private String program;
 
@@ -61,11 +63,13 @@ class ModulePathTest {
     void compileTheProgram(@TempDir Path temporary) throws Exception {
         directory = temporary;
         core = jarOf(Locker.class, "io.locker.core");
-        others = join(
+        backend = List.of(
                 jarOf(PostgresOptions.class, "io.locker.jdbc"),
-                jarOf(Offer.class, "io.locker.guards"),
-                jarOf(TestLocker.class, "io.locker.test"),
                 jarOf(Class.forName("org.sqlite.JDBC"), "org.xerial.sqlitejdbc"));
+        others = join(
+                String.join(File.pathSeparator, backend),
+                jarOf(Offer.class, "io.locker.guards"),
+                jarOf(TestLocker.class, "io.locker.test"));
         program = compile("program", DECLARATION, PROGRAM);
     }
 
@@ -173,6 +177,52 @@ class ModulePathTest {
     }
 
     @Test
+    void theManualsRecipeLinksAnImageThatLocksInFiles() throws IOException {
+        Markdown manual = Markdown.read(Repository.here().root().resolve("docs/reference/artifacts.md"));
+        Path project = directory.resolve("recipe");
+        Files.writeString(Files.createDirectories(project.resolve("src/app")).resolve("Main.java"), PROGRAM);
+        Files.writeString(project.resolve("src/module-info.java"), onlyFence(manual, "text"));
+        copyInto(project.resolve("modules"), explicitCore());
+        for (String jar : backend) {
+            copyInto(project.resolve("lib"), Path.of(jar));
+        }
+        String path = Path.of(System.getProperty("java.home"), "bin") + File.pathSeparator + System.getenv("PATH");
+
+        TestProcess.Result result = TestProcess.command("sh", "-ec", onlyFence(manual, "sh"))
+                .directory(project)
+                .environment("PATH", path)
+                .environment("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1")
+                .run();
+
+        assertThat(result.requireSuccess()).contains("done in module io.locker.core");
+        assertThat(project.resolve("locks")).isNotEmptyDirectory();
+    }
+
+    private static String onlyFence(Markdown document, String language) {
+        List<Markdown.Fence> fences = document.fences().stream()
+                .filter(fence -> fence.language().equals(language))
+                .toList();
+        assertThat(fences).hasSize(1);
+        return String.join("\n", fences.get(0).body());
+    }
+
+    private static void copyInto(Path folder, Path file) throws IOException {
+        Files.copy(file, Files.createDirectories(folder).resolve(file.getFileName()));
+    }
+
+    @Test
+    void anUnresolvedModuleIsNamedWithItsRemedy() throws IOException {
+        String app = compile("unresolved", "module app { requires io.locker.core; }", PROGRAM);
+        List<String> command = new ArrayList<>(List.of(ChildJvm.java(), "-XX:TieredStopAtLevel=1"));
+        command.addAll(List.of("--limit-modules", "app", "-p", join(app, "" + explicitCore()), "-cp", others));
+        command.addAll(List.of("-m", "app/app.Main", "file:unresolved"));
+
+        assertThat(TestProcess.command(command).directory(directory).run().output())
+                .contains("has not resolved a module", "java --add-modules. module=java.sql");
+    }
+
+    @Test
+    @Tag("slow")
     void anImageWithTheExplicitCoreFindsBackendsBesideIt() {
         Path image = directory.resolve("image");
         String said = tool(

@@ -4,6 +4,8 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.Checkup;
+import java.lang.module.ModuleFinder;
+import java.lang.module.ModuleReference;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -60,10 +62,21 @@ public final class LinkageExplainingProvider implements BackendProvider {
 
     private static String explanation(String missing) {
         if (missing.matches("javax?/.*")) {
-            return "This Java runtime lacks a module that the backend needs; add it with jlink --add-modules."
-                    + (missing.matches("javax?/sql/.*") ? " module=java.sql" : "");
+            return ModuleFinder.ofSystem().findAll().stream()
+                    .map(ModuleReference::descriptor)
+                    .filter(module -> module.packages().contains(packageOf(missing)))
+                    .findAny()
+                    .map(module -> "The program has not resolved a module that the backend needs; require it in"
+                            + " module-info.java, or start with java --add-modules. module=" + module.name())
+                    .orElse("This Java runtime lacks a module that the backend needs; require it in"
+                            + " module-info.java, or add it with jlink --add-modules and java --add-modules."
+                            + (missing.matches("javax?/sql/.*") ? " module=java.sql" : ""));
         }
         return "A library of the backend is missing, or has a version that Locker does not support;"
                 + " the page on the backend lists the versions.";
+    }
+
+    private static String packageOf(String internalName) {
+        return internalName.substring(0, internalName.lastIndexOf('/')).replace('/', '.');
     }
 }
