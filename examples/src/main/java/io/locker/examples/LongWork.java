@@ -4,6 +4,7 @@ import static io.locker.api.AcquireOptions.within;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
+import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockLostException;
@@ -49,6 +50,22 @@ final class LongWork {
                 .purpose("nightly import")); // what others see while they wait
         // endregion
         return hold;
+    }
+
+    /** Mistakes the lease for a limit on the hold. */
+    static Hold limitedByLease(DistributedLock lock) throws InterruptedException {
+        // region lease-as-limit
+        // Wrong: the client renews the lease, so work that hangs keeps the lock.
+        return lock.acquire(AcquireOptions.defaults().lease(ofMinutes(5)));
+        // endregion
+    }
+
+    /** Limits the hold. */
+    static Hold limitedByMaxHold(DistributedLock lock) throws InterruptedException {
+        // region max-hold-as-limit
+        // Right: the hold is lost after five minutes, and the lock is free again.
+        return lock.acquire(AcquireOptions.defaults().maxHold(ofMinutes(5)));
+        // endregion
     }
 
     /**

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
+import io.locker.LockerOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockLostException;
 import io.locker.api.Loss;
+import io.locker.memory.VirtualTime;
 import io.locker.testkit.Await;
 import java.time.Duration;
 import java.util.List;
@@ -47,6 +49,24 @@ class LongWorkTest {
     @Test
     void workInStepsFailsIfTheLockIsLost() {
         assertThatThrownBy(() -> LongWork.inSteps(lock, List.of(mine::close))).isInstanceOf(LockLostException.class);
+    }
+
+    @Test
+    void maxHoldEndsAHoldAndTheLeaseDoesNot() throws Exception {
+        VirtualTime time = new VirtualTime();
+        LockerOptions options =
+                LockerOptions.defaults().withLease(Duration.ofHours(1)).withTime(time);
+        try (Locker locker = Locker.open("memory:", options);
+                Hold leased = LongWork.limitedByLease(locker.lock("leased"));
+                Hold limited = LongWork.limitedByMaxHold(locker.lock("limited"))) {
+            for (int step = 0; step < 36; step++) {
+                time.advance(Duration.ofSeconds(10));
+                Await.until("the lease is renewed", () -> leased.remaining().toMinutes() >= 4);
+            }
+
+            assertThat(leased.isValid()).isTrue();
+            assertThat(limited.isValid()).isFalse();
+        }
     }
 
     @Test
