@@ -781,6 +781,8 @@
             <environmentVariables>
               <!-- No test, and no process that a test starts, lets the AWS SDK ask a metadata address. -->
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+              <!-- The time limits that a test checks must not depend on how quickly its JVM has started. -->
+              <LOCKER_SLOW_START_LIMIT>0</LOCKER_SLOW_START_LIMIT>
             </environmentVariables>
             <forkedProcessTimeoutInSeconds>${test.timeout}</forkedProcessTimeoutInSeconds>
             <!-- The other settings are in junit-platform.properties of tests/support. -->

@@ -3,7 +3,6 @@
  * other jars use them, also from the class path.
  */
 module io.locker.core {
-    requires static java.management;
     requires static java.sql;
 
     exports io.locker;
@@ -36,6 +35,7 @@ module io.locker.core {
     exports io.locker.service;
     exports io.locker.sharding;
     exports io.locker.spi;
+    exports io.locker.start;
     exports io.locker.statemachine;
     exports io.locker.tableclient;
     exports io.locker.versioned;

@@ -23,8 +23,6 @@ import io.locker.api.TextCodec;
 import io.locker.client.LockClient;
 import io.locker.driver.ClientSettings;
 import io.locker.internal.credentials.PasswordSupplier;
-import io.locker.internal.failure.ColdStart;
-import io.locker.internal.failure.SlowOpenings;
 import io.locker.internal.provider.BackendProviderLookup;
 import io.locker.merging.ClientMergePoint;
 import io.locker.merging.ClientSingleFlight;
@@ -38,6 +36,7 @@ import io.locker.spi.Capability;
 import io.locker.spi.LogBackend;
 import io.locker.spi.PartitionedLog;
 import io.locker.spi.StoreBackend;
+import io.locker.start.Startup;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
@@ -107,8 +106,8 @@ public final class Locker implements AutoCloseable {
     }
 
     /**
-     * Opens a client with the given options. Makes one attempt, and another only if the JVM has used up the time by
-     * loading classes; {@link BackendUnavailableException#mayPass()} indicates whether a retry may succeed.
+     * Opens a client with the given options. Makes one attempt, and more only in a JVM that has needed over a second to
+     * load Locker's own code; {@link BackendUnavailableException#mayPass()} indicates whether a retry may succeed.
      *
      * @param uri the address of the backend
      * @param options the options of the client
@@ -121,7 +120,7 @@ public final class Locker implements AutoCloseable {
         Objects.requireNonNull(options, "options");
         BackendUri parsed = BackendUri.parse(uri);
         OpenRequest request = new OpenRequest(parsed, options.requestTimeout(), options.time());
-        return using(ColdStart.open(request, BackendProviderLookup.forScheme(parsed)::open), options);
+        return using(Startup.open(request, BackendProviderLookup.forScheme(parsed)::open), options);
     }
 
     /**
@@ -151,7 +150,7 @@ public final class Locker implements AutoCloseable {
         }
         PasswordSupplier supplier = PasswordSupplier.prefetch(password, options.requestTimeout(), options.time());
         OpenRequest request = new OpenRequest(parsed, options.requestTimeout(), options.time(), supplier);
-        return using(ColdStart.open(request, provider::open), options, supplier::isRenewing);
+        return using(Startup.open(request, provider::open), options, supplier::isRenewing);
     }
 
     /**
@@ -178,12 +177,13 @@ public final class Locker implements AutoCloseable {
                 options.unrenewedLease(),
                 options.workers(),
                 options.maxClaims(),
-                renewsPassword);
+                renewsPassword,
+                Startup.prepareClient(options.time(), backend.getClass()));
         if (backend instanceof StoreBackend store) {
             return new Locker(new LockClient(store, settings));
         }
         if (backend instanceof LogBackend log) {
-            return new Locker(new LockClient(SlowOpenings.passOn(log, PartitionedLog.of(List.of(log))), settings));
+            return new Locker(new LockClient(PartitionedLog.of(List.of(log)), settings));
         }
         if (backend instanceof PartitionedLog logs) {
             return new Locker(new LockClient(logs, settings));

@@ -72,6 +72,7 @@ final class ArchitectureRules {
                         "jobs.history",
                         "jobs",
                         "merging"));
+        rooms.put("start", List.of("api", "spi", "internal", "memory", "driver", "client"));
         return rooms;
     }
 

@@ -15,7 +15,7 @@ import io.locker.hold.ClaimWaits;
 import io.locker.hold.ClientHold;
 import io.locker.hold.LocalDeadlockDetector;
 import io.locker.hold.LockFailureTranslator;
-import io.locker.internal.failure.ColdStart;
+import io.locker.internal.failure.ColdCall;
 import io.locker.protocol.AcquireLifecycle;
 import io.locker.protocol.AcquireLifecycle.Action;
 import io.locker.protocol.ClaimUpdate;
@@ -68,8 +68,8 @@ final class AcquireAttempt {
     private volatile @Nullable AcquireAttempt delegate;
     private int pollCount;
 
-    /** Null unless the client was cold when the acquire began. */
-    private volatile @Nullable ColdStart coldStart;
+    /** Null if the client was warm when the acquire began, or the claim has been queued. */
+    private volatile @Nullable ColdCall coldCall;
 
     /** The attempt that repeats this one after a cold start has made it fail, and whose result this one returns. */
     private volatile @Nullable AcquireAttempt successor;
@@ -137,11 +137,9 @@ final class AcquireAttempt {
 
     /** Sends the first claim, and performs its I/O on the calling thread. */
     AcquireAttempt start() {
-        ColdStart cold = backend.watchColdStart(request.options());
-        if (cold != null) {
-            coldStart = cold;
+        coldCall = backend.beginIfCold(request.options());
+        if (coldCall != null) {
             whenDone(Runnable::run, (hold, failure) -> {
-                cold.close();
                 if (failure == null) {
                     backend.markWarm();
                 }
@@ -237,9 +235,9 @@ final class AcquireAttempt {
             if (!(update instanceof ClaimUpdate.Withdrawn)) {
                 backend.answers().increment();
             }
-            ColdStart cold = coldStart;
-            if (cold != null && successor == null && update instanceof ClaimUpdate.Queued) {
-                cold.close(); // the backend has responded, and the wait may be long
+            if (coldCall != null && update instanceof ClaimUpdate.Queued) {
+                coldCall = null; // the backend has responded, and the wait may be long
+                backend.markWarm();
             }
             Action action = locked(() -> lifecycle.onUpdate(update));
             switch (action) {
@@ -284,19 +282,19 @@ final class AcquireAttempt {
 
     /** Leaves the result, and the share of the limit on claims, to a successor if a cold start explains the failure. */
     private boolean repeatIfCold() {
-        ColdStart cold = coldStart;
+        ColdCall cold = coldCall;
         boolean numbered = isTicket && ticketNumber.isDone(); // a successor would get another number
         if (cold == null
                 || numbered
                 || client.isClosed()
-                || !cold.explains(lastFailure().orElseThrow())) {
+                || !cold.isRepeatedAfter(lastFailure().orElseThrow())) {
             return false;
         }
         endWait();
         AcquireParameters rest = request.after(request.longestWait() - (giveUpAt - time.nanos()));
         AcquireParameters again = handle.get() == null ? rest : rest.behindFailedClaim(client.requestTimeout());
         AcquireAttempt next = new AcquireAttempt(context, again, recalls, freeSlot, null);
-        next.coldStart = cold;
+        next.coldCall = cold;
         CompletableFuture<?> unused = next.ticketNumber.thenAccept(ticketNumber::complete);
         next.whenDone(Runnable::run, this::adopt);
         successor = next;

@@ -10,16 +10,13 @@ import io.locker.driver.PartitionRouter;
 import io.locker.driver.SessionDriver;
 import io.locker.driver.SessionPool;
 import io.locker.hold.LockFailureTranslator;
-import io.locker.internal.failure.ClassLoadingMeter;
-import io.locker.internal.failure.ColdStart;
+import io.locker.internal.failure.ColdCall;
 import io.locker.internal.failure.LogThrottle;
-import io.locker.internal.failure.SlowOpenings;
-import io.locker.internal.failure.WarmBackends;
-import io.locker.spi.Backend;
+import io.locker.internal.failure.SlowStart;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,56 +28,49 @@ final class ClientBackend {
     private final ClientContext client;
     private final PartitionRouter router;
     private final SessionPool sessions;
-    private final Class<?> type;
-    private final boolean openedSlowly;
+    private final SlowStart.@Nullable Phase firstCalls;
+    private final Executor logs;
     private final LongAdder answers = new LongAdder();
     private final LogThrottle throttle = new LogThrottle();
     private volatile boolean reached;
 
-    /** Null once an acquire has run its course, and so has loaded the classes that requests need. */
-    private volatile @Nullable ClassLoadingMeter coldMeter;
+    /** Whether a call other than an acquire has succeeded, and so has loaded the code that such calls need. */
+    private volatile boolean hasRead;
 
-    ClientBackend(ClientContext client, PartitionRouter router, SessionPool sessions, Backend opened) {
+    ClientBackend(
+            ClientContext client, PartitionRouter router, SessionPool sessions, SlowStart.@Nullable Phase firstCalls) {
         this.client = client;
         this.router = router;
         this.sessions = sessions;
-        type = opened.getClass();
-        openedSlowly = SlowOpenings.contains(opened);
-        ClassLoadingMeter meter = ClassLoadingMeter.on(client.time());
-        if (meter != null && openedSlowly) {
-            meter.markSlow();
-        }
-        coldMeter = meter;
+        this.firstCalls = firstCalls;
+        logs = client.threads()::log;
     }
 
-    /** Begins to watch an acquire, whose session must also open within its lease; null if the client is warm. */
+    /** Begins an acquire, whose session must also open within its lease; null if the client is warm. */
     @Nullable
-    ColdStart watchColdStart(AcquireOptions options) {
-        ClassLoadingMeter meter = meterIfCold();
-        return meter == null
-                ? null
-                : new ColdStart(meter, Collections.min(List.of(client.requestTimeout(), client.leaseOf(options))));
+    ColdCall beginIfCold(AcquireOptions options) {
+        Duration lease = client.leaseOf(options);
+        return beginIfCold(lease.compareTo(client.requestTimeout()) < 0 ? lease : client.requestTimeout());
+    }
+
+    private @Nullable ColdCall beginIfCold(Duration timeout) {
+        return firstCalls == null ? null : firstCalls.begin(timeout, logs);
     }
 
     void markWarm() {
-        WarmBackends.add(client.time(), type);
-        coldMeter = null;
-    }
-
-    /** A slow opening shows that the client needs further classes, such as those of TLS or of another driver. */
-    private @Nullable ClassLoadingMeter meterIfCold() {
-        if (coldMeter != null && !openedSlowly && WarmBackends.contains(client.time(), type)) {
-            coldMeter = null;
+        if (firstCalls != null) {
+            firstCalls.end();
         }
-        return coldMeter;
     }
 
-    /** Makes a call that is safe to repeat, and repeats it if a {@linkplain ColdStart cold start} makes it fail. */
+    /** Makes a call that is safe to repeat, and repeats it if a {@linkplain SlowStart slow start} makes it fail. */
     <T> T repeatIfCold(Supplier<T> call) {
-        return ColdStart.call(meterIfCold(), client.requestTimeout(), () -> {
+        T result = ColdCall.run(hasRead ? null : beginIfCold(client.requestTimeout()), () -> {
             client.requireOpen();
             return call.get();
         });
+        hasRead = true;
+        return result;
     }
 
     /** Returns the live session for claims on a lock, opening one if necessary. */

@@ -103,7 +103,7 @@ public final class LockClient implements AutoCloseable {
         jobBacklog = new JobBacklog(context.time(), context.threads().workers());
         sessions = new SessionPool(context);
         router = routing.apply(context);
-        backend = new ClientBackend(context, router, sessions, opened);
+        backend = new ClientBackend(context, router, sessions, settings.firstCalls());
         quietPollInterval =
                 opened instanceof StoreBackend store ? store.profile().quietPollInterval() : Duration.ZERO;
         keptLocks = new KeptLockSelector(context, settings.keepsLocks());

@@ -1,9 +1,11 @@
 package io.locker.driver;
 
 import io.locker.api.WorkerOptions;
+import io.locker.internal.failure.SlowStart;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of one client.
@@ -17,6 +19,7 @@ import java.util.function.BooleanSupplier;
  * @param workers how workers and computations run
  * @param maxClaims the maximum number of claims, waiting or granted, that the client may have on a store
  * @param renewsPassword tells, without blocking, whether a newer password is on its way
+ * @param firstCalls the phase in which a slow JVM repeats the client's calls; null for none
  */
 public record ClientSettings(
         Duration lease,
@@ -27,7 +30,8 @@ public record ClientSettings(
         Duration unrenewedLease,
         WorkerOptions workers,
         int maxClaims,
-        BooleanSupplier renewsPassword) {
+        BooleanSupplier renewsPassword,
+        SlowStart.@Nullable Phase firstCalls) {
 
     /** The default limit on the claims of one client of a store. */
     public static final int DEFAULT_MAX_CLAIMS = 150_000;
@@ -43,6 +47,7 @@ public record ClientSettings(
                 lease,
                 WorkerOptions.defaults(),
                 DEFAULT_MAX_CLAIMS,
-                () -> false);
+                () -> false,
+                null);
     }
 }

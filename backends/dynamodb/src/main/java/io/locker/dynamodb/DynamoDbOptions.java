@@ -2,9 +2,9 @@ package io.locker.dynamodb;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.dynamodb.request.DynamoDbRequests;
-import io.locker.internal.failure.ColdStart;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.StoreBackend;
+import io.locker.start.Startup;
 import io.locker.versioned.VersionedBackend;
 import java.time.Duration;
 import java.util.Objects;
@@ -91,7 +91,7 @@ public final class DynamoDbOptions {
     public StoreBackend open(DynamoDbClient client, Duration requestTimeout) {
         OpenRequest request = DynamoDbRequests.settings("dynamodb://" + table + "/" + namespace, requestTimeout);
         DynamoDbConnection.prefetch(client, request);
-        return ColdStart.open(
+        return Startup.open(
                 requestTimeout,
                 () -> VersionedBackend.open(
                         new DynamoDbStore(DynamoDbConnection.borrow(client), this, request), request));

@@ -3,11 +3,11 @@ package io.locker.mongodb;
 import com.mongodb.MongoNamespace;
 import com.mongodb.client.MongoClient;
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.failure.ColdStart;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
+import io.locker.start.Startup;
 import io.locker.versioned.VersionedBackend;
 import java.time.Duration;
 import java.util.Map;
@@ -74,7 +74,7 @@ public final class MongoOptions {
         }
         BackendUri name = new BackendUri("mongodb", namespace.getFullName(), Map.of());
         OpenRequest request = new OpenRequest(name, requestTimeout, TimeSource.system());
-        return ColdStart.open(requestTimeout, () -> {
+        return Startup.open(requestTimeout, () -> {
             MongoConnection connection = new MongoConnection(password -> client, namespace, request);
             return VersionedBackend.open(MongoStore.open(connection, request, false), request);
         });

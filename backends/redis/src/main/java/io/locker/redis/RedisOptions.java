@@ -2,7 +2,6 @@ package io.locker.redis;
 
 import io.lettuce.core.RedisCredentialsProvider;
 import io.lettuce.core.SslOptions;
-import io.locker.internal.failure.ColdStart;
 import io.locker.redis.address.RedisAddress;
 import io.locker.redis.connection.ConnectionOverrides;
 import io.locker.redis.connection.LettuceLoginProvider;
@@ -13,6 +12,7 @@ import io.locker.redis.store.RedisBackend;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
+import io.locker.start.Startup;
 import java.time.Duration;
 import java.util.Objects;
 import javax.net.ssl.SSLContext;
@@ -124,7 +124,7 @@ public final class RedisOptions {
         if (credentials != null) {
             credentials.prefetch(requestTimeout);
         }
-        return ColdStart.open(
+        return Startup.open(
                 requestTimeout, () -> RedisBackend.open(location, overrides(), requestTimeout, TimeSource.system()));
     }
 

@@ -1,14 +1,9 @@
 package io.locker.cli.run;
 
-import io.locker.Locker;
-import io.locker.LockerOptions;
-import io.locker.api.Hold;
-import io.locker.api.LockException;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.concurrent.Futures;
-import io.locker.spi.TimeSource;
+import io.locker.start.Startup;
 import java.text.DateFormatSymbols;
-import java.time.Duration;
 import java.util.Calendar;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -33,7 +28,8 @@ final class ClassPreloader<T> {
         DaemonThreads.start("locker-rehearsal", () -> {
             preloader.prepare(preparation);
             loadWhatDriversNeed();
-            takeALock();
+            Startup.rehearse();
+            ProcessHandle.current();
         });
         return preloader;
     }
@@ -56,20 +52,5 @@ final class ClassPreloader<T> {
         Logger.getLogger(ClassPreloader.class.getName());
         Calendar.getInstance();
         DateFormatSymbols.getInstance();
-    }
-
-    private static void takeALock() {
-        // As nobody: to find out who this is, the defaults may ask the network.
-        Duration any = Duration.ofSeconds(5);
-        LockerOptions options = new LockerOptions(any, any, "rehearsal", TimeSource.system());
-        try (Locker locker = Locker.open("memory:", options);
-                Hold hold = locker.lock("rehearsal").acquire()) {
-            hold.check();
-            ProcessHandle.current();
-        } catch (LockException e) {
-            // The run itself will say what is wrong.
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

@@ -4,7 +4,6 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
-import io.locker.internal.failure.ColdStart;
 import io.locker.internal.setup.NotSetUp;
 import io.locker.internal.setup.UpgradableSchema;
 import io.locker.jdbc.file.FileBackendProvider;
@@ -14,6 +13,7 @@ import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.Checkup;
 import io.locker.spi.TimeSource;
+import io.locker.start.Startup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,7 +112,7 @@ public final class CliLockerFactory {
 
     private static Backend openBackend(BackendUri uri, boolean mayCreate) {
         BackendProvider provider = provider(uri);
-        return connect(uri, () -> ColdStart.open(request(uri), mayCreate ? provider::open : provider::openExisting));
+        return connect(uri, () -> Startup.open(request(uri), mayCreate ? provider::open : provider::openExisting));
     }
 
     private static Locker using(Backend backend, BackendUri uri, Duration lease) {

@@ -94,6 +94,7 @@ abstract class CommandTest {
                 .appendOutputTo(file("out" + started.size()))
                 .appendErrorsTo(file("err" + started.size()))
                 .environment(variables -> variables.keySet().removeIf(name -> name.startsWith("LOCKER_")))
+                .environment("LOCKER_SLOW_START_LIMIT", "0")
                 .environment(CloudIsolation::apply)
                 .environment("LOCKER_AT", at())
                 .environment("XDG_CACHE_HOME", Installation.shared().cache().toString())

@@ -1,5 +1,7 @@
 package io.locker.cli.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.locker.cli.faults.CloudIsolation;
 import io.locker.internal.tls.TlsOptions;
 import io.locker.testkit.TestProcess;
@@ -30,6 +32,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -59,13 +62,26 @@ final class SmallContainerTest {
         @ParameterizedTest
         @MethodSource("addresses")
         final void theCommandGetsItsLockWithoutWaiting(String address) throws InterruptedException {
+            assertSucceedsThrottled(run(address, ""));
+        }
+
+        /** The cache shortens the loading of Locker's own code, but not the first TLS handshake. */
+        @ParameterizedTest
+        @MethodSource("addresses")
+        final void theCommandGetsItsLockWithItsCache(String address, @TempDir Path cache) throws InterruptedException {
+            run(address, cache.toString()).run().requireSuccess();
+
+            assertSucceedsThrottled(run(address, cache.toString()));
+        }
+
+        static TestProcess.Builder run(String address, String cache) {
             List<String> words = new ArrayList<>(Installation.shared().command());
             words.addAll(List.of(
                     "run", "--at", address, "--no-wait", UUID.randomUUID().toString(), "--", "true"));
-            assertSucceedsThrottled(TestProcess.command(words)
+            return TestProcess.command(words)
                     .environment(CloudIsolation::apply)
                     .environment("HOME", "")
-                    .environment("XDG_CACHE_HOME", ""));
+                    .environment("XDG_CACHE_HOME", cache);
         }
     }
 
@@ -122,6 +138,20 @@ final class SmallContainerTest {
                     .with("--tls-port", port, "--tls-auth-clients", "no")
                     .with("--tls-cert-file", certificate.toString(), "--tls-key-file", key.toString()));
             return List.of(server.url(), trusting("rediss://127.0.0.1:" + port));
+        }
+
+        @Test
+        void theUsersLimitEndsTheAttemptsAtASilentServer() throws InterruptedException {
+            TestServer server = start(RedisLaunchConfig.PLAIN);
+            server.freeze();
+
+            TestProcess.Result result =
+                    runThrottled(run(server.url(), "").environment("LOCKER_SLOW_START_LIMIT", "3s"));
+
+            assertThat(result.exitCode()).isNotZero();
+            assertThat(result.output())
+                    .containsOnlyOnce("This JVM starts slowly")
+                    .contains("extraTime=3 s");
         }
     }
 

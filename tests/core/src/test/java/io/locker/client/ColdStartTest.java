@@ -3,161 +3,31 @@ package io.locker.client;
 import static io.locker.api.AcquireOptions.within;
 import static io.locker.client.InterceptedBackend.TIMEOUT;
 import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.locker.Locker;
-import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.client.InterceptedBackend.Kind;
-import io.locker.internal.failure.ClassLoadingMeter;
-import io.locker.internal.failure.ColdStart;
-import io.locker.memory.MemoryBackendProvider;
-import io.locker.memory.VirtualTime;
-import io.locker.spi.Backend;
-import io.locker.spi.BackendProvider.OpenRequest;
-import io.locker.spi.BackendUri;
-import io.locker.spi.StoreBackend;
-import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
-import java.lang.reflect.Proxy;
-import java.time.Duration;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A client repeats the calls that fail because its JVM is loading classes, and no others. */
+/** Each kind of first call survives a timeout in a JVM that starts slowly. */
 final class ColdStartTest {
-    private static final Duration FOR_EVER = Duration.ofDays(1);
-
     private static LockException silence() {
         return new BackendUnavailableException("The backend is silent.", null);
-    }
-
-    @Nested
-    final class TheRule {
-        private final VirtualTime time = new VirtualTime();
-
-        private int attempts(TimeSource clock, Duration timeout, Duration each, LockException failure) {
-            AtomicInteger attempts = new AtomicInteger();
-            assertThatThrownBy(() -> ColdStart.call(ClassLoadingMeter.on(clock), timeout, () -> {
-                        attempts.incrementAndGet();
-                        time.advance(each);
-                        throw failure;
-                    }))
-                    .isSameAs(failure);
-            return attempts.get();
-        }
-
-        @ParameterizedTest(name = "{0}")
-        @CsvSource(textBlock = """
-            # case,                               loading ms, timeout s, attempt ms, attempts
-            a warm JVM and a silent server,       0,          5,         5000,       1
-            a quick start and a silent server,    2000,       5,         5000,       1
-            a quick start and a refusal,          2000,       5,         2000,       1
-            a start that ends before the request, 3000,       5,         8000,       1
-            a start that takes most of a timeout, 3500,       5,         5000,       2
-            a slow start and a silent server,     20000,      5,         5000,       8
-            a slow start and a short timeout,     2000,       1,         1000,       3
-            a server's limit on handshakes,       10000,      60,        10000,      4
-            a program that always loads classes,  999000,     5,         5000,       60
-            """)
-        void attemptsEndSoonAfterTheLoading(String name, long loading, long timeout, long each, int expected) {
-            assertThat(attempts(
-                            new StartingJvm(time, ofMillis(loading)), ofSeconds(timeout), ofMillis(each), silence()))
-                    .as(name)
-                    .isEqualTo(expected);
-        }
-
-        @ParameterizedTest
-        @CsvSource({"2, 1", "20, 3"})
-        void aSlowOpeningGivesTheClientSpareAttempts(int openingSeconds, int expected) {
-            StartingJvm jvm = new StartingJvm(time, ofSeconds(openingSeconds));
-
-            assertThat(attemptsOfNewClient(jvm, Duration.ofMinutes(1))).isEqualTo(expected);
-        }
-
-        /** Other threads of the program keep loading classes, but those of the backend are loaded already. */
-        @ParameterizedTest
-        @CsvSource({"true, 0, 1", "false, 0, 60", "true, 20, 60"})
-        void aLaterClientIsColdOnlyWithAnotherBackendOrASlowOpening(boolean same, int openingSeconds, int expected) {
-            StartingJvm jvm = new StartingJvm(time, FOR_EVER);
-            OpenRequest request = new OpenRequest(BackendUri.parse("memory:"), TIMEOUT, jvm);
-            Backend first = same ? silentOnNames(request, new AtomicInteger()) : memory(request);
-            try (Locker client = Locker.using(first, LockerOptions.defaults().withTime(jvm))) {
-                client.lock(UUID.randomUUID().toString())
-                        .tryAcquire()
-                        .orElseThrow()
-                        .close();
-            }
-
-            assertThat(attemptsOfNewClient(jvm, ofSeconds(openingSeconds))).isEqualTo(expected);
-        }
-
-        private int attemptsOfNewClient(StartingJvm jvm, Duration opening) {
-            AtomicInteger attempts = new AtomicInteger();
-            Backend opened = ColdStart.open(new OpenRequest(BackendUri.parse("memory:"), TIMEOUT, jvm), request -> {
-                time.advance(opening);
-                return silentOnNames(request, attempts);
-            });
-            try (Locker client = Locker.using(opened, LockerOptions.defaults().withTime(jvm))) {
-                assertThatThrownBy(() -> client.names("", "", 1)).isInstanceOf(BackendUnavailableException.class);
-            }
-            return attempts.get();
-        }
-
-        private Backend memory(OpenRequest request) {
-            return new MemoryBackendProvider().open(request);
-        }
-
-        private Backend silentOnNames(OpenRequest request, AtomicInteger attempts) {
-            Backend store = memory(request);
-            return (Backend) Proxy.newProxyInstance(
-                    getClass().getClassLoader(), new Class<?>[] {StoreBackend.class}, (self, method, arguments) -> {
-                        if (!method.getName().equals("names")) {
-                            return method.invoke(store, arguments);
-                        }
-                        attempts.incrementAndGet();
-                        time.advance(TIMEOUT);
-                        throw silence();
-                    });
-        }
-
-        @Test
-        void aRefusedLoginIsNotRepeated() {
-            LockException refusal = BackendUnavailableException.refusedLogin("The password is wrong.", null);
-            assertThat(attempts(new StartingJvm(time, FOR_EVER), TIMEOUT, TIMEOUT, refusal))
-                    .isOne();
-        }
-
-        @Test
-        void anInterruptEndsTheAttempts() {
-            Thread.currentThread().interrupt();
-            int attempts = attempts(new StartingJvm(time, FOR_EVER), TIMEOUT, TIMEOUT, silence());
-            assertThat(Thread.interrupted()).isTrue();
-            assertThat(attempts).isOne();
-        }
-
-        @Test
-        void aTestClockIgnoresTheJvm() {
-            assertThat(attempts(time, TIMEOUT, TIMEOUT, silence())).isOne();
-        }
     }
 
     @Nested
@@ -168,7 +38,7 @@ final class ColdStartTest {
         private final DistributedLock lock;
 
         TheFirstCall(Kind kind) {
-            backend = new InterceptedBackend(kind, time -> new StartingJvm(time, FOR_EVER));
+            backend = new InterceptedBackend(kind, StartingJvm::slow);
             lock = backend.client.lock("a");
         }
 
@@ -250,8 +120,7 @@ final class ColdStartTest {
 
     @Nested
     final class AGrantWhoseResponseTimesOut {
-        private final InterceptedBackend backend =
-                new InterceptedBackend(Kind.STORE, time -> new StartingJvm(time, FOR_EVER));
+        private final InterceptedBackend backend = new InterceptedBackend(Kind.STORE, StartingJvm::slow);
 
         @AfterEach
         void close() {

@@ -1,18 +1,13 @@
 package io.locker.client;
 
-import io.locker.internal.failure.ClassLoadingMeter.ClassCounter;
+import io.locker.internal.failure.SlowStart;
 import io.locker.memory.VirtualTime;
 import java.time.Duration;
 
-/** A test clock whose JVM loads a hundred classes a second until its start is over. */
-record StartingJvm(VirtualTime time, long origin, Duration start) implements ClassCounter {
-    StartingJvm(VirtualTime time, Duration start) {
-        this(time, time.nanos(), start);
-    }
-
-    @Override
-    public long loadedClasses() {
-        return Math.min(nanos() - origin, start.toNanos()) / 10_000_000;
+/** A test clock whose JVM starts slowly, and gives its first calls five more minutes. */
+record StartingJvm(VirtualTime time, SlowStart slowStart) implements SlowStart.Simulated {
+    static StartingJvm slow(VirtualTime time) {
+        return new StartingJvm(time, new SlowStart(time, Duration.ofHours(1)::toNanos, () -> Duration.ofMinutes(5)));
     }
 
     @Override

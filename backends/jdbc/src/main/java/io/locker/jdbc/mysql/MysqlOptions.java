@@ -2,10 +2,10 @@ package io.locker.jdbc.mysql;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.failure.ColdStart;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.DataSourceStrategy;
 import io.locker.spi.StoreBackend;
+import io.locker.start.Startup;
 import java.sql.SQLException;
 import java.time.Duration;
 import javax.sql.DataSource;
@@ -100,7 +100,7 @@ public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
      * @throws NotPermittedException if the user may not create or use the tables
      */
     public StoreBackend open(DataSource dataSource, Duration requestTimeout) {
-        return ColdStart.open(requestTimeout, () -> openOnce(dataSource, requestTimeout));
+        return Startup.open(requestTimeout, () -> openOnce(dataSource, requestTimeout));
     }
 
     private StoreBackend openOnce(DataSource dataSource, Duration requestTimeout) {

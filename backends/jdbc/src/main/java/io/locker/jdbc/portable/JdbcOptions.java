@@ -2,7 +2,6 @@ package io.locker.jdbc.portable;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.failure.ColdStart;
 import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.connection.BackgroundConnect;
 import io.locker.jdbc.connection.ConnectionSource;
@@ -13,6 +12,7 @@ import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
+import io.locker.start.Startup;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -118,8 +118,7 @@ public final class JdbcOptions {
                 Objects.requireNonNull(requestTimeout, "requestTimeout"),
                 TimeSource.system());
         Objects.requireNonNull(dataSource, "dataSource");
-        return ColdStart.open(
-                requestTimeout, () -> openStore(dataSource, request).openBackend(Policy.INSTALL, request));
+        return Startup.open(requestTimeout, () -> openStore(dataSource, request).openBackend(Policy.INSTALL, request));
     }
 
     SqlStore openStore(DataSource dataSource, OpenRequest request) {

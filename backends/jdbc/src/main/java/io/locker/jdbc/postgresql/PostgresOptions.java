@@ -2,10 +2,10 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.failure.ColdStart;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.DataSourceStrategy;
 import io.locker.spi.StoreBackend;
+import io.locker.start.Startup;
 import java.sql.SQLException;
 import java.time.Duration;
 import javax.sql.DataSource;
@@ -120,7 +120,7 @@ public record PostgresOptions(String schema, @Nullable Duration lookAgain, boole
             throw new IllegalArgumentException(
                     "The number of connections must be positive. connections=" + connections);
         }
-        return ColdStart.open(requestTimeout, () -> openOnce(dataSource, requestTimeout, connections));
+        return Startup.open(requestTimeout, () -> openOnce(dataSource, requestTimeout, connections));
     }
 
     private StoreBackend openOnce(DataSource dataSource, Duration requestTimeout, int connections) {

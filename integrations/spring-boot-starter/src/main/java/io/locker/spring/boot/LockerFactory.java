@@ -4,8 +4,6 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.concurrent.Uninterruptibly;
-import io.locker.internal.failure.ColdStart;
-import io.locker.internal.failure.SlowOpenings;
 import io.locker.internal.provider.BackendProviderLookup;
 import io.locker.jdbc.mysql.MysqlBackendProvider;
 import io.locker.jdbc.portable.JdbcBackendProvider;
@@ -17,6 +15,7 @@ import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
 import io.locker.spring.LockedPostProcessor;
+import io.locker.start.Startup;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -128,7 +127,7 @@ record LockerFactory(
         StoreBackend first = properties.failFast()
                 ? retrying(opener, properties.startupTimeout(), options.time())
                 : LazyStore.openUnlessDown(opener);
-        return Locker.using(SlowOpenings.passOn(first, LazyStore.of(first, opener, options, contextStopped)), options);
+        return Locker.using(LazyStore.of(first, opener, options, contextStopped), options);
     }
 
     /** Repeats an attempt during an outage, because the backend may be starting too. */
@@ -185,7 +184,7 @@ record LockerFactory(
     }
 
     private Supplier<StoreBackend> opener(BackendProvider provider, BackendUri uri) {
-        return () -> (StoreBackend) ColdStart.open(
+        return () -> (StoreBackend) Startup.open(
                 new BackendProvider.OpenRequest(uri, options.requestTimeout(), options.time()), provider::open);
     }
 

@@ -7,6 +7,7 @@ import io.locker.Locker;
 import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
+import io.locker.internal.failure.SlowStart;
 import io.locker.testkit.ChildJvm;
 import io.locker.testkit.TestProcess;
 import io.locker.testsupport.server.ServerLaunchConfig;
@@ -135,10 +136,21 @@ public abstract class ColdStartContract {
      * @throws InterruptedException if interrupted
      */
     protected static void assertSucceedsThrottled(TestProcess.Builder program) throws InterruptedException {
-        TestProcess.Result result = CpuLimit.run(program.environment("AWS_EC2_METADATA_DISABLED", "true"));
+        TestProcess.Result result = runThrottled(program.environment(SlowStart.VARIABLE, ""));
         assertThat(result.exitCode())
                 .as("the exit code after %s", result.output())
                 .isZero();
+    }
+
+    /**
+     * Runs a program with a tenth of a processor.
+     *
+     * @param program the program
+     * @return its exit code and output
+     * @throws InterruptedException if interrupted
+     */
+    protected static TestProcess.Result runThrottled(TestProcess.Builder program) throws InterruptedException {
+        return CpuLimit.run(program.environment("AWS_EC2_METADATA_DISABLED", "true"));
     }
 
     /**

@@ -1,0 +1,104 @@
+package io.locker.internal.failure;
+
+import io.locker.api.DurationText;
+import io.locker.spi.TimeSource;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The extra time that the first calls of a JVM get: 30 seconds for each second beyond the first that Locker has needed
+ * to load its own code, up to the user's limit. This class is thread-safe.
+ */
+public final class SlowStart {
+    /** The system property with the user's limit, which overrides the variable. */
+    public static final String PROPERTY = "io.locker.slowStartLimit";
+
+    /** The environment variable with the user's limit. */
+    public static final String VARIABLE = "LOCKER_SLOW_START_LIMIT";
+
+    private static final Duration ORDINARY = Duration.ofSeconds(1);
+
+    /** Leaves room for the largest drivers with TLS, whose loading cannot be told from waiting for the server. */
+    private static final int FACTOR = 30;
+
+    private final TimeSource time;
+    private final LongSupplier loading;
+    private final Supplier<Duration> limit;
+    private final Map<String, Phase> openings = new ConcurrentHashMap<>();
+    private final Map<String, Phase> clients = new ConcurrentHashMap<>();
+
+    /** A test's clock that also simulates the start of a JVM. */
+    public interface Simulated extends TimeSource {
+        /** Returns the same instance each time. */
+        SlowStart slowStart();
+    }
+
+    /**
+     * Creates the start of a JVM that has made no call.
+     *
+     * @param time the clock
+     * @param loading loads Locker's code when it is first called, and always returns how many nanoseconds that took
+     * @param limit returns the user's limit on the length of a phase
+     */
+    public SlowStart(TimeSource time, LongSupplier loading, Supplier<Duration> limit) {
+        this.time = time;
+        this.loading = loading;
+        this.limit = limit;
+    }
+
+    /** Returns the phase in which a kind of backend is first opened. */
+    public Phase opening(String kind) {
+        return openings.computeIfAbsent(kind, unused -> {
+            clients.clear(); // several drivers can hide behind one type of backend
+            return new Phase();
+        });
+    }
+
+    /** Loads Locker's code, and returns the phase that lasts until a type of backend has answered an acquire. */
+    public Phase firstCalls(String type) {
+        long unusedNanos = loading.getAsLong();
+        return clients.computeIfAbsent(type, unused -> new Phase());
+    }
+
+    /** The calls that need the same code. They share the extra time, which counts from the first timeout. */
+    public final class Phase {
+        private final Duration userLimit = limit.get();
+        private final AtomicReference<@Nullable Long> extraTimeEnd = new AtomicReference<>();
+        private volatile boolean ended;
+
+        /** Begins a call with the given timeout, which logs on the given executor; null if the phase has ended. */
+        public @Nullable ColdCall begin(Duration timeout, Executor logs) {
+            return ended ? null : new ColdCall(this, time, timeout, logs);
+        }
+
+        /** Records that a call has succeeded, so that its code is loaded. Calls that have begun keep their time. */
+        public void end() {
+            ended = true;
+        }
+
+        /** Returns whether any extra time is left for a call that has timed out. Logs the first extension. */
+        boolean extend(RuntimeException failure, Executor logs) {
+            Duration loaded = Duration.ofNanos(loading.getAsLong());
+            Duration extra = Collections.min(List.of(loaded.minus(ORDINARY).multipliedBy(FACTOR), userLimit));
+            long now = time.nanos();
+            Long end = extraTimeEnd.compareAndExchange(null, now + extra.toNanos());
+            if (end != null || extra.toNanos() <= 0) {
+                return end != null && end - now > 0;
+            }
+            String message = "This JVM starts slowly, so Locker repeats its first calls beyond their time limits; "
+                    + VARIABLE + " limits that. extraTime=" + DurationText.of(extra) + " loadingTime="
+                    + DurationText.of(loaded) + " cause=" + failure.getMessage();
+            logs.execute(() -> System.getLogger("io.locker.start").log(Level.WARNING, message));
+            return true;
+        }
+    }
+}

@@ -1,0 +1,236 @@
+package io.locker.start;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.locker.Locker;
+import io.locker.LockerOptions;
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
+import io.locker.internal.failure.ColdCall;
+import io.locker.internal.failure.SlowStart;
+import io.locker.memory.MemoryBackendProvider;
+import io.locker.memory.VirtualTime;
+import io.locker.spi.Backend;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.BackendUri;
+import io.locker.spi.StoreBackend;
+import io.locker.spi.TimeSource;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Only the time that Locker has needed to load its own code decides how often a first call is repeated. */
+final class StartupTest {
+    private static final Duration TIMEOUT = ofSeconds(5);
+    private static final Duration PAUSE = ofMillis(250);
+
+    /** With 30 s of extra time, six repeats of 5 s begin after the first timeout. */
+    private static final int ATTEMPTS_IF_COLD = 7;
+
+    private final LockException outage = new BackendUnavailableException("The backend is silent.", null);
+    private final VirtualTime time = new VirtualTime();
+    private final Jvm slow = new Jvm(ofSeconds(2), ofMinutes(5));
+    private volatile boolean silent = true;
+
+    /** A clock on which the pause between two attempts ends at once. */
+    private final class Jvm implements SlowStart.Simulated {
+        private final SlowStart slowStart;
+
+        Jvm(Duration loading, Duration limit) {
+            slowStart = new SlowStart(this, loading::toNanos, () -> limit);
+        }
+
+        @Override
+        public SlowStart slowStart() {
+            return slowStart;
+        }
+
+        @Override
+        public long nanos() {
+            return time.nanos();
+        }
+
+        @Override
+        public Timer at(long atNanos, Runnable task) {
+            return time.at(atNanos, task);
+        }
+
+        @Override
+        public boolean await(long atNanos, CompletableFuture<?> done) {
+            if (atNanos - nanos() == PAUSE.toNanos()) {
+                time.advance(PAUSE);
+            }
+            return time.await(atNanos, done);
+        }
+    }
+
+    private static OpenRequest request(String address, Duration timeout, TimeSource clock) {
+        return new OpenRequest(BackendUri.parse(address), timeout, clock);
+    }
+
+    /** Returns how often a failing opening is attempted, given how long each attempt lasts. */
+    private int attempts(OpenRequest request, IntFunction<Duration> duration, LockException failure) {
+        AtomicInteger attempts = new AtomicInteger();
+        assertThatThrownBy(() -> Startup.open(request, unused -> {
+                    time.advance(duration.apply(attempts.incrementAndGet()));
+                    throw failure;
+                }))
+                .isSameAs(failure);
+        return attempts.get();
+    }
+
+    private int attemptsToOpen(String address, TimeSource clock) {
+        return attempts(request(address, TIMEOUT, clock), attempt -> TIMEOUT, outage);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+        # case,                              loading ms, limit s, timeout s, attempt ms, attempts
+        a quick start and a silent server,   300,        300,     5,         5000,       1
+        a quick start and a short timeout,   300,        300,     1,         1000,       1
+        a start of exactly one second,       1000,       300,     5,         5000,       1
+        a start of a little more,            1100,       300,     5,         5000,       2
+        a slow start and a silent server,    2000,       300,     5,         5000,       7
+        a slower start,                      4000,       300,     5,         5000,       19
+        a slow start and a refusal,          4000,       300,     5,         2000,       1
+        a slow start and a short timeout,    2000,       300,     1,         1000,       25
+        a server's limit on handshakes,      2000,       300,     60,        10000,      4
+        the user's limit,                    4000,       10,      5,         5000,       3
+        a limit of zero,                     4000,       0,       5,         5000,       1
+        """)
+    void theLoadingTimeDecides(String name, long loading, long limit, long timeout, long each, int expected) {
+        OpenRequest request = request("a:", ofSeconds(timeout), new Jvm(ofMillis(loading), ofSeconds(limit)));
+
+        assertThat(attempts(request, attempt -> ofMillis(each), outage))
+                .as(name)
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void refusalsAreRepeatedForTenSecondsAfterATimeout() {
+        long start = time.nanos();
+
+        attempts(request("a:", TIMEOUT, slow), attempt -> attempt == 1 ? TIMEOUT : Duration.ZERO, outage);
+
+        assertThat(Duration.ofNanos(time.nanos() - start)).isEqualTo(TIMEOUT.plusSeconds(10));
+    }
+
+    @Test
+    void theCallsOfOneKindShareTheExtraTime() {
+        assertThat(attemptsToOpen("a:", slow)).isEqualTo(ATTEMPTS_IF_COLD);
+        assertThat(attemptsToOpen("a:other", slow)).isOne();
+    }
+
+    @Test
+    void onlyTheFirstOpeningOfAKindIsCold() {
+        Startup.open(request("a:", TIMEOUT, slow), request -> "open");
+
+        assertThat(attemptsToOpen("a:other", slow)).isOne();
+        assertThat(attemptsToOpen("b:", slow)).isEqualTo(ATTEMPTS_IF_COLD);
+    }
+
+    @Test
+    void onlyTheFirstExtensionIsLogged() {
+        List<Runnable> logged = new ArrayList<>();
+        ColdCall call = slow.slowStart().opening("a").begin(TIMEOUT, logged::add);
+
+        assertThatThrownBy(() -> ColdCall.run(call, () -> {
+                    time.advance(TIMEOUT);
+                    throw outage;
+                }))
+                .isSameAs(outage);
+
+        assertThat(logged).hasSize(1);
+    }
+
+    @Test
+    void aRefusedLoginIsNotRepeated() {
+        LockException refusal = BackendUnavailableException.refusedLogin("The password is wrong.", null);
+
+        assertThat(attempts(request("a:", TIMEOUT, slow), attempt -> TIMEOUT, refusal))
+                .isOne();
+    }
+
+    @Test
+    void anInterruptEndsTheAttempts() {
+        Thread.currentThread().interrupt();
+        int attempts = attemptsToOpen("a:", slow);
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(attempts).isOne();
+    }
+
+    @Test
+    void aTestClockIgnoresTheJvm() {
+        assertThat(attemptsToOpen("a:", time)).isOne();
+    }
+
+    @Test
+    void aClientIsColdLongAfterItsOpening() {
+        AtomicInteger attempts = new AtomicInteger();
+        try (Locker client = open("a:", attempts)) {
+            time.advance(Duration.ofHours(1));
+
+            assertThat(attemptsToRead(client, attempts)).isEqualTo(ATTEMPTS_IF_COLD);
+        }
+    }
+
+    @Test
+    void aClientThatHasReadIsWarm() {
+        AtomicInteger attempts = new AtomicInteger();
+        try (Locker client = open("a:", attempts)) {
+            silent = false;
+            assertThat(client.names("", "", 1)).isEmpty();
+            silent = true;
+
+            assertThat(attemptsToRead(client, attempts)).isOne();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a:, 1", "b:, " + ATTEMPTS_IF_COLD})
+    void aLaterClientIsColdOnlyOnAnotherKindOfBackend(String address, int expected) {
+        AtomicInteger attempts = new AtomicInteger();
+        try (Locker first = open("a:", attempts)) {
+            first.lock("x").tryAcquire().orElseThrow().close();
+        }
+
+        try (Locker later = open(address, attempts)) {
+            assertThat(attemptsToRead(later, attempts)).isEqualTo(expected);
+        }
+    }
+
+    private int attemptsToRead(Locker client, AtomicInteger attempts) {
+        attempts.set(0);
+        assertThatThrownBy(() -> client.names("", "", 1)).isInstanceOf(BackendUnavailableException.class);
+        return attempts.get();
+    }
+
+    /** Opens a client whose listings time out. All its backends have one type, as all versioned stores have. */
+    private Locker open(String address, AtomicInteger attempts) {
+        Backend store = Startup.open(
+                request(address, TIMEOUT, slow),
+                unused -> new MemoryBackendProvider().open(request("memory:", TIMEOUT, slow)));
+        Backend wrapper = (Backend) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {StoreBackend.class}, (self, method, arguments) -> {
+                    if (!silent || !method.getName().equals("names")) {
+                        return method.invoke(store, arguments);
+                    }
+                    attempts.incrementAndGet();
+                    time.advance(TIMEOUT);
+                    throw outage;
+                });
+        return Locker.using(wrapper, LockerOptions.defaults().withTime(slow));
+    }
+}
