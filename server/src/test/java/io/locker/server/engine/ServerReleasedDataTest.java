@@ -78,8 +78,8 @@ class ServerReleasedDataTest {
         // The peer port is a part of the node's name.
         NodeAddress self = new NodeAddress("127.0.0.1", peerPort, TestServers.freePort(), TestServers.freePort());
         ServerConfig.Cluster cluster = new ServerConfig.Cluster(List.of(self), true, Duration.ofMillis(500), name);
-        ServerConfig config =
-                new ServerConfig(data.extractTo(directory), self, self.host(), cluster, ServerLimits.defaults());
+        ServerConfig config = new ServerConfig(directory, self, self.host(), cluster, ServerLimits.defaults());
+        markAsOriginal(data.extractTo(directory));
 
         try (LockerServer server = LockerServer.start(config)) {
             Await.get(server.ready());
@@ -88,6 +88,13 @@ class ServerReleasedDataTest {
                     .isEqualTo(
                             Files.readString(data.directory().resolve("id.txt")).strip());
         }
+    }
+
+    /** A node refuses a copy, which it recognizes by the inode and the creation time in its identity file. */
+    private static void markAsOriginal(Path node) throws IOException {
+        Path identity = node.resolve("identity");
+        String own = Files.getAttribute(identity, "unix:ino") + " -\n";
+        Files.writeString(identity, Files.readString(identity).replaceFirst("\\S+ \\S+\n$", own));
     }
 
     private static LockTable table(Backup.InitialLogState state) throws IOException {
