@@ -1,72 +1,76 @@
 package io.locker.internal.sql;
 
+import static io.locker.internal.sql.SqlErrorCode.CONNECTION_EXCEPTION;
+import static io.locker.internal.sql.SqlErrorCode.DB2_DUPLICATE_NAME;
+import static io.locker.internal.sql.SqlErrorCode.DERBY_OBJECT_EXISTS;
+import static io.locker.internal.sql.SqlErrorCode.FIREBIRD_FREE_TEXT;
+import static io.locker.internal.sql.SqlErrorCode.MARIADB_RECORD_CHANGED;
+import static io.locker.internal.sql.SqlErrorCode.NO_STATE_OR_CODE;
+import static io.locker.internal.sql.SqlErrorCode.OPERATION_CANCELLED;
+import static io.locker.internal.sql.SqlErrorCode.ORACLE_CANNOT_SERIALIZE;
+import static io.locker.internal.sql.SqlErrorCode.ORACLE_NAME_IN_USE;
+import static io.locker.internal.sql.SqlErrorCode.POSTGRES_SHUTDOWN;
+import static io.locker.internal.sql.SqlErrorCode.QUERY_CANCELLED;
+import static io.locker.internal.sql.SqlErrorCode.SQL_SERVER_OBJECT_EXISTS;
+import static io.locker.internal.sql.SqlErrorCode.SQL_SERVER_SNAPSHOT_CONFLICT;
+import static io.locker.internal.sql.SqlErrorCode.TIMEOUT_EXPIRED;
+import static io.locker.internal.sql.SqlErrorCode.TRANSACTION_ROLLBACK;
+import static io.locker.internal.sql.SqlErrorCode.isAny;
+
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTimeoutException;
 import java.sql.SQLTransientConnectionException;
-import java.util.Arrays;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The kinds of error that drivers report. Each pattern matches {@code SQLSTATE/vendor code}, and the first match
- * counts. It has the state alone where that is precise, and the code too for SQL Server, Oracle, MySQL, Firebird and
- * SQLite.
- */
+/** The kinds of error that drivers report. {@link SqlErrorCode} has the codes of each. */
 public enum SqlFailure {
-    /** A null, a check or a foreign key. Many products give these the same state as a duplicate key. */
-    OTHER_CONSTRAINT("235(0[2346]|1[34])/.*|23000/(515|547|140[07]|229[012]|1048|145[12]|4025|335544(347|466|558))"),
+    /** A null, a check or a foreign key. */
+    OTHER_CONSTRAINT,
     /** Any remaining violation, because the codes of an unknown product are not known. */
-    DUPLICATE_KEY("23.../.*|null/19"),
+    DUPLICATE_KEY,
     /** The statement was rolled back after a deadlock or a concurrent update. */
-    CONFLICT("(40001|40P01|57033|90131)/.*|61000/60|" + SqlFailure.SNAPSHOT_CONFLICTS),
-    LOCK_TIMEOUT("(40XL1|55P03)/.*|HYT00/50200|HY000/1205|S.*/1222|null/5"),
+    CONFLICT,
+    LOCK_TIMEOUT,
     /** Oracle and HSQLDB also report a table in this way if the user has no privilege on it. */
-    NO_TABLE("(42S0[234]|42P01|42X05|42Y07|42704)/.*|42000/942|42501/-5501|S.*/208|null/1"),
+    NO_TABLE,
     /** Other products report a missing table or privilege instead. */
-    NO_SCHEMA("(3F000|90079)/.*"),
-    NO_DATABASE("(90013|90146|XJ004)/.*|S1000/-465"),
+    NO_SCHEMA,
+    NO_DATABASE,
     /** SQL Server and Oracle's listener report a wrong name in the same way as a database that is restarting. */
-    UNKNOWN_DATABASE("(S.*|08001)/4060|(08...|66000)/125(05|14)"),
-    LOGIN_REFUSED("28.../.*|S.*/184(52|56|70|8[678])|72000/10(05|17|45)|.*/2800[01]|08004/(40000|-1060|1251)"),
-    DENIED("(4250[0127]|90040|90096)/.*|S.*/(229|262|2760)|42000/(1031|1044|1142)|.*/41900"),
-    READ_ONLY("(25006|25502|90097)/.*|S.*/3906|.*/16000|HY000/1290"),
-    /**
-     * The database cannot run the statement, or the URL is wrong. Oracle's driver also gives the state 22000 to some
-     * network errors, which prove neither.
-     */
-    UNUSABLE("(0A...|22(?!000/1[78]...)...|3[DF]...|42...|54...|90011|90046|90066|90113|90149)/.*" + "|S.*/(102|207)"),
+    UNKNOWN_DATABASE,
+    LOGIN_REFUSED,
+    DENIED,
+    READ_ONLY,
+    /** The database cannot run the statement, or the URL is wrong. */
+    UNUSABLE,
+    /** Druid's SQL firewall has rejected the statement, and has not sent it. */
+    FIREWALL,
     /** The connection has failed. */
-    BROKEN("08.../.*"),
-    OTHER(".*");
+    BROKEN,
+    OTHER;
 
     public static final String UNUSABLE_STATE = "0A000";
     public static final String BROKEN_STATE = "08006";
     public static final String READ_ONLY_STATE = "25006";
     public static final String ROLLED_BACK_STATE = "40001";
 
-    private static final String SNAPSHOT_CONFLICTS = "HY000/1020|72000/8177|S.*/3960";
     private static final int MAX_CAUSES = 20;
 
-    private final Pattern codes;
-
-    SqlFailure(String codes) {
-        this.codes = Pattern.compile(codes, Pattern.DOTALL);
-    }
-
     public static SqlFailure of(SQLException e) {
-        String code = code(e);
-        // Firebird 3 has no code for a row that was deleted during an update, so it sends the one for free text.
-        if (code.equals("HY000/335544382") && String.valueOf(e.getMessage()).contains("cannot update erased record")) {
+        String message = String.valueOf(e.getMessage());
+        // Druid reports neither a state nor a code.
+        if (NO_STATE_OR_CODE.matches(e) && message.startsWith("sql injection violation")) {
+            return FIREWALL;
+        }
+        // Firebird 3 has no code for a row that was deleted during an update.
+        if (FIREBIRD_FREE_TEXT.matches(e) && message.contains("cannot update erased record")) {
             return CONFLICT;
         }
-        SqlFailure kind = Arrays.stream(values())
-                .filter(each -> each.codes.matcher(code).matches())
-                .findFirst()
-                .orElseThrow();
+        SqlFailure kind = SqlErrorCode.kindOf(e);
         boolean broken = Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
                         .limit(MAX_CAUSES)
                         .anyMatch(IOException.class::isInstance)
@@ -77,28 +81,30 @@ public enum SqlFailure {
 
     /** Returns whether a transaction lost against another one, and may succeed when it is repeated. */
     public static boolean isConflict(SQLException e) {
-        return code(e).startsWith("40") || of(e) == CONFLICT;
+        return TRANSACTION_ROLLBACK.matches(e) || of(e) == CONFLICT;
     }
 
     /** Returns whether this is a serialization failure without the state 40001, as on MariaDB from 11.6.2. */
     public static boolean isSnapshotConflict(SQLException e) {
-        return code(e).matches(SNAPSHOT_CONFLICTS);
+        return isAny(e, MARIADB_RECORD_CHANGED, ORACLE_CANNOT_SERIALIZE, SQL_SERVER_SNAPSHOT_CONFLICT);
     }
 
     /** Returns whether a table exists already, on Derby, Db2 and Oracle, or after a lost race on SQL Server. */
     public static boolean isExistingTable(SQLException e) {
-        return code(e).matches("(X0Y32|42710)/.*|42000/955|S0001/2714");
+        return isAny(e, DERBY_OBJECT_EXISTS, DB2_DUPLICATE_NAME, ORACLE_NAME_IN_USE, SQL_SERVER_OBJECT_EXISTS);
     }
 
     /** Returns whether a statement gave up waiting, or was cancelled. */
     public static boolean isTimeout(SQLException e) {
-        return e instanceof SQLTimeoutException || of(e) == LOCK_TIMEOUT || code(e).matches("(57014|HY008|HYT00)/.*");
+        return e instanceof SQLTimeoutException
+                || of(e) == LOCK_TIMEOUT
+                || isAny(e, QUERY_CANCELLED, OPERATION_CANCELLED, TIMEOUT_EXPIRED);
     }
 
     /** Returns whether the connection may have failed. Otherwise the database has refused the statement. */
     public static boolean isConnectionFailure(SQLException e) {
-        // PostgreSQL uses 57P for a shutdown.
-        return code(e).matches("null/0|(08|57P).*")
+        return isAny(e, CONNECTION_EXCEPTION, POSTGRES_SHUTDOWN)
+                || (NO_STATE_OR_CODE.matches(e) && of(e) != FIREWALL)
                 || e instanceof SQLTransientConnectionException
                 || e instanceof SQLNonTransientConnectionException
                 || e instanceof SQLRecoverableException

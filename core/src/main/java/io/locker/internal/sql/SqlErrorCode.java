@@ -1,0 +1,210 @@
+package io.locker.internal.sql;
+
+import static io.locker.internal.sql.SqlFailure.BROKEN;
+import static io.locker.internal.sql.SqlFailure.CONFLICT;
+import static io.locker.internal.sql.SqlFailure.DENIED;
+import static io.locker.internal.sql.SqlFailure.DUPLICATE_KEY;
+import static io.locker.internal.sql.SqlFailure.LOCK_TIMEOUT;
+import static io.locker.internal.sql.SqlFailure.LOGIN_REFUSED;
+import static io.locker.internal.sql.SqlFailure.NO_DATABASE;
+import static io.locker.internal.sql.SqlFailure.NO_SCHEMA;
+import static io.locker.internal.sql.SqlFailure.NO_TABLE;
+import static io.locker.internal.sql.SqlFailure.OTHER;
+import static io.locker.internal.sql.SqlFailure.OTHER_CONSTRAINT;
+import static io.locker.internal.sql.SqlFailure.READ_ONLY;
+import static io.locker.internal.sql.SqlFailure.UNKNOWN_DATABASE;
+import static io.locker.internal.sql.SqlFailure.UNUSABLE;
+
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.Objects;
+
+/**
+ * The error codes that Locker knows, each with its kind, its SQLSTATE and, where the state is not precise, the vendor's
+ * code. The first row that matches decides the kind, so a single code precedes its class.
+ *
+ * <p>A star stands for the rest of a state, {@code none} for a missing state, and a space separates alternatives.
+ */
+enum SqlErrorCode {
+    // Constraints other than a unique key. Many products give these the same state as a duplicate key.
+    NOT_NULL_VIOLATION(OTHER_CONSTRAINT, "23502"),
+    FOREIGN_KEY_VIOLATION(OTHER_CONSTRAINT, "23503"),
+    PARENT_ROW_RESTRICTED(OTHER_CONSTRAINT, "23504"),
+    H2_PARENT_MISSING(OTHER_CONSTRAINT, "23506"),
+    CHECK_VIOLATION(OTHER_CONSTRAINT, "23513"),
+    POSTGRES_CHECK_VIOLATION(OTHER_CONSTRAINT, "23514"),
+    SQL_SERVER_NULL_VALUE(OTHER_CONSTRAINT, "23000", 515),
+    SQL_SERVER_CONSTRAINT_CONFLICT(OTHER_CONSTRAINT, "23000", 547),
+    ORACLE_NULL_INSERTED(OTHER_CONSTRAINT, "23000", 1400),
+    ORACLE_UPDATED_TO_NULL(OTHER_CONSTRAINT, "23000", 1407),
+    ORACLE_CHECK_VIOLATED(OTHER_CONSTRAINT, "23000", 2290),
+    ORACLE_PARENT_MISSING(OTHER_CONSTRAINT, "23000", 2291),
+    ORACLE_CHILD_FOUND(OTHER_CONSTRAINT, "23000", 2292),
+    MYSQL_NULL_VALUE(OTHER_CONSTRAINT, "23000", 1048),
+    MYSQL_ROW_IS_REFERENCED(OTHER_CONSTRAINT, "23000", 1451),
+    MYSQL_NO_REFERENCED_ROW(OTHER_CONSTRAINT, "23000", 1452),
+    MARIADB_CONSTRAINT_FAILED(OTHER_CONSTRAINT, "23000", 4025),
+    FIREBIRD_INVALID_VALUE(OTHER_CONSTRAINT, "23000", 335544347),
+    FIREBIRD_FOREIGN_KEY(OTHER_CONSTRAINT, "23000", 335544466),
+    FIREBIRD_CHECK_VIOLATED(OTHER_CONSTRAINT, "23000", 335544558),
+
+    // Any remaining violation counts as a duplicate key.
+    INTEGRITY_VIOLATION(DUPLICATE_KEY, "23*"),
+    SQLITE_CONSTRAINT(DUPLICATE_KEY, "none", 19),
+
+    // Deadlocks and concurrent updates.
+    SERIALIZATION_FAILURE(CONFLICT, "40001"),
+    POSTGRES_DEADLOCK(CONFLICT, "40P01"),
+    DB2_DEADLOCK_OR_TIMEOUT(CONFLICT, "57033"),
+    H2_CONCURRENT_UPDATE(CONFLICT, "90131"),
+    ORACLE_DEADLOCK(CONFLICT, "61000", 60),
+    MARIADB_RECORD_CHANGED(CONFLICT, "HY000", 1020),
+    ORACLE_CANNOT_SERIALIZE(CONFLICT, "72000", 8177),
+    SQL_SERVER_SNAPSHOT_CONFLICT(CONFLICT, "S*", 3960),
+
+    // Waits for a lock.
+    DERBY_LOCK_TIMEOUT(LOCK_TIMEOUT, "40XL1"),
+    POSTGRES_LOCK_NOT_AVAILABLE(LOCK_TIMEOUT, "55P03"),
+    H2_LOCK_TIMEOUT(LOCK_TIMEOUT, "HYT00", 50200),
+    MYSQL_LOCK_WAIT_TIMEOUT(LOCK_TIMEOUT, "HY000", 1205),
+    SQL_SERVER_LOCK_TIMEOUT(LOCK_TIMEOUT, "S*", 1222),
+    SQLITE_BUSY(LOCK_TIMEOUT, "none", 5),
+
+    // Missing objects.
+    TABLE_NOT_FOUND(NO_TABLE, "42S02"),
+    H2_TABLE_NOT_FOUND_WITH_CANDIDATES(NO_TABLE, "42S03"),
+    H2_TABLE_NOT_FOUND_IN_EMPTY_DATABASE(NO_TABLE, "42S04"),
+    POSTGRES_UNDEFINED_TABLE(NO_TABLE, "42P01"),
+    DERBY_TABLE_NOT_FOUND(NO_TABLE, "42X05"),
+    DERBY_SCHEMA_NOT_FOUND(NO_TABLE, "42Y07"),
+    DB2_UNDEFINED_NAME(NO_TABLE, "42704"),
+    ORACLE_TABLE_NOT_FOUND(NO_TABLE, "42000", 942),
+    HSQLDB_OBJECT_NOT_FOUND(NO_TABLE, "42501", -5501),
+    SQL_SERVER_INVALID_OBJECT(NO_TABLE, "S*", 208),
+    SQLITE_ERROR(NO_TABLE, "none", 1),
+    INVALID_SCHEMA_NAME(NO_SCHEMA, "3F000"),
+    H2_SCHEMA_NOT_FOUND(NO_SCHEMA, "90079"),
+    H2_DATABASE_NOT_FOUND(NO_DATABASE, "90013"),
+    H2_DATABASE_NOT_FOUND_WITH_IF_EXISTS(NO_DATABASE, "90146"),
+    DERBY_DATABASE_NOT_FOUND(NO_DATABASE, "XJ004"),
+    HSQLDB_DATABASE_NOT_FOUND(NO_DATABASE, "S1000", -465),
+    SQL_SERVER_CANNOT_OPEN_DATABASE(UNKNOWN_DATABASE, "S* 08001", 4060),
+    ORACLE_UNKNOWN_SID(UNKNOWN_DATABASE, "08* 66000", 12505),
+    ORACLE_UNKNOWN_SERVICE(UNKNOWN_DATABASE, "08* 66000", 12514),
+
+    // Refused logins.
+    INVALID_AUTHORIZATION(LOGIN_REFUSED, "28*"),
+    SQL_SERVER_UNTRUSTED_LOGIN(LOGIN_REFUSED, "S*", 18452),
+    SQL_SERVER_LOGIN_FAILED(LOGIN_REFUSED, "S*", 18456),
+    SQL_SERVER_ACCOUNT_DISABLED(LOGIN_REFUSED, "S*", 18470),
+    SQL_SERVER_ACCOUNT_LOCKED(LOGIN_REFUSED, "S*", 18486),
+    SQL_SERVER_PASSWORD_EXPIRED(LOGIN_REFUSED, "S*", 18487),
+    SQL_SERVER_PASSWORD_MUST_CHANGE(LOGIN_REFUSED, "S*", 18488),
+    ORACLE_NULL_PASSWORD(LOGIN_REFUSED, "72000", 1005),
+    ORACLE_INVALID_CREDENTIALS(LOGIN_REFUSED, "72000", 1017),
+    ORACLE_NO_CREATE_SESSION(LOGIN_REFUSED, "72000", 1045),
+    ORACLE_ACCOUNT_LOCKED(LOGIN_REFUSED, "*", 28000),
+    ORACLE_PASSWORD_EXPIRED(LOGIN_REFUSED, "*", 28001),
+    DERBY_CONNECTION_REFUSED(LOGIN_REFUSED, "08004", 40000),
+    DB2_NO_CONNECT_PRIVILEGE(LOGIN_REFUSED, "08004", -1060),
+    MYSQL_UNSUPPORTED_AUTHENTICATION(LOGIN_REFUSED, "08004", 1251),
+
+    // Missing privileges.
+    DERBY_NO_TABLE_PRIVILEGE(DENIED, "42500"),
+    INSUFFICIENT_PRIVILEGE(DENIED, "42501"),
+    NO_PRIVILEGE_FOR_COLUMN_OR_OPERATION(DENIED, "42502"),
+    DERBY_NO_ACCESS_TO_SCHEMA(DENIED, "42507"),
+    H2_ADMIN_RIGHTS_REQUIRED(DENIED, "90040"),
+    H2_NOT_ENOUGH_RIGHTS(DENIED, "90096"),
+    SQL_SERVER_OBJECT_DENIED(DENIED, "S*", 229),
+    SQL_SERVER_DATABASE_DENIED(DENIED, "S*", 262),
+    SQL_SERVER_SCHEMA_DENIED(DENIED, "S*", 2760),
+    ORACLE_INSUFFICIENT_PRIVILEGES(DENIED, "42000", 1031),
+    MYSQL_DATABASE_DENIED(DENIED, "42000", 1044),
+    MYSQL_TABLE_DENIED(DENIED, "42000", 1142),
+    ORACLE_MISSING_PRIVILEGE(DENIED, "*", 41900),
+
+    // Servers and connections that do not write.
+    READ_ONLY_TRANSACTION(READ_ONLY, "25006"),
+    DERBY_READ_ONLY_CONNECTION(READ_ONLY, "25502"),
+    H2_DATABASE_IS_READ_ONLY(READ_ONLY, "90097"),
+    SQL_SERVER_DATABASE_IS_READ_ONLY(READ_ONLY, "S*", 3906),
+    ORACLE_DATABASE_IS_READ_ONLY(READ_ONLY, "*", 16000),
+    MYSQL_OPTION_PREVENTS_STATEMENT(READ_ONLY, "HY000", 1290),
+
+    // Oracle's driver also gives the state of a data exception to network errors, which prove nothing.
+    ORACLE_DRIVER_ERROR(OTHER, "22000", 17000, 18999),
+
+    // Statements that cannot run, and wrong URLs.
+    FEATURE_NOT_SUPPORTED(UNUSABLE, "0A*"),
+    DATA_EXCEPTION(UNUSABLE, "22*"),
+    INVALID_CATALOG(UNUSABLE, "3D*"),
+    INVALID_SCHEMA(UNUSABLE, "3F*"),
+    ORACLE_NAME_IN_USE(UNUSABLE, "42000", 955),
+    DB2_DUPLICATE_NAME(UNUSABLE, "42710"),
+    SYNTAX_OR_ACCESS_RULE_VIOLATION(UNUSABLE, "42*"),
+    PROGRAM_LIMIT_EXCEEDED(UNUSABLE, "54*"),
+    H2_RELATIVE_PATH_IN_URL(UNUSABLE, "90011"),
+    H2_MALFORMED_URL(UNUSABLE, "90046"),
+    H2_DUPLICATE_PROPERTY(UNUSABLE, "90066"),
+    H2_UNSUPPORTED_SETTING(UNUSABLE, "90113"),
+    H2_REMOTE_CREATION_FORBIDDEN(UNUSABLE, "90149"),
+    SQL_SERVER_SYNTAX_ERROR(UNUSABLE, "S*", 102),
+    SQL_SERVER_INVALID_COLUMN(UNUSABLE, "S*", 207),
+
+    // Failed connections.
+    CONNECTION_EXCEPTION(BROKEN, "08*"),
+
+    // Codes of no kind, for which SqlFailure has a method of its own.
+    TRANSACTION_ROLLBACK(OTHER, "40*"),
+    FIREBIRD_FREE_TEXT(OTHER, "HY000", 335544382),
+    DERBY_OBJECT_EXISTS(OTHER, "X0Y32"),
+    SQL_SERVER_OBJECT_EXISTS(OTHER, "S0001", 2714),
+    QUERY_CANCELLED(OTHER, "57014"),
+    OPERATION_CANCELLED(OTHER, "HY008"),
+    TIMEOUT_EXPIRED(OTHER, "HYT00"),
+    POSTGRES_SHUTDOWN(OTHER, "57P*"),
+    NO_STATE_OR_CODE(OTHER, "none", 0);
+
+    private final SqlFailure kind;
+    private final String states;
+    private final int firstCode;
+    private final int lastCode;
+
+    SqlErrorCode(SqlFailure kind, String states) {
+        this(kind, states, Integer.MIN_VALUE, Integer.MAX_VALUE);
+    }
+
+    SqlErrorCode(SqlFailure kind, String states, int code) {
+        this(kind, states, code, code);
+    }
+
+    SqlErrorCode(SqlFailure kind, String states, int firstCode, int lastCode) {
+        this.kind = kind;
+        this.states = states;
+        this.firstCode = firstCode;
+        this.lastCode = lastCode;
+    }
+
+    static SqlFailure kindOf(SQLException e) {
+        return Arrays.stream(values())
+                .filter(row -> row.matches(e))
+                .findFirst()
+                .map(row -> row.kind)
+                .orElse(OTHER);
+    }
+
+    static boolean isAny(SQLException e, SqlErrorCode... rows) {
+        return Arrays.stream(rows).anyMatch(row -> row.matches(e));
+    }
+
+    boolean matches(SQLException e) {
+        String state = Objects.requireNonNullElse(e.getSQLState(), "none");
+        return e.getErrorCode() >= firstCode
+                && e.getErrorCode() <= lastCode
+                && Arrays.stream(states.split(" ", -1))
+                        .anyMatch(each -> each.endsWith("*")
+                                ? state.startsWith(each.substring(0, each.length() - 1))
+                                : state.equals(each));
+    }
+}
