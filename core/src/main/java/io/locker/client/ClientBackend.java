@@ -5,6 +5,7 @@ import io.locker.api.LockException;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
+import io.locker.driver.ClaimHandle;
 import io.locker.driver.ClientContext;
 import io.locker.driver.PartitionRouter;
 import io.locker.driver.SessionDriver;
@@ -13,11 +14,14 @@ import io.locker.hold.LockFailureTranslator;
 import io.locker.internal.failure.ColdCall;
 import io.locker.internal.failure.LogThrottle;
 import io.locker.internal.failure.SlowStart;
+import io.locker.protocol.ClaimUpdate;
+import io.locker.protocol.LockOperation;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +36,7 @@ final class ClientBackend {
     private final Executor logs;
     private final LongAdder answers = new LongAdder();
     private final LogThrottle throttle = new LogThrottle();
+    private final RefusedGrants refusedGrants = new RefusedGrants();
     private volatile boolean reached;
 
     /** Whether a call other than an acquire has succeeded, and so has loaded the code that such calls need. */
@@ -82,6 +87,14 @@ final class ClientBackend {
         return session;
     }
 
+    /** Submits a break, with the listener for its result. */
+    ClaimHandle breakHolds(
+            LockName name, LockOperation.BreakHolds operation, BiConsumer<ClaimHandle, ClaimUpdate> listener) {
+        client.requireOpen(name);
+        return router.of(name)
+                .breakHolds(name, () -> repeatIfCold(() -> openSession(name, client.lease())), operation, listener);
+    }
+
     LockInfo inspect(LockName name) {
         client.requireOpen(name);
         return repeatIfCold(() -> inspectOnce(name));
@@ -103,6 +116,10 @@ final class ClientBackend {
 
     List<LockStatus> statusOf(List<LockName> names) {
         return repeatIfCold(() -> router.any().statusOf(names, this::inspectOnce));
+    }
+
+    RefusedGrants refusedGrants() {
+        return refusedGrants;
     }
 
     /** Counts the claims that the backend has granted, queued or found busy. */

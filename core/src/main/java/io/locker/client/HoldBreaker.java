@@ -8,7 +8,6 @@ import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.driver.ClaimHandle;
 import io.locker.driver.ClientContext;
-import io.locker.driver.SessionDriver;
 import io.locker.hold.ClaimWaits;
 import io.locker.hold.ClientHold;
 import io.locker.hold.LockFailureTranslator;
@@ -57,15 +56,12 @@ final class HoldBreaker {
                 && (recall(name) || hasPassedOn(name, before))) {
             return true;
         }
-        SessionDriver session = backend.repeatIfCold(() -> backend.openSession(name, client.lease()));
         CompletableFuture<ClaimUpdate> done = new CompletableFuture<>();
         ClaimId id = new ClaimId("break", breaks.incrementAndGet());
-        ClaimHandle handle = session.adapter()
-                .want(
-                        name,
-                        session,
-                        new LockOperation.BreakHolds(id, client.holder(), reason, token),
-                        (from, told) -> done.complete(told));
+        ClaimHandle handle = backend.breakHolds(
+                name,
+                new LockOperation.BreakHolds(id, client.holder(), reason, token),
+                (from, told) -> done.complete(told));
         ClaimUpdate update = ClaimWaits.awaitUpdate(client.deadline(), done, handle.driver());
         handle.driver().awaitDelivery(); // the same answer ends this client's own holds
         handle.driver().forget(handle);

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The interface to the backend for a set of lock names: a store, a service, or one partition of a log. All other lock
@@ -41,6 +42,15 @@ public interface BackendAdapter {
     /** Submits a new claim, with the listener for its first updates. */
     ClaimHandle want(
             LockName name, SessionDriver session, LockOperation operation, BiConsumer<ClaimHandle, ClaimUpdate> turn);
+
+    /** Submits a break. It opens the session only if this backend needs one to carry the operation. */
+    default ClaimHandle breakHolds(
+            LockName name,
+            Supplier<SessionDriver> session,
+            LockOperation.BreakHolds operation,
+            BiConsumer<ClaimHandle, ClaimUpdate> turn) {
+        return want(name, session.get(), operation, turn);
+    }
 
     /** Returns whether a session holds, awaits or is releasing a lock. */
     boolean hasClaimsOf(SessionDriver session);

@@ -5,6 +5,7 @@ import io.locker.protocol.ClaimPhase;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
 import io.locker.statemachine.ClaimId;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ public final class ClaimHandle {
     private final ClaimId id;
     private final LockName name;
     private final ClaimDriver driver;
-    private final SessionDriver session;
+    private final @Nullable SessionDriver session;
     private final CompletableFuture<ClaimUpdate> end = new CompletableFuture<>();
     private volatile BiConsumer<ClaimHandle, ClaimUpdate> owner;
     private volatile ClaimPhase phase = ClaimPhase.PENDING;
@@ -31,7 +32,7 @@ public final class ClaimHandle {
             ClaimId id,
             LockName name,
             ClaimDriver driver,
-            SessionDriver session,
+            @Nullable SessionDriver session,
             BiConsumer<ClaimHandle, ClaimUpdate> owner) {
         this.id = id;
         this.name = name;
@@ -52,8 +53,13 @@ public final class ClaimHandle {
         return driver;
     }
 
+    /** Returns the claim's session. A break at a service has none, and this method must not be called for it. */
     public SessionDriver session() {
-        return session;
+        return Objects.requireNonNull(session);
+    }
+
+    boolean belongsTo(SessionDriver other) {
+        return session == other;
     }
 
     /** Returns whether the claim has been granted or has ended without a grant. */

@@ -231,6 +231,17 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
         return handle;
     }
 
+    /** Submits an operation that belongs to no session. */
+    final ClaimHandle wantWithoutSession(
+            LockName name, LockOperation operation, BiConsumer<ClaimHandle, ClaimUpdate> turn) {
+        ClaimHandle handle = new ClaimHandle(operation.id(), name, this, null, turn);
+        guarded(() -> {
+            handles.put(operation.id(), handle);
+            applyOrFail(handle, operation);
+        });
+        return handle;
+    }
+
     @Override
     public final void want(LockOperation operation) {
         guard.post(() -> {
@@ -280,6 +291,6 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
 
     @Override
     public boolean hasClaimsOf(SessionDriver session) {
-        return guarded(() -> handles.values().stream().anyMatch(handle -> handle.session() == session));
+        return guarded(() -> handles.values().stream().anyMatch(handle -> handle.belongsTo(session)));
     }
 }

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -396,6 +397,16 @@ final class ServiceAdapter extends LockTableAdapter {
                         ? new OutcomeUnknownException("The lock server did not respond in time.", null)
                         : new BackendUnavailableException(
                                 "The request could not be sent to the lock server in time.", null));
+    }
+
+    /** A user may have the right to break a lock but not to open a session, or the service may have no room for one. */
+    @Override
+    public ClaimHandle breakHolds(
+            LockName name,
+            Supplier<SessionDriver> session,
+            LockOperation.BreakHolds operation,
+            BiConsumer<ClaimHandle, ClaimUpdate> turn) {
+        return suspender.request(() -> wantWithoutSession(name, operation, turn));
     }
 
     @Override

@@ -60,6 +60,20 @@ final class CommandAuthorizer {
         }
     }
 
+    /**
+     * A user who may only inspect needs no session, and the number of sessions is limited. Older Java clients open one
+     * to break a lock.
+     */
+    private void requireUseForSession() throws Denied {
+        if (!rights.mayAnywhere(Permission.SHARE) && !rights.mayAnywhere(Permission.BREAK)) {
+            throw new Denied(
+                    Permission.SHARE,
+                    "",
+                    "The user does not have the required permission. user=" + user + " verb=" + Permission.SHARE
+                            + " hint=The user may hold no lock; allow acquire, or share for shared holds only.");
+        }
+    }
+
     /** Checks a command. One that no client may send is left to the table, which refuses it. */
     void check(Command command) throws Denied {
         if (command instanceof Command.Acquire acquire) {
@@ -69,8 +83,7 @@ final class CommandAuthorizer {
                 require(verb, other.value());
             }
         } else if (command instanceof Command.OpenSession) {
-            // A user who may only inspect needs no session, and the number of sessions is limited.
-            requireSomewhere(Permission.SHARE);
+            requireUseForSession();
         } else if (command instanceof Command.CloseSession close) {
             if (!close.session().startsWith(user.name() + "!")) {
                 requireSomewhere(Permission.ADMINISTER);

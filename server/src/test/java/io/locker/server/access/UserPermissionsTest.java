@@ -36,6 +36,7 @@ class UserPermissionsTest {
             allow bob share config/*
             allow bob inspect single
             allow eve share config/*
+            allow max break jobs/*
             allow ivy inspect jobs/*
             allow ivy inspect config/a
             """;
@@ -49,7 +50,7 @@ class UserPermissionsTest {
 
     @BeforeEach
     void start() {
-        server = new AccessControlledNode(folder, RULES, "ann", "bob", "eve", "ivy", "zed");
+        server = new AccessControlledNode(folder, RULES, "ann", "bob", "eve", "ivy", "max", "zed");
         ann = server.guest("ann");
         bob = server.guest("bob");
         ann.open("s");
@@ -112,7 +113,7 @@ class UserPermissionsTest {
         }
 
         @Test
-        void onlyAUserWhoMayHoldALockCanOpenASession() {
+        void aUserWhoMayOnlyInspectCannotOpenASession() {
             UserTestClient ivy = server.guest("ivy");
 
             assertThat(ivy.denied(new Command.OpenSession("s", "ivy", 1_000_000)))
@@ -193,6 +194,15 @@ class UserPermissionsTest {
 
     @Nested
     class Breaking {
+
+        @Test
+        void aUserWhoMayOnlyBreakGetsASessionButNoHold() {
+            UserTestClient max = server.guest("max");
+            max.open("s");
+
+            assertThat(max.denied(max.acquire("s", 1, "jobs/1", UserTestClient.shared())))
+                    .contains("verb=share");
+        }
 
         @Test
         void breakingALockNeedsPermission() {
