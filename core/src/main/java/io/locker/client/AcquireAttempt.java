@@ -56,6 +56,7 @@ final class AcquireAttempt {
     private final boolean polls;
     private final boolean recalls;
     private final boolean isTicket;
+    private final long startedAt;
     private final long giveUpAt;
     private final Runnable freeSlot;
     private final ClaimReporter.@Nullable Report report;
@@ -103,7 +104,8 @@ final class AcquireAttempt {
         waits = request.waits();
         long longest = request.longestWait();
         limited = longest != AcquireParameters.UNLIMITED;
-        giveUpAt = time.nanos() + longest;
+        startedAt = time.nanos();
+        giveUpAt = startedAt + longest;
         isTicket = request.waitMode() == LockOperation.WaitMode.TICKET;
         if (isTicket) {
             whenDone(Runnable::run, (hold, failure) -> failTicketNumber(failure));
@@ -332,6 +334,7 @@ final class AcquireAttempt {
     }
 
     private void createHold(ClaimHandle own, ClaimUpdate.Granted granted) {
+        backend.refusedGrants().onGrant();
         ClientHold hold = new ClientHold(request.holdContext(context.holds()), own, granted, request.options());
         if (granted.number() != 0 || !isTicket) {
             ticketNumber.complete(granted.number());
@@ -404,6 +407,7 @@ final class AcquireAttempt {
 
     private void fail(RuntimeException failure, boolean mayRetry) {
         RuntimeException cause = withName(waits ? client.allowForRenewal(failure) : failure);
+        backend.refusedGrants().onFailure(cause, time.nanos());
         boolean reached = backend.wasReached();
         Action action = locked(() -> mayRetry ? lifecycle.onFailure(cause, reached) : lifecycle.abort(cause));
         if (action == Action.RETRY) {
@@ -512,6 +516,20 @@ final class AcquireAttempt {
                 : sent.driver().others(sent);
     }
 
+    /** Returns the exception for a wait that has ended without a grant. May query the backend. */
+    LockException timeout() {
+        ClaimHandle sent = latestClaim();
+        if (sent != null) {
+            // A queued claim does not fail with a write that the store refuses.
+            backend.refusedGrants().onFailure(ClaimWaits.recentFailure(client, sent.driver()), time.nanos());
+        }
+        LockInfo seen = seen();
+        return backend.refusedGrants()
+                .explainTimeout(seen, startedAt - client.requestTimeout().toNanos())
+                .map(LockException.class::cast)
+                .orElseGet(() -> ClaimWaits.timeout(seen));
+    }
+
     /** Returns the failure that this attempt is currently retrying. */
     Optional<RuntimeException> lastFailure() {
         AcquireAttempt next = successor;
@@ -538,7 +556,7 @@ final class AcquireAttempt {
     ClientHold awaitHold() throws InterruptedException {
         Optional<ClientHold> hold = await();
         if (hold.isEmpty()) {
-            throw ClaimWaits.timeout(seen());
+            throw timeout();
         }
         return hold.get();
     }

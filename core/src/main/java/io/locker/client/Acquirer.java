@@ -5,7 +5,6 @@ import io.locker.api.Ticket;
 import io.locker.driver.ClientContext;
 import io.locker.driver.ClientThreads;
 import io.locker.hold.AcquiredHold;
-import io.locker.hold.ClaimWaits;
 import io.locker.hold.LeakDetectingHold;
 import io.locker.hold.LockFailureTranslator;
 import io.locker.internal.concurrent.CallerTrace;
@@ -77,7 +76,7 @@ final class Acquirer implements BlockingAcquirer {
                     attempt, client.threads(), attempt.start().ticketNumber().join(), turn);
         } catch (CompletionException e) {
             throw e.getCause() instanceof TimeoutException
-                    ? ClaimWaits.timeout(attempt.seen())
+                    ? attempt.timeout()
                     : LockFailureTranslator.of(request.name(), e.getCause());
         }
     }
@@ -100,7 +99,7 @@ final class Acquirer implements BlockingAcquirer {
             if (failure != null) {
                 promise.completeExceptionally(failure);
             } else if (hold.isEmpty()) {
-                threads.timeOut(promise, () -> ClaimWaits.timeout(attempt.seen()));
+                threads.timeOut(promise, attempt::timeout);
             } else if (!promise.complete(LeakDetectingHold.of(hold.get(), asking))) {
                 hold.get().endBy(threads::requestOrRun);
             }

@@ -5,6 +5,7 @@ import io.locker.api.LockException;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.failure.FallenTokens;
 import io.locker.protocol.ProcessWideClaim.Phase;
 import io.locker.service.ServiceMessage.LockDetails;
 import io.locker.statemachine.Claim;
@@ -340,11 +341,11 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
         } else {
             giveUp(
                     claim,
-                    new BackendUnavailableException(
+                    FallenTokens.error(
                             "The store's fencing tokens have decreased, so the client refused the grant; after a"
                                     + " restore, raise its revisions as the backend's documentation describes. "
                                     + claim.fields() + " token=" + token + " earlierToken=" + required,
-                            null));
+                            required));
             index.remove(claim);
         }
         return false;

@@ -352,14 +352,13 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
 
     /**
      * Applies a claim's status, but fails the claim if it was granted with a token that is too low. On a log, the
-     * client then raises the token counter itself. On a service an operator must, so a new acquire fails permanently.
+     * client then raises the token counter itself. On a service an operator must.
      */
     private void standsUnlessFallen(TableClaim claim, Reply standing, long now) {
         if (standing instanceof Reply.Granted granted) {
             long revision = granted.grant().token() / FencingToken.STEP;
             if (revision <= claim.floor) {
-                boolean lasting = !statusSource.mayForget() && claim.phase() == Phase.WANTED;
-                giveUp(claim, tokens.reject(claim.name(), revision, lasting));
+                giveUp(claim, tokens.reject(claim.name(), revision));
                 return;
             }
             tokens.observe(revision);

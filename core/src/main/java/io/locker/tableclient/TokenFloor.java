@@ -1,7 +1,9 @@
 package io.locker.tableclient;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.FencingToken;
 import io.locker.api.LockName;
+import io.locker.internal.failure.FallenTokens;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.LockTable;
 import java.util.List;
@@ -37,13 +39,11 @@ final class TokenFloor {
     }
 
     /** Returns the exception for a grant whose token is too low, and records a warning. */
-    BackendUnavailableException reject(LockName name, long revision, boolean lasting) {
+    BackendUnavailableException reject(LockName name, long revision) {
         String message = "The backend's tokens have decreased, so the grant was rejected; see \"After a loss of data\""
                 + " on the backend's page. name=" + name.value() + " revision=" + revision + " seen=" + highest;
         warning = message;
-        return lasting
-                ? BackendUnavailableException.lasting(message, null)
-                : new BackendUnavailableException(message, null);
+        return FallenTokens.error(message, highest * FencingToken.STEP);
     }
 
     /** Returns and clears the latest warning for the operator; null if there is none. */

@@ -1,6 +1,8 @@
 package io.locker.internal.store;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.FencingToken;
+import io.locker.internal.failure.FallenTokens;
 import io.locker.spi.TimeSource;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.atomic.AtomicLong;
@@ -79,15 +81,15 @@ public final class RevisionCatchUp {
             if (revision >= needed) {
                 target.compareAndSet(needed, 0);
             } else if (needed - revision > MAX_WRITES) {
-                throw new BackendUnavailableException(
+                throw FallenTokens.error(
                         "The store has lost data and would repeat fencing tokens. " + remedy + fields(revision, needed),
-                        null);
+                        needed * FencingToken.STEP);
             } else if (deadline - now <= 4 * (now - start)) {
                 // Stops early, because a write that runs into the deadline would look like a dead connection.
-                throw new BackendUnavailableException(
+                throw FallenTokens.error(
                         "The store has lost data, and the client is still advancing its revision; try again."
                                 + fields(revision, needed),
-                        null);
+                        needed * FencingToken.STEP);
             }
         }
     }
