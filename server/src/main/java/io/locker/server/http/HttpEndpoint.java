@@ -42,6 +42,7 @@ public final class HttpEndpoint implements AutoCloseable {
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final SharedConnectionContext shared;
     private final EngineConnectionCache connections;
+    private final ConnectionAdmission admission;
     private final Optional<UiController> page;
     private final Channel listening;
 
@@ -57,6 +58,7 @@ public final class HttpEndpoint implements AutoCloseable {
     private HttpEndpoint(HttpSettings settings, HttpEndpointContext node, UiSettings ui) {
         HttpLimits limits = settings.limits();
         HttpMetrics metrics = new HttpMetrics();
+        admission = new ConnectionAdmission(limits.counts().connections(), metrics, node.time(), helper);
         connections = new EngineConnectionCache(
                 helper, limits.serving().call(), limits.counts().connections());
         NodeController views = new NodeController(node, settings.peers().urls(), metrics, helper);
@@ -172,13 +174,6 @@ public final class HttpEndpoint implements AutoCloseable {
         @Override
         protected void initChannel(SocketChannel channel) {
             HttpLimits limits = shared.settings().limits();
-            HttpMetrics metrics = shared.metrics();
-            channel.closeFuture().addListener(closed -> metrics.connections().decrementAndGet());
-            if (metrics.connections().incrementAndGet() > limits.counts().connections()) {
-                metrics.refused();
-                channel.close();
-                return;
-            }
             channels.add(channel);
             HttpConnection connection = new HttpConnection(shared, channel);
             channel.pipeline()
@@ -190,6 +185,7 @@ public final class HttpEndpoint implements AutoCloseable {
                             .addLast(new TlsSelector(
                                     tls, shared.settings().peers().tls())));
             addDecoding(channel, limits);
+            admission.admit(channel);
             channel.pipeline().addLast(connection);
         }
     }

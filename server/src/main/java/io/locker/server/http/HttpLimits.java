@@ -29,7 +29,7 @@ public record HttpLimits(Sizes sizes, Counts counts, Patience patience, Serving 
     /**
      * The limits on concurrent connections, requests and event streams.
      *
-     * @param connections the maximum number of open connections; further ones are closed immediately
+     * @param connections the maximum number of open connections; further ones may only ask for liveness or metrics
      * @param pipelined the maximum number of queued requests on one connection; reading pauses at this limit
      * @param streams the maximum number of open event streams
      * @param lines the maximum number of connections to the engine, one for each admitted client

@@ -24,9 +24,10 @@ final class HttpMetrics {
         return streams;
     }
 
-    /** Counts a connection that was closed immediately because of the connection limit. */
-    void refused() {
+    /** Counts a connection that was closed because of the connection limit, and returns the new count. */
+    long refused() {
         refused.increment();
+        return refused.sum();
     }
 
     /** Counts a response. */

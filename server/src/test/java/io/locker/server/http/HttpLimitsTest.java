@@ -26,7 +26,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -127,26 +129,53 @@ class HttpLimitsTest {
     }
 
     @Test
-    void tooManyConnectionsAreClosedAtOnce() throws Exception {
+    void aNodeAtItsLimitAnswersProbesAndRefusesOtherRequests() throws Exception {
         start();
+        List<String> logged = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger(ConnectionAdmission.class.getName());
+        logger.setFilter(entry -> logged.add(entry.getMessage()));
         List<RawConnection> many = new ArrayList<>();
         try {
             for (int i = 0; i < 20; i++) {
                 many.add(connect());
                 many.get(i).get("/healthz");
                 many.get(i).awaitText("200 OK");
-                many.get(i).get("/v1/locks/a/events");
             }
-            try (RawConnection more = connect()) {
-                more.awaitEnd();
-                assertThat(more.read()).isEmpty();
+            for (String path : List.of("/v1/locks/a", "/readyz", "/livez/../v1/locks")) {
+                assertThat(responseBeyondTheLimit(path)).as(path).isEmpty();
             }
+            Await.until("the node warns", () -> logged.stream().anyMatch(line -> line.contains("limit=20 ")));
+            for (int i = 0; i <= ConnectionAdmission.RESERVE; i++) {
+                many.add(connect());
+            }
+            for (String path : List.of("/livez", "/healthz", "/metrics")) {
+                Await.until(
+                        path + " is answered",
+                        () -> responseBeyondTheLimit(path).startsWith("HTTP/1.1 200"));
+            }
+            Await.until(
+                    "the limit holds", () -> responseBeyondTheLimit("/metrics").contains("_http_connections 20\n"));
+            many.get(many.size() - 1).awaitEnd();
         } finally {
+            logger.setFilter(null);
             for (RawConnection each : many) {
                 each.close();
             }
         }
         serves();
+    }
+
+    /** Sends a request with a second one behind it, which the node must never answer. */
+    private String responseBeyondTheLimit(String path) {
+        try (RawConnection raw = new RawConnection(scene.port(0))) {
+            raw.write("GET " + path
+                    + " HTTP/1.1\r\nHost: test\r\n\r\nGET /v1/locks/behind HTTP/1.1\r\nHost: test\r\n\r\n");
+            raw.awaitEnd();
+            assertThat(raw.read()).doesNotContain("\"behind\"");
+            return raw.read();
+        } catch (IOException closed) {
+            return "";
+        }
     }
 
     @Test
