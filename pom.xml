@@ -65,6 +65,7 @@
     <commons-io.version>2.22.0</commons-io.version>
     <commons-lang.version>3.22.0</commons-lang.version>
     <disruptor.version>3.4.4</disruptor.version>
+    <druid.version>1.2.28</druid.version>
     <embedded.redis.version>1.4.4</embedded.redis.version>
     <errorprone.annotations.version>2.50.0</errorprone.annotations.version>
     <grpc.version>1.83.1</grpc.version>

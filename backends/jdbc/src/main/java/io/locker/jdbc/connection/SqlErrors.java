@@ -79,6 +79,7 @@ public final class SqlErrors implements RequestRunner.Errors {
             case LOGIN_REFUSED ->
                 NotPermittedException.refusedLogin("The database refused the login." + fields(cause), cause);
             case DENIED -> new NotPermittedException("The database refused the login." + fields(cause), cause);
+            case FIREWALL -> SqlFirewall.rejection(fields(cause), cause);
             case NO_DATABASE, UNKNOWN_DATABASE, NO_SCHEMA, UNUSABLE ->
                 BackendUnavailableException.lasting(
                         "The driver cannot open the database; check the URL." + fields(cause), cause);
@@ -102,6 +103,7 @@ public final class SqlErrors implements RequestRunner.Errors {
                         "The user lacks a privilege; grant select, insert, update and delete on Locker's table."
                                 + fields,
                         cause);
+            case FIREWALL -> SqlFirewall.rejection(fields, cause);
             case UNUSABLE, OTHER_CONSTRAINT ->
                 BackendUnavailableException.lasting("Locker cannot use this database." + fields, cause);
             case NO_SCHEMA ->

@@ -7,6 +7,7 @@ import io.locker.api.OutcomeUnknownException;
 import io.locker.jdbc.connection.Connections;
 import io.locker.jdbc.connection.RequestRunner;
 import io.locker.jdbc.connection.RequestRunner.Fault;
+import io.locker.jdbc.connection.SqlFirewall;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
@@ -132,6 +133,9 @@ final class MysqlErrors implements RequestRunner.Errors {
         }
         String fields = " server=" + server + " code=" + code + " detail="
                 + String.valueOf(e.getMessage()).replace('\n', ' ');
+        if (SqlFirewall.hasRejected(e)) {
+            return SqlFirewall.rejection(fields, e);
+        }
         if (changes && !isUndone(e)) {
             return new OutcomeUnknownException(
                     "The MySQL server did not confirm the request, so the change may have been applied or may be"
@@ -188,11 +192,10 @@ final class MysqlErrors implements RequestRunner.Errors {
         return isReadOnly(e) || isDenial(code) || MISSING.contains(code) || SENTENCES.containsKey(code);
     }
 
-    /** Returns whether the server or Druid's wall filter, which reports no state, cannot run a statement at all. */
+    /** Returns whether the server or an SQL firewall cannot run a statement at all. */
     private static boolean isUnsupported(SQLException e) {
         return !isKnown(e)
-                && (REJECTING_STATES.matcher(String.valueOf(e.getSQLState())).matches()
-                        || String.valueOf(e.getMessage()).startsWith("sql injection violation"));
+                && (REJECTING_STATES.matcher(String.valueOf(e.getSQLState())).matches() || SqlFirewall.hasRejected(e));
     }
 
     /** Returns whether a statement would fail again, because it is unsupported, denied or calls a missing function. */

@@ -14,8 +14,10 @@ import javax.sql.DataSource;
 final class PortableDialect implements Dialect {
     static final PortableDialect INSTANCE = new PortableDialect();
 
-    /** The marker of a borrowed connection whose isolation level must be restored. */
-    private static final String READ_UNCOMMITTED = "read uncommitted";
+    /** The marker of a borrowed connection lists the settings that must be restored, in this order. */
+    private static final String READ_UNCOMMITTED = "read uncommitted;";
+
+    private static final String PREPARE_THRESHOLD = "prepareThreshold=";
 
     private static final Set<String> PHYSICAL_CONNECTIONS = Set.of(
             "org.h2.jdbc.JdbcConnection",
@@ -85,19 +87,27 @@ final class PortableDialect implements Dialect {
         }
     }
 
-    /** Any higher level can stay, because each statement is a transaction of its own. */
+    /** Any higher isolation level can stay, because each statement is a transaction of its own. */
     @Override
     public String attach(Connection connection, boolean borrowed) throws SQLException {
-        if (connection.getTransactionIsolation() != Connection.TRANSACTION_READ_UNCOMMITTED) {
-            return UNMARKED;
+        boolean isUncommitted = connection.getTransactionIsolation() == Connection.TRANSACTION_READ_UNCOMMITTED;
+        if (isUncommitted) {
+            connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
         }
-        connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-        return borrowed ? READ_UNCOMMITTED : UNMARKED;
+        int threshold = NamedStatements.turnOffBehindPooler(connection);
+        return borrowed
+                ? (isUncommitted ? READ_UNCOMMITTED : "") + (threshold == 0 ? "" : PREPARE_THRESHOLD + threshold)
+                : UNMARKED;
     }
 
     @Override
     public void detach(Connection connection, String marker) throws SQLException {
-        if (marker.equals(READ_UNCOMMITTED)) {
+        int threshold = marker.indexOf(PREPARE_THRESHOLD);
+        if (threshold >= 0) {
+            NamedStatements.restore(
+                    connection, Integer.parseInt(marker.substring(threshold + PREPARE_THRESHOLD.length())));
+        }
+        if (marker.startsWith(READ_UNCOMMITTED)) {
             connection.setTransactionIsolation(Connection.TRANSACTION_READ_UNCOMMITTED);
         }
     }

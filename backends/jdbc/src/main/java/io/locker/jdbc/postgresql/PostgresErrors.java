@@ -6,6 +6,7 @@ import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.jdbc.connection.RequestRunner;
 import io.locker.jdbc.connection.RequestRunner.Fault;
+import io.locker.jdbc.connection.SqlFirewall;
 import io.locker.jdbc.product.PostgresSafeguards;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -115,6 +116,9 @@ final class PostgresErrors implements RequestRunner.Errors {
 
     @Override
     public LockException notConnected(SQLException e) {
+        if (SqlFirewall.hasRejected(e)) {
+            return SqlFirewall.rejection(fields(e), e);
+        }
         String state = String.valueOf(e.getSQLState());
         String sentence = SENTENCES.get(state);
         if (state.startsWith("28")) {
@@ -154,6 +158,9 @@ final class PostgresErrors implements RequestRunner.Errors {
 
     @Override
     public LockException failed(SQLException e, boolean changes) {
+        if (SqlFirewall.hasRejected(e)) {
+            return SqlFirewall.rejection(fields(e), e);
+        }
         String state = String.valueOf(e.getSQLState());
         String sentence = SENTENCES.getOrDefault(state, ANYTHING_ELSE);
         if (changes && !isUndone(e)) {

@@ -27,10 +27,15 @@ final class SqlServers {
     private SqlServers() {}
 
     static Connection connect(TestServer server) throws SQLException {
-        URI uri = URI.create(server.url());
         return DriverManager.getConnection(
-                "jdbc:" + uri.getScheme().replace("mysql", "mariadb") + "://" + uri.getHost() + ":" + uri.getPort()
-                        + uri.getPath() + "?user=" + uri.getUserInfo().replaceFirst(":", "&password="));
+                jdbcUrl(server, URI.create(server.url()).getPath()));
+    }
+
+    /** Returns the administrator's URL for a database, whose name follows a slash. */
+    static String jdbcUrl(TestServer server, String path) {
+        URI uri = URI.create(server.url());
+        return "jdbc:" + uri.getScheme().replace("mysql", "mariadb") + "://" + uri.getHost() + ":" + uri.getPort()
+                + path + "?user=" + uri.getUserInfo().replaceFirst(":", "&password=");
     }
 
     /** Runs a statement, and returns its first value; an empty text if there is none. */
