@@ -55,6 +55,10 @@ final class DocumentationTest {
                         .matcher(section("locker " + command))
                         .results()
                         .forEach(row -> rows.put(row.group(1), row.group(2) == null ? "" : row.group(2)));
+                if (options.containsKey("--at")) {
+                    assertThat(section("Where the locks live")).contains("`--at ADDRESS`");
+                    rows.put("--at", "ADDRESS");
+                }
                 assertThat(rows).as(command).isEqualTo(options);
             });
         }
