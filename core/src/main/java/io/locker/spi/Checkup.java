@@ -50,6 +50,7 @@ public final class Checkup {
         final Map<Question, List<String>> unexamined = new EnumMap<>(Question.class);
         final Set<Question> claims = EnumSet.noneOf(Question.class);
         boolean setUp = true;
+        boolean replica;
     }
 
     /** The outcome of a check. */
@@ -451,6 +452,33 @@ public final class Checkup {
      */
     public static boolean isNearlyFull(long free, long size) {
         return size > 0 && free < Math.min(size / 10, AMPLE_BYTES);
+    }
+
+    /**
+     * Records the finding that the server copies its data from another one. Its own writes then exclude no client of
+     * the source, and can stop the replication, so an examination must not write to it.
+     *
+     * @param fields fields that show what was observed, such as {@code source=db1:3306}
+     * @param fix the action that an operator can take
+     */
+    public void reportReplica(String fields, String fix) {
+        about(Question.ONE_STORE)
+                .finding(
+                        Check.REPLICATION,
+                        "The server is itself a replica, so its locks do not exclude the clients of its source. "
+                                + Objects.requireNonNull(fields, "fields"),
+                        Guarantee.LINEARIZABLE,
+                        fix);
+        evidence.replica = true;
+    }
+
+    /**
+     * Returns whether the server copies its data from another one.
+     *
+     * @return true if {@link #reportReplica} was called
+     */
+    public boolean isReplica() {
+        return evidence.replica;
     }
 
     /** Records that the first acquire would create persistent resources, such as tables or a topic. */

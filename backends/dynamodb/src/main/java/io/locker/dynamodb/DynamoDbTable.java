@@ -5,7 +5,6 @@ import io.locker.api.NotPermittedException;
 import io.locker.dynamodb.request.DynamoDbRequests;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
-import io.locker.spi.Guarantee;
 import io.locker.spi.Question;
 import io.locker.versioned.StoreRunner.Kind;
 import java.time.Duration;
@@ -15,7 +14,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
-import software.amazon.awssdk.services.dynamodb.model.ProvisionedThroughputDescription;
 import software.amazon.awssdk.services.dynamodb.model.ResourceNotFoundException;
 import software.amazon.awssdk.services.dynamodb.model.StreamViewType;
 import software.amazon.awssdk.services.dynamodb.model.TableDescription;
@@ -26,9 +24,6 @@ import software.amazon.awssdk.services.dynamodb.model.TableDescription;
  * @param description the table's settings
  */
 record DynamoDbTable(TableDescription description) {
-    /** A client that polls for one lock and renews one session needs a few units a second of each kind. */
-    private static final long MIN_CAPACITY = 10;
-
     /** Reads the settings of a table, and refuses one that is missing or unsuitable. */
     static DynamoDbTable describe(DynamoDbClient client, DynamoDbRequests requests, String table, Duration timeout) {
         try {
@@ -124,19 +119,6 @@ record DynamoDbTable(TableDescription description) {
                 Check.REPLICATION,
                 "The table is in one region or is strongly consistent. replicas="
                         + description.replicas().size());
-        ProvisionedThroughputDescription capacity = description.provisionedThroughput();
-        // A table that is billed on demand reports zero units.
-        long units = capacity == null ? 0 : Math.min(capacity.readCapacityUnits(), capacity.writeCapacityUnits());
-        if (units == 0) {
-            checkup.sound(Check.CAPACITY, "The table has on-demand capacity.");
-        } else if (units >= MIN_CAPACITY) {
-            checkup.sound(Check.CAPACITY, "The table has provisioned capacity. units=" + units);
-        } else {
-            checkup.finding(
-                    Check.CAPACITY,
-                    "The table's capacity is so low that a few waiters can get heartbeats throttled. units=" + units,
-                    Guarantee.PROGRESS,
-                    "Switch the table to on-demand capacity, or provision more read and write units.");
-        }
+        DynamoDbCapacity.examine(description, checkup);
     }
 }

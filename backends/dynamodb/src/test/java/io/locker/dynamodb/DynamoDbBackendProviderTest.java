@@ -142,6 +142,30 @@ final class DynamoDbBackendProviderTest extends HealthContract {
         assertThat(new Examination(checkup.results(), true).checks(expected)).contains(Check.CAPACITY);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "-1, -1, version, -1, SOUND",
+        "100, 100, version, 100, SOUND",
+        "5, 100, other, 0, FINDING",
+        "100, 5, other, 0, FINDING",
+        "-1, -1, version, 5, FINDING",
+        "-1, -1, other, 5, SOUND"
+    })
+    void maximumsOnDemandAndIndexesLimitTheCapacity(int reads, int writes, String key, int ofIndex, Status expected) {
+        server.next(table("""
+                "OnDemandThroughput": {"MaxReadRequestUnits": %d, "MaxWriteRequestUnits": %d},
+                "GlobalSecondaryIndexes": [{"IndexName": "by", "KeySchema": [{"AttributeName": "%s", "KeyType": "HASH"}],
+                  "OnDemandThroughput": {"MaxWriteRequestUnits": %d}}],
+                """.formatted(reads, writes, key, ofIndex)));
+        Checkup checkup = new Checkup(Clock.systemUTC());
+
+        try (DynamoDbStore store = DynamoDbStore.open(request(server.address(), SOON))) {
+            store.description().examine(checkup);
+        }
+
+        assertThat(new Examination(checkup.results(), true).checks(expected)).contains(Check.CAPACITY);
+    }
+
     @Test
     void theServersCertificateMustBeTrustedAndMatchItsHost(@TempDir Path folder) {
         TestCertificate certificate = TestCertificate.make(folder, "san=ip:127.0.0.1");

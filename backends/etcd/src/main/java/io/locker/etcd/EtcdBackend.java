@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 /** Locks in etcd. A post or a swap is one transaction, which also wakes sessions and reads the record. */
 final class EtcdBackend implements StoreBackend {
     /** At three bytes for a character, a document leaves room in a request of 1.5 MiB. */
-    private static final int MAX_DOCUMENT = 400_000;
+    static final int MAX_DOCUMENT = 400_000;
 
     private static final Capabilities CAPABILITIES = new Capabilities(
             Set.of(Capability.FENCED, Capability.FIFO, Capability.SHARED, Capability.PUSH, Capability.DURABLE),

@@ -41,6 +41,7 @@ final class EtcdException extends Exception {
     private static final int MAX_DETAIL = 200;
     private static final String LEARNER = "not supported for learner";
     private static final String OPERATION_LIMIT = "too many operations";
+    private static final String SIZE_LIMIT = "request is too large|received message larger than max";
     private static final String NOT_ETCD =
             "The server does not offer the gRPC API or the JSON gateway of etcd 3.4 or later; check the port.";
 
@@ -70,10 +71,7 @@ final class EtcdException extends Exception {
                     "permission denied",
                     Kind.DENIED,
                     "The etcd user must have a role with readwrite permission on the prefix."),
-            new Meaning(
-                    "request is too large|received message larger than max",
-                    Kind.REFUSED,
-                    "The request is larger than etcd allows (--max-request-bytes)."),
+            new Meaning(SIZE_LIMIT, Kind.REFUSED, "The request is larger than etcd allows (--max-request-bytes)."),
             new Meaning(
                     OPERATION_LIMIT,
                     Kind.REFUSED,
@@ -170,6 +168,10 @@ final class EtcdException extends Exception {
 
     boolean isOverOperationLimit() {
         return detail.contains(OPERATION_LIMIT);
+    }
+
+    boolean isOverSizeLimit() {
+        return Pattern.compile(SIZE_LIMIT).matcher(detail).find();
     }
 
     boolean mayHaveWritten() {

@@ -31,6 +31,9 @@ final class EtcdMembers {
     /** The default of --max-txn-ops, on which clients rely. */
     private static final int TXN_OPERATIONS = 128;
 
+    /** The size of the largest document, at three bytes for a character. */
+    private static final int REQUEST_BYTES = 3 * EtcdBackend.MAX_DOCUMENT;
+
     private final EtcdAddress address;
     private final OpenRequest request;
     private final EtcdClient client;
@@ -81,6 +84,7 @@ final class EtcdMembers {
             return e.isFromLearner();
         }
         examineOperationLimit(member, key);
+        examineSizeLimit(member);
         return true;
     }
 
@@ -101,6 +105,31 @@ final class EtcdMembers {
             } else {
                 checkup.notChecked(
                         Check.CAPACITY, "The test of --max-txn-ops failed." + fields + " detail=" + e.getMessage());
+            }
+        }
+    }
+
+    /**
+     * etcd checks the size only of a request that could write, so this one has a deletion in the branch that does not
+     * run. A put there would count towards the quota, and could raise the alarm.
+     */
+    private void examineSizeLimit(HostAddress member) {
+        String key = address.prefix() + "/" + "x".repeat(REQUEST_BYTES);
+        TxnRequest largest = EtcdRequests.txn(List.of(), List.of(), List.of(EtcdRequests.delete(key)));
+        String fields = " server=" + member + " bytes=" + REQUEST_BYTES;
+        try {
+            TxnResponse unused = client.callMember(member, EtcdMethods.TXN, largest);
+        } catch (EtcdException e) {
+            if (e.isOverSizeLimit()) {
+                checkup.finding(
+                        Check.CAPACITY,
+                        "The member's --max-request-bytes is too low for a lock with a long queue." + fields,
+                        Guarantee.PROGRESS,
+                        "Set --max-request-bytes to at least its default, 1572864, on every member.");
+            } else {
+                checkup.notChecked(
+                        Check.CAPACITY,
+                        "The test of --max-request-bytes failed." + fields + " detail=" + e.getMessage());
             }
         }
     }

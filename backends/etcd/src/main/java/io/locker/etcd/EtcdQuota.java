@@ -2,6 +2,7 @@ package io.locker.etcd;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.locker.internal.hosts.ConnectionLimit;
 import io.locker.internal.tls.TlsOptions;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
@@ -34,6 +35,7 @@ final class EtcdQuota {
         long quota = value(metrics, "etcd_server_quota_backend_bytes");
         String server = " server=" + member.getAuthority();
         String fields = server + " size=" + size + " quota=" + quota;
+        examineFiles(metrics, server, checkup);
         if (size == 0 || quota == 0) {
             checkup.notChecked(Check.CAPACITY, "The member does not report its size and quota at /metrics." + server);
         } else if (quota > 0 && size * 100.0 / quota >= FULL_PERCENT) {
@@ -45,6 +47,16 @@ final class EtcdQuota {
         } else {
             checkup.sound(Check.CAPACITY, "The database is not near a quota." + fields);
             examineHistory(metrics, quota > 0 && size >= quota / 2, fields, checkup);
+        }
+    }
+
+    /** etcd limits its connections only by the file descriptors of its process. */
+    private static void examineFiles(String metrics, String server, Checkup checkup) {
+        long limit = value(metrics, "process_max_fds");
+        if (limit > 0) {
+            new ConnectionLimit("process_max_fds" + server, value(metrics, "process_open_fds"), limit).examine(checkup);
+        } else {
+            checkup.notExamined(Question.SPACE, "The member does not report its open files and connections." + server);
         }
     }
 

@@ -64,12 +64,13 @@ final class EtcdExaminerTest extends HealthContract {
     }
 
     @Test
-    void aLowLimitOnOperationsIsFound() {
-        try (TestServer server = TestServers.own(EtcdLaunchConfig.PLAIN.with("--max-txn-ops=127"))) {
+    void lowLimitsOnOperationsAndOnTheSizeOfRequestsAreFound() {
+        try (TestServer server =
+                TestServers.own(EtcdLaunchConfig.PLAIN.with("--max-txn-ops=127", "--max-request-bytes=1000000"))) {
             assertThat(examine(server.url()).findings())
-                    .singleElement()
-                    .asString()
-                    .contains("--max-txn-ops");
+                    .satisfiesExactly(
+                            first -> assertThat(first).contains("--max-txn-ops"),
+                            second -> assertThat(second).contains("--max-request-bytes"));
         }
     }
 

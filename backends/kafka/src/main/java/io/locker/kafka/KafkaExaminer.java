@@ -96,7 +96,10 @@ final class KafkaExaminer {
     }
 
     private static void examineDisks(KafkaClientFactory clients, List<Node> brokers, Checkup checkup) {
-        checkup.notExamined(Question.SPACE, "The controllers' disks and the clients' quotas were not examined.");
+        checkup.notExamined(
+                Question.SPACE,
+                "The controllers' disks, the clients' quotas, and the brokers' limits on connections and on the size of"
+                        + " requests were not examined.");
         try {
             clients.answer(clients.admin()
                             .describeLogDirs(brokers.stream().map(Node::id).toList())

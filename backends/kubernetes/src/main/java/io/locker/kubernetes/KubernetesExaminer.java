@@ -29,7 +29,10 @@ final class KubernetesExaminer {
 
     static void examine(OpenRequest request, Checkup checkup) {
         checkup.claim(Question.SPACE);
-        checkup.notExamined(Question.SPACE, "The space of the cluster's etcd was not examined.");
+        checkup.notExamined(
+                Question.SPACE,
+                "The space of the cluster's etcd, the API server's limits on requests, and admission policies were not"
+                        + " examined.");
         Duration timeout = request.requestTimeout();
         try (LeaseStore store = LeaseStore.of(request)) {
             examineCertificates(store.cluster(), request, checkup);

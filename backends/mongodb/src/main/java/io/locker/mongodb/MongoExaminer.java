@@ -1,6 +1,5 @@
 package io.locker.mongodb;
 
-import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
@@ -13,8 +12,6 @@ import io.locker.versioned.VersionedBackend;
 import java.util.List;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
-import org.bson.BsonInt32;
-import org.bson.Document;
 
 /** Examines MongoDB for {@code locker doctor}. It does not create the collection. */
 final class MongoExaminer {
@@ -34,6 +31,13 @@ final class MongoExaminer {
             } finally {
                 examineCertificates(address, connection, request, checkup);
             }
+            if (hello.getBoolean("secondary", BsonBoolean.FALSE).getValue()) {
+                checkup.finding(
+                        Check.CONNECTION,
+                        "The server is a secondary, which grants no lock.",
+                        Guarantee.PROGRESS,
+                        "Name several members in the address, or add replicaSet.");
+            }
             boolean exists = MongoStore.checkCollection(connection);
             checkup.sound(Check.CONNECTION, "The server accepts the login. collection=" + address.namespace());
             String version =
@@ -52,8 +56,7 @@ final class MongoExaminer {
                 checkup.sound(Check.DURABILITY, "Locker asks the server to journal each write before it responds.");
             }
             if (exists) {
-                examineDisk(connection, hello, checkup);
-                examineCap(connection, checkup);
+                new MongoCapacity(connection, checkup).examine(hello);
                 try (MongoStore store = MongoStore.open(connection, request, true)) {
                     VersionedBackend.examine(store, request, checkup);
                 }
@@ -74,52 +77,6 @@ final class MongoExaminer {
             StoreTls.examine(
                     new OpenRequest(address.uri(), request.requestTimeout(), request.time()), servers, checkup);
         }
-    }
-
-    private static void examineDisk(MongoConnection connection, BsonDocument hello, Checkup checkup) {
-        if (hello.containsKey("msg")) {
-            checkup.leaveOpen(Question.SPACE, "A router adds up the disks of its shards.");
-            return;
-        }
-        try {
-            BsonDocument stats = read(connection, new Document("dbStats", 1));
-            long size = stats.getNumber("fsTotalSize", new BsonInt32(0)).longValue();
-            checkup.disk(
-                    "server=primary",
-                    size - stats.getNumber("fsUsedSize", new BsonInt32(0)).longValue(),
-                    size);
-        } catch (LockException e) {
-            checkup.leaveOpen(Question.SPACE, "The server did not report its disk space. privilege=dbStats");
-        }
-    }
-
-    /** A TTL index is harmless, because Locker's documents contain no date. */
-    private static void examineCap(MongoConnection connection, Checkup checkup) {
-        Document capped =
-                new Document("name", connection.namespace().getCollectionName()).append("options.capped", true);
-        Checkup deletion = checkup.about(Question.DELETION);
-        try {
-            if (read(connection, new Document("listCollections", 1).append("filter", capped))
-                    .getDocument("cursor")
-                    .getArray("firstBatch")
-                    .isEmpty()) {
-                deletion.sound(Check.CAPACITY, "The collection is not capped, so MongoDB discards no document.");
-            } else {
-                deletion.finding(
-                        Check.CAPACITY,
-                        "The collection is capped, so MongoDB discards the oldest locks, even if they are held.",
-                        Guarantee.LINEARIZABLE,
-                        "Stop all clients, and use a collection that is not capped.");
-            }
-        } catch (LockException e) {
-            checkup.leaveOpen(
-                    Question.DELETION,
-                    "The server did not report whether the collection is capped. privilege=listCollections");
-        }
-    }
-
-    private static BsonDocument read(MongoConnection connection, Document command) {
-        return connection.runner().read(attempt -> connection.send(command, attempt));
     }
 
     private static void examineJournal(MongoConnection connection, Checkup checkup) {

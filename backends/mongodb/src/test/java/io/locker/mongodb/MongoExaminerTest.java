@@ -2,7 +2,10 @@ package io.locker.mongodb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.CreateCollectionOptions;
+import com.mongodb.client.model.IndexOptions;
+import io.locker.spi.Check;
 import io.locker.spi.Checkup.Status;
 import io.locker.spi.Question;
 import io.locker.testkit.Await;
@@ -17,6 +20,7 @@ import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +42,26 @@ final class MongoExaminerTest extends HealthContract {
 
             assertThat(examine(plain.address()).findings()).isEmpty();
             assertThat(examine(capped.address()).findings()).anyMatch(finding -> finding.contains("is capped"));
+        }
+    }
+
+    @Test
+    void theIndexesTheValidatorAndTheConnectionsAreExamined() {
+        try (MongoTestStore store = MongoTestStore.shared()) {
+            MongoCollection<Document> collection = store.database().getCollection(store.name());
+            collection.createIndex(new Document("at", 1), new IndexOptions().expireAfter(1L, TimeUnit.HOURS));
+            assertThat(awaitAnswer(store.address(), Question.DELETION, Status.SOUND))
+                    .contains("ttlIndexes=[at_1]");
+            assertThat(examine(store.address()).results())
+                    .anyMatch(result -> result.detail().contains("maxIncomingConnections="));
+
+            Document small = Document.parse("{$expr: {$lt: [{$bsonSize: '$$ROOT'}, 10000]}}");
+            store.database().runCommand(new Document("collMod", store.name()).append("validator", small));
+            collection.createIndex(
+                    new Document("other", 1), new IndexOptions().unique(true).sparse(true));
+
+            assertThat(examine(store.address()).checks(Status.NOT_CHECKED)).contains(Check.CAPACITY);
+            assertThat(examine(store.address()).findings()).anyMatch(finding -> finding.endsWith("indexes=[other_1]"));
         }
     }
 

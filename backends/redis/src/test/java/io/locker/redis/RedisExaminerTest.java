@@ -238,4 +238,21 @@ final class RedisExaminerTest extends HealthContract {
                 "a finding has " + text,
                 () -> examine(address).findings().stream().anyMatch(finding -> finding.contains(text)));
     }
+
+    @Test
+    void connectionsAndTheMachinesMemoryCountTowardsSpace() {
+        try (TestServer server = TestServers.own(SOUND.with("--maxmemory", "100mb"));
+                RedisConsole console = RedisConsole.of(server.port())) {
+            assertThat(awaitAnswer(server.url(), Question.SPACE, Status.SOUND))
+                    .contains("maxclients=", "size of requests");
+
+            console.ask("CONFIG", "SET", "maxmemory", "1000000gb");
+            assertThat(awaitAnswer(server.url(), Question.SPACE, Status.NOT_CHECKED))
+                    .contains("total_system_memory=");
+
+            console.ask("CONFIG", "SET", "maxclients", "5");
+            assertThat(awaitAnswer(server.url(), Question.SPACE, Status.FINDING))
+                    .contains("setting=maxclients");
+        }
+    }
 }

@@ -31,6 +31,8 @@ final class RemoteExaminer {
 
     static void examine(OpenRequest request, Checkup checkup) {
         checkup.claim(Question.RESTART, Question.MEMBER_LOSS, Question.SPACE);
+        checkup.notExamined(
+                Question.SPACE, "The nodes' limits on connections, open files, sessions and claims were not examined.");
         RemoteAddress address = RemoteAddress.of(request.uri());
         List<HostPort> members = List.of();
         List<String> foreign = List.of();

@@ -35,7 +35,10 @@ final class ZooKeeperExaminer {
 
     static void examine(OpenRequest request, Checkup checkup) {
         checkup.claim(Question.MEMBER_LOSS, Question.SPACE);
-        checkup.notExamined(Question.SPACE, "The servers' disks and heaps were not examined.");
+        checkup.notExamined(
+                Question.SPACE,
+                "The servers' disks and heaps, their limits on connections"
+                        + " (maxClientCnxns, maxCnxns), and the size of requests (jute.maxbuffer) were not examined.");
         ZooKeeperAddress address = ZooKeeperAddress.of(request.uri(), PasswordSource.of(request));
         if (address.tls() != null) {
             new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)

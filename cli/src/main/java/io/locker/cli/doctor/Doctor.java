@@ -64,17 +64,13 @@ public final class Doctor {
         int failureCode = ExitCode.OK;
         try {
             Checkup unused = retry(this::examine);
-            if (showsMoreAfterAWrite(mayCreate)) {
-                writeAndExamineAgain(scratchName, mayCreate);
-            }
-            if (checkup.isSetUp() || mayCreate) {
-                tryLockOnAnyHost(scratchName, mayCreate);
-            } else {
+            if (checkup.isReplica()) {
                 fillIn(
-                        List.of(Check.CONNECTION, Check.RIGHTS, Check.ACQUIRE, Check.HAND_OVER),
-                        "Locker has not been used at this address; add --create to set it up and try a lock.");
+                        List.of(Check.RIGHTS, Check.ACQUIRE, Check.HAND_OVER),
+                        "No lock was tried, because a write to a replica can stop its replication.");
+            } else {
+                runTrials(scratchName, mayCreate);
             }
-            tryEachHost(scratchName, mayCreate);
             fillIn(ALWAYS_LISTED, "The backend does not expose this information to clients.");
         } catch (LockException e) {
             failureCode = reportFailure(e);
@@ -82,6 +78,20 @@ public final class Doctor {
         }
         return new DoctorReport(
                 CliLockerFactory.displayAddress(at), CliLockerFactory.address(at), checkup, failureCode);
+    }
+
+    private void runTrials(String scratchName, boolean mayCreate) throws InterruptedException {
+        if (showsMoreAfterAWrite(mayCreate)) {
+            writeAndExamineAgain(scratchName, mayCreate);
+        }
+        if (checkup.isSetUp() || mayCreate) {
+            tryLockOnAnyHost(scratchName, mayCreate);
+        } else {
+            fillIn(
+                    List.of(Check.CONNECTION, Check.RIGHTS, Check.ACQUIRE, Check.HAND_OVER),
+                    "Locker has not been used at this address; add --create to set it up and try a lock.");
+        }
+        tryEachHost(scratchName, mayCreate);
     }
 
     /** Returns the results of the last run. */

@@ -28,6 +28,7 @@ final class LockTrial {
         this.name = name;
         this.checkup = checkup;
         checkup.claim(Question.LOCK_NOW);
+        checkup.notExamined(Question.LOCK_NOW, "The trial had two clients and small requests; no load was tried.");
     }
 
     void measureAcquire(Locker client) throws InterruptedException {

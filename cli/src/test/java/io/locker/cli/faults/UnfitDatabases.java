@@ -80,6 +80,21 @@ final class UnfitDatabases {
                     says("doctor", 69, "FINDING.*ORACLE"),
                     says(RUN, 69, "ORACLE")),
             new Fault(
+                    "writable replica of Redis that hides INFO",
+                    site -> site.ownServer(RedisLaunchConfig.PLAIN.with(
+                                            "--replicaof",
+                                            "127.0.0.1",
+                                            "" + TestServers.freePort(),
+                                            "--replica-read-only",
+                                            "no",
+                                            "--rename-command",
+                                            "INFO",
+                                            ""))
+                                    .url()
+                            + "?allowEviction=true",
+                    says("doctor --create", 1, "FINDING +replication.*itself a replica"),
+                    says("doctor --create", 1, "not checked +acquire +No lock was tried")),
+            new Fault(
                     "Redis without scripts",
                     site -> site.ownServer(RedisLaunchConfig.PLAIN.with(
                                     "--user", "default", "on", "nopass", "~*", "&*", "+@all", "-@scripting"))

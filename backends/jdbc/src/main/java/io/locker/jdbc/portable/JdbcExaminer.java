@@ -43,7 +43,7 @@ final class JdbcExaminer {
             }
             checkup.claim(Question.RESTART);
             table.requireSupportedServer();
-            if (!examineProduct(table, checkup)) {
+            if (!examineProduct(table, checkup) || checkup.isReplica()) {
                 return;
             }
             if (table.exists()) {

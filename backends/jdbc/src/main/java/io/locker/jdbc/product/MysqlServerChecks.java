@@ -40,7 +40,10 @@ public final class MysqlServerChecks {
     public void examine(String prefix, boolean needsRowFormat) {
         checkup.leaveOpen(Question.SPACE, "The server does not report its free disk space.");
         examineDurability();
-        examineReplication(needsRowFormat);
+        new MysqlSources(queries, isMariaDb(), checkup).examine();
+        if (!checkup.isReplica()) {
+            examineReplication(needsRowFormat);
+        }
         examineNeighbours(prefix);
         new MysqlLimits(queries, checkup).examine();
     }

@@ -32,7 +32,10 @@ public final class PostgresSafeguards {
     public static final String WAITS_FOR_STANDBYS =
             "current_setting('synchronous_standby_names') <> '' and not " + READ_ONLY;
 
-    /** A column expression that writes only to the log, so that the commit waits for all earlier writes. */
+    /**
+     * A column expression that writes only to the log, so that the commit waits for all earlier writes. A transaction
+     * id alone would not make it wait, and a row lock needs the right to write. Users filter the message by its prefix.
+     */
     public static final String EMPTY_WRITE = "pg_logical_emit_message(true, 'locker', ''::text)::text";
 
     /** The source file of PostgreSQL in which a commit waits for standbys. */

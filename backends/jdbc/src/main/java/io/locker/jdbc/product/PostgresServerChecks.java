@@ -2,6 +2,7 @@ package io.locker.jdbc.product;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
+import io.locker.internal.hosts.ConnectionLimit;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
@@ -59,6 +60,26 @@ public final class PostgresServerChecks {
                      where relid in (select oid from pg_class where @tables@)) >= 1000
             order by behind desc limit 3""";
 
+    /** The subscriptions of this database, and whether each copies a table of Locker's. */
+    private static final String SUBSCRIPTIONS = """
+            select subname, (exists (select from pg_subscription_rel
+                where srsubid = s.oid and srrelid in (select oid from pg_class where @tables@)))::text
+            from pg_subscription s
+            where subdbid = (select oid from pg_database where datname = current_database()) order by 1""";
+
+    private static final String LOGICAL_READERS = """
+            select slot_name from pg_replication_slots
+            where slot_type = 'logical' and database = current_database()
+                and current_setting('synchronous_standby_names') <> '' order by 1""";
+
+    /** Neon's extension has settings of its own, and commits wait for its storage under this name. */
+    private static final String IS_NEON = """
+            select (concat(current_setting('neon.timeline_id', true), current_setting('neon.tenant_id', true)) <> ''
+                or current_setting('synchronous_standby_names') = 'walproposer')::text""";
+
+    private static final String IF_HOSTED = " If a hosted service does not allow that, look up whether its storage"
+            + " keeps each commit; if it does not, protect the resource with a guard.";
+
     private final ServerQueries queries;
     private final String tables;
     private final Checkup checkup;
@@ -87,24 +108,7 @@ public final class PostgresServerChecks {
 
     /** Locker overrides {@code synchronous_commit=off}, so that setting does not count. */
     public void examineDurability() {
-        boolean flushes = setting("fsync").equals("on");
-        if (!flushes) {
-            checkup.finding(
-                    Check.DURABILITY,
-                    "The server does not sync commits to disk, so a power failure can undo grants and repeat tokens."
-                            + " fsync=off",
-                    Guarantee.DURABLE,
-                    "Set fsync = on in the server's configuration.");
-        }
-        boolean repairsPages = setting("full_page_writes").equals("on");
-        if (!repairsPages) {
-            checkup.finding(
-                    Check.DURABILITY,
-                    "The server cannot repair a half-written page, so a power failure can corrupt the locks."
-                            + " full_page_writes=off",
-                    Guarantee.DURABLE,
-                    "Set full_page_writes = on, unless the storage writes each page atomically, as ZFS does.");
-        }
+        boolean isSyncing = syncsPages();
         List<String> unlogged = queries.column("select relname from pg_class where " + tables
                 + " and relpersistence = 'u' and relkind in ('r', 'S') order by 1");
         if (!unlogged.isEmpty()) {
@@ -113,15 +117,91 @@ public final class PostgresServerChecks {
                     "A crash or a failover empties unlogged tables. unlogged=" + unlogged,
                     Guarantee.DURABLE,
                     "Run ALTER TABLE ... SET LOGGED for each table.");
-        } else if (flushes && repairsPages) {
+        } else if (isSyncing) {
             checkup.sound(Check.DURABILITY, "fsync and full_page_writes are on, and no table of Locker is unlogged.");
             checkup.notExamined(Question.RESTART, "The disk was not examined.");
         }
     }
 
+    private boolean isNeon() {
+        return queries.column(IS_NEON).equals(List.of("true"));
+    }
+
+    /** Reports and returns whether the server's own settings keep its data through a power failure. */
+    private boolean syncsPages() {
+        if (isNeon()) {
+            checkup.notChecked(
+                    Check.DURABILITY,
+                    "Neon keeps commits in its storage service, which a client cannot examine; fsync does not matter"
+                            + " there, and needs no change. fsync=" + setting("fsync"));
+            return false;
+        }
+        boolean flushes = setting("fsync").equals("on");
+        if (!flushes) {
+            checkup.finding(
+                    Check.DURABILITY,
+                    "The server does not sync commits to disk, so a power failure can undo grants and repeat tokens."
+                            + " fsync=off",
+                    Guarantee.DURABLE,
+                    "Set fsync = on in the server's configuration." + IF_HOSTED);
+        }
+        boolean repairsPages = setting("full_page_writes").equals("on");
+        if (!repairsPages) {
+            checkup.finding(
+                    Check.DURABILITY,
+                    "The server cannot repair a half-written page, so a power failure can corrupt the locks."
+                            + " full_page_writes=off",
+                    Guarantee.DURABLE,
+                    "Set full_page_writes = on, unless the storage writes each page atomically, as ZFS does."
+                            + IF_HOSTED);
+        }
+        return flushes && repairsPages;
+    }
+
     public void examineReplication() {
-        new PostgresStandbys(setting("synchronous_standby_names"), setting("synchronous_commit"), checkup)
-                .examine(queries);
+        if (isNeon()) {
+            checkup.notChecked(
+                    Check.REPLICATION, "Neon replicates in its storage service, which a client cannot examine.");
+        } else {
+            new PostgresStandbys(setting("synchronous_standby_names"), setting("synchronous_commit"), checkup)
+                    .examine(queries);
+        }
+        try {
+            examineSubscriptions();
+            examineLogicalReaders();
+        } catch (NotPermittedException | BackendUnavailableException e) {
+            checkup.notChecked(
+                    Check.REPLICATION, "The server did not report its logical replication. detail=" + e.getMessage());
+        }
+    }
+
+    /** A subscriber accepts writes, unlike a standby. A primary may also subscribe to a few tables of another. */
+    private void examineSubscriptions() {
+        for (List<String> row : queries.rows(SUBSCRIPTIONS.replace("@tables@", tables))) {
+            String field = "subscription=" + row.get(0);
+            if (Boolean.parseBoolean(row.get(1))) {
+                checkup.reportReplica(
+                        field,
+                        "Name the publisher in the address. If this server has replaced it, drop the subscription.");
+            } else {
+                checkup.about(Question.ONE_STORE)
+                        .notChecked(
+                                Check.REPLICATION,
+                                "The database copies other tables from a publisher; make sure that no client keeps"
+                                        + " these locks there. " + field);
+            }
+        }
+    }
+
+    /** See {@link PostgresSafeguards#EMPTY_WRITE}. */
+    private void examineLogicalReaders() {
+        List<String> slots = queries.column(LOGICAL_READERS);
+        if (!slots.isEmpty()) {
+            checkup.notChecked(
+                    Check.REPLICATION,
+                    "Readers of logical changes can get empty messages with the prefix locker; exclude them, in"
+                            + " Debezium with message.prefix.exclude.list=locker. slots=" + slots);
+        }
     }
 
     public void examineConnections() {

@@ -89,4 +89,29 @@ final class MariaDbExaminerTest extends HealthContract {
             assertFinds(address, "REPLICATION LINEARIZABLE .*replicas=1");
         }
     }
+
+    @Test
+    void aWritableReplicaIsFoundWithOrWithoutAPrivilege() {
+        try (TestServer server = TestServers.own(new MariaDbLaunchConfig("--innodb-flush-log-at-trx-commit=1"))) {
+            MysqlTestSchema schema = MysqlTestSchema.empty(server);
+            schema.run("create user app", "grant all on " + schema.database() + ".* to app");
+            String asApp = schema.address("app");
+            assertThat(examine(asApp).results()).allMatch(result -> result.status() == Status.SOUND);
+
+            // A replica stays one while its source is down.
+            int source = TestServers.freePort();
+            schema.run(
+                    "change master 'named' to master_host='127.0.0.1', master_port=" + source, "start slave 'named'");
+            assertFinds(asApp, "REPLICATION LINEARIZABLE .*itself a replica.* Slaves_running=1");
+            assertFinds(asApp + "?store=portable", ".*itself a replica.*");
+
+            schema.run("stop all slaves", "set global gtid_slave_pos = '0-7-1'");
+            assertFinds(schema.address(), ".*itself a replica.* sources=.127.0.0.1:" + source + ".");
+            assertThat(examine(asApp).findings()).isEmpty();
+            assertThat(examine(asApp).checks(Status.NOT_CHECKED)).containsExactly(Check.REPLICATION);
+
+            schema.run("reset slave 'named' all");
+            assertThat(examine(schema.address()).results()).allMatch(result -> result.status() == Status.SOUND);
+        }
+    }
 }

@@ -332,4 +332,43 @@ final class PostgresExaminerTest extends HealthContract {
                         "--dbname=" + primary.url() + "?application_name=" + name)
                 .start();
     }
+
+    @Test
+    void aHostedServerWithoutFsyncGetsAdviceThatItsUserCanFollow() {
+        try (PostgresTestSchema schema = PostgresTestSchema.shared()) {
+            schema.run("create role SCHEMA login");
+            String address = schema.address("listen=false").replaceFirst("//[^/]*@", "//" + schema.schema() + "@");
+            assertThat(examine(address).results())
+                    .anyMatch(result -> result.detail().endsWith("fsync=off")
+                            && result.fix().contains("hosted service"));
+
+            schema.run("alter role SCHEMA set neon.timeline_id = 'a1'");
+
+            assertThat(examine(address).checks(Status.FINDING)).doesNotContain(Check.DURABILITY, Check.REPLICATION);
+            assertThat(examine(address).checks(Status.NOT_CHECKED)).contains(Check.DURABILITY, Check.REPLICATION);
+            schema.run("drop role SCHEMA");
+        }
+    }
+
+    @Test
+    void aSubscriberToLockersTablesIsAReplica() {
+        try (TestServer server = TestServers.own(PostgresLaunchConfig.PLAIN.with("wal_level=logical"))) {
+            PostgresTestSchema publisher = PostgresTestSchema.on(server);
+            publisher.run("create database copy");
+            PostgresTestSchema copy = PostgresTestSchema.at(server.url().replaceFirst("/postgres$", "/copy"));
+            String portable = copy.address("store=portable");
+            PostgresTestSchema.open(portable, Await.SOON).close();
+            publisher.run("create table " + copy.schema() + "_item (item_key bytea)", "create publication tables");
+            copy.run("create subscription follower connection '" + server.url()
+                    + "' publication tables with (create_slot = false, copy_data = false)");
+            assertThat(examine(portable).findings()).noneMatch(finding -> finding.startsWith("REPLICATION"));
+            assertThat(examine(portable).checks(Status.NOT_CHECKED)).contains(Check.REPLICATION);
+
+            publisher.run("alter publication tables add table " + copy.schema() + "_item");
+            copy.run("alter subscription follower refresh publication with (copy_data = false)");
+
+            assertThat(examine(portable).findings())
+                    .anyMatch(finding -> finding.matches(".*itself a replica.* subscription=follower"));
+        }
+    }
 }

@@ -14,6 +14,7 @@ import io.locker.spi.StoreBackend;
 import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
 import io.locker.testkit.Await;
+import io.locker.testkit.Examination;
 import io.locker.testkit.TestProcess;
 import io.locker.testsupport.server.PostgresLaunchConfig;
 import io.locker.testsupport.server.TestServer;
@@ -31,8 +32,8 @@ final class PortablePostgresSafeguardsTest {
     private static final String PORTABLE = "?store=portable";
 
     @AutoClose
-    private final TestServer primary =
-            TestServers.own(PostgresLaunchConfig.PLAIN.with("synchronous_commit=off", "client_min_messages=error"));
+    private final TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN.with(
+            "synchronous_commit=off", "client_min_messages=error", "wal_level=logical"));
 
     private final String address = primary.url() + PORTABLE;
 
@@ -98,6 +99,7 @@ final class PortablePostgresSafeguardsTest {
                     () -> run(primary, "select sync_state from pg_stat_replication")
                             .equals("sync"));
             run(primary, "checkpoint"); // The checkpointer publishes the setting.
+            run(primary, "select pg_create_logical_replication_slot('reader', 'test_decoding')");
             long revision = swap(store, 0, "held").record().revision();
             standby.freeze();
             assertThat(store.read(NAME).document()).isEqualTo("held");
@@ -109,6 +111,15 @@ final class PortablePostgresSafeguardsTest {
 
             standby.thaw();
             assertThat(other.read(NAME).document()).isEqualTo("next");
+
+            // Users filter these messages by the prefix that the manual and the doctor name.
+            assertThat(run(
+                            primary,
+                            "select string_agg(distinct data, ';') from pg_logical_slot_peek_changes('reader', null, null)"
+                                    + " where data like 'message:%'"))
+                    .isEqualTo("message: transactional: 1 prefix: locker, sz: 0 content:");
+            assertThat(Examination.of(provider(address), address).results())
+                    .anyMatch(result -> result.detail().endsWith("message.prefix.exclude.list=locker. slots=[reader]"));
         }
     }
 

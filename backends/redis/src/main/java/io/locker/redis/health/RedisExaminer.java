@@ -41,7 +41,6 @@ import java.util.UUID;
 
 /** Examines the primary for {@code locker doctor}. It writes no key. */
 public final class RedisExaminer {
-    private static final int FULL_PERCENT = 90;
     private static final String DURABLE_SETTINGS =
             "Set appendonly yes, appendfsync always and no-appendfsync-on-rewrite no, or protect the resource with a"
                     + " guard.";
@@ -74,7 +73,7 @@ public final class RedisExaminer {
             FoundPrimary primary = finder.find(request.time().nanos() + timeout.toNanos());
             RedisExaminer examiner = new RedisExaminer(request, settings, primary, checkup);
             examiner.examine(finder);
-            if (!checkup.isSetUp()) {
+            if (!checkup.isSetUp() && !checkup.isReplica()) {
                 examiner.rehearse(address);
             }
             primaries(address, request, primary.server()).examine(checkup);
@@ -152,6 +151,7 @@ public final class RedisExaminer {
         checkup.sound(
                 Check.CONNECTION,
                 "The primary accepts the login. server=" + primary.server().node());
+        examineRole();
         if (fact("redis_version").isEmpty()) {
             List.of(Check.VERSION, Check.DURABILITY, Check.REPLICATION, Check.CAPACITY)
                     .forEach(check -> checkup.notChecked(check, "Redis does not allow this user to run INFO."));
@@ -160,7 +160,8 @@ public final class RedisExaminer {
             checkup.version(isValkey ? "Valkey" : "Redis", fact(isValkey ? "valkey_version" : "redis_version"), "");
             examineDurability();
             examineReplication();
-            examineMemory();
+            RedisCapacity capacity = new RedisCapacity(primary.server(), checkup);
+            capacity.examine(fact("maxclients").isEmpty() ? setting("maxclients") : fact("maxclients"));
         }
         examineClock();
         try (RedisSubscription subscription = new RedisSubscription(finder.findForSubscription(deadline()))) {
@@ -171,6 +172,26 @@ public final class RedisExaminer {
                 .isPresent()) {
             checkup.reportNotSetUp();
         }
+    }
+
+    /** Without INFO, a client takes a writable replica for the primary. Every user may send HELLO. */
+    private void examineRole() {
+        String role = fact("role").isEmpty() ? roleInGreeting() : fact("role");
+        if (role.contains("replica") || role.equals("slave")) {
+            checkup.reportReplica("role=" + role, "Name the primary in the address, and set replica-read-only yes.");
+        }
+    }
+
+    private String roleInGreeting() {
+        RedisReply greeting = askIfAllowed(new RedisRequest("HELLO", "2"))
+                .filter(RedisReply::isList)
+                .orElse(null);
+        for (int i = 0; greeting != null && i + 1 < greeting.list().size(); i += 2) {
+            if (greeting.at(i).text().equals("role")) {
+                return greeting.at(i + 1).text();
+            }
+        }
+        return "";
     }
 
     private void examineMembers(RedisAddress address, RedisPrimaryFinder finder) {
@@ -255,46 +276,6 @@ public final class RedisExaminer {
                     replicas == 0
                             ? "No replica is connected."
                             : "Each connected replica is online, and a grant waits for all." + fields);
-        }
-    }
-
-    private void examineMemory() {
-        String policy = fact("maxmemory_policy");
-        long limit = number("maxmemory");
-        String fields = " maxmemory-policy=" + policy + " maxmemory=" + fact("maxmemory");
-        Checkup deletion = checkup.about(Question.DELETION);
-        if (policy.isEmpty()) {
-            deletion.notChecked(Check.CAPACITY, "Redis does not report its eviction policy.");
-        } else if (!policy.equals("noeviction")) {
-            deletion.finding(
-                    Check.CAPACITY,
-                    "Redis evicts keys at its memory limit, and an evicted lock can get a second holder." + fields,
-                    Guarantee.LINEARIZABLE,
-                    "Set maxmemory-policy noeviction. If a hosted service does not allow that, add allowEviction=true"
-                            + " to the address, and protect the resource with a guard.");
-        } else {
-            deletion.sound(Check.CAPACITY, "The primary is set not to evict keys." + fields);
-            checkup.notExamined(
-                    Question.DELETION, "The replicas' settings, and who may run DEL or FLUSHALL, were not examined.");
-            examineLimit(limit, fields);
-        }
-    }
-
-    private void examineLimit(long limit, String fields) {
-        if (limit <= 0 || number("used_memory") < 0) {
-            checkup.leaveOpen(Question.SPACE, "Redis reports no memory limit, and does not show its free disk space.");
-        } else if (number("used_memory") * 100 >= limit * FULL_PERCENT) {
-            checkup.finding(
-                    Check.CAPACITY,
-                    "Redis is near its memory limit, at which it refuses new locks." + fields + " used_memory="
-                            + fact("used_memory"),
-                    Guarantee.PROGRESS,
-                    "Raise maxmemory, or delete other data.");
-        } else {
-            checkup.sound(
-                    Check.CAPACITY,
-                    "The primary has room below its memory limit." + fields + " used_memory=" + fact("used_memory"));
-            checkup.notExamined(Question.SPACE, "The disk and the machine's free memory were not examined.");
         }
     }
 

@@ -1,4 +1,4 @@
-package io.locker.jdbc.product;
+package io.locker.internal.hosts;
 
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
@@ -11,14 +11,18 @@ import io.locker.spi.Guarantee;
  * @param used the connections that count towards it, including the one that asked
  * @param limit the number beyond which the server refuses logins
  */
-record ConnectionLimit(String setting, long used, long limit) {
+public record ConnectionLimit(String setting, long used, long limit) {
     private static final int FULL_PERCENT = 90;
 
     /** About what one busy client opens. */
     private static final int PER_CLIENT = 5;
 
-    /** Records a finding if the limit is nearly reached, or has no room for a busy client. */
-    void examine(Checkup checkup) {
+    /**
+     * Records a finding if the limit is nearly reached, or has no room for a busy client.
+     *
+     * @param checkup the checkup that receives the result
+     */
+    public void examine(Checkup checkup) {
         long others = used - 1;
         if (used * 100 >= limit * FULL_PERCENT || limit - others < PER_CLIENT) {
             checkup.finding(
@@ -28,5 +32,14 @@ record ConnectionLimit(String setting, long used, long limit) {
                     Guarantee.PROGRESS,
                     "Raise the limit, or close other connections. Allow about " + PER_CLIENT + " for each client.");
         }
+    }
+
+    /**
+     * Describes the limit for a sound result.
+     *
+     * @return fields that begin with a space
+     */
+    public String fields() {
+        return " connections=" + used + " " + setting + "=" + limit;
     }
 }
