@@ -50,6 +50,7 @@ class RestoreTimeoutTest {
     }
 
     @Test
+    @SuppressWarnings("try") // the holds only have to exist
     void aHolderIsNamedOnlyIfItsTokenIsHighEnough() throws InterruptedException {
         for (int i = 0; i < 20; i++) {
             waiter.lock("job").acquire().close();

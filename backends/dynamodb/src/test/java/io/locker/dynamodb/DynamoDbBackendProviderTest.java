@@ -154,7 +154,8 @@ final class DynamoDbBackendProviderTest extends HealthContract {
     void maximumsOnDemandAndIndexesLimitTheCapacity(int reads, int writes, String key, int ofIndex, Status expected) {
         server.next(table("""
                 "OnDemandThroughput": {"MaxReadRequestUnits": %d, "MaxWriteRequestUnits": %d},
-                "GlobalSecondaryIndexes": [{"IndexName": "by", "KeySchema": [{"AttributeName": "%s", "KeyType": "HASH"}],
+                "GlobalSecondaryIndexes": [{"IndexName": "by",
+                  "KeySchema": [{"AttributeName": "%s", "KeyType": "HASH"}],
                   "OnDemandThroughput": {"MaxWriteRequestUnits": %d}}],
                 """.formatted(reads, writes, key, ofIndex)));
         Checkup checkup = new Checkup(Clock.systemUTC());

@@ -3,6 +3,7 @@ package io.locker.houserules;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Objects;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.Candidate;
@@ -46,7 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
-@SuppressWarnings("NullAway.Init") // start() sets the fields
+@SuppressWarnings({"NullAway.Init", "try"}) // start() sets the fields, and a member only has to exist
 final class AccessRightsTest {
     private static final Path MANUAL = Path.of("../../docs/operate/security-of-the-server.md");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (`.*`) \\| `([a-z]+)` \\|(.*)\\|$");
@@ -103,7 +104,7 @@ final class AccessRightsTest {
                     : names.stream().map(each -> verb + " " + each.replace("NAME", lock()));
             return Stream.concat(
                     needed.map(rule -> "allow " + user(true) + " " + rule),
-                    Stream.concat(ALL_BUT.get(verb).stream(), Stream.of("inspect " + LAST))
+                    Stream.concat(Objects.requireNonNull(ALL_BUT.get(verb)).stream(), Stream.of("inspect " + LAST))
                             .map(rule -> "allow " + user(false) + " " + rule));
         }
 
@@ -225,7 +226,7 @@ final class AccessRightsTest {
     }
 
     private boolean commandWorks(Use use, boolean isAllowed) {
-        List<String> command = COMMANDS.get(use.what());
+        List<String> command = Objects.requireNonNull(COMMANDS.get(use.what()), use.what());
         String line = command.get(0)
                 .replace("NAME", use.name())
                 .replace("AT", "--at " + address(use.user(isAllowed)))

@@ -115,7 +115,8 @@ final class PortablePostgresSafeguardsTest {
             // Users filter these messages by the prefix that the manual and the doctor name.
             assertThat(run(
                             primary,
-                            "select string_agg(distinct data, ';') from pg_logical_slot_peek_changes('reader', null, null)"
+                            "select string_agg(distinct data, ';')"
+                                    + " from pg_logical_slot_peek_changes('reader', null, null)"
                                     + " where data like 'message:%'"))
                     .isEqualTo("message: transactional: 1 prefix: locker, sz: 0 content:");
             assertThat(Examination.of(provider(address), address).results())
