@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Only the time that Locker has needed to load its own code decides how often a first call is repeated. */
@@ -109,12 +110,12 @@ final class StartupTest {
         the user's limit,                    4000,       10,      5,         5000,       3
         a limit of zero,                     4000,       0,       5,         5000,       1
         """)
-    void theLoadingTimeDecides(String name, long loading, long limit, long timeout, long each, int expected) {
-        OpenRequest request = request("a:", ofSeconds(timeout), new Jvm(ofMillis(loading), ofSeconds(limit)));
+    void theLoadingTimeDecides(ArgumentsAccessor row) {
+        Jvm jvm = new Jvm(ofMillis(row.getLong(1)), ofSeconds(row.getLong(2)));
+        OpenRequest request = request("a:", ofSeconds(row.getLong(3)), jvm);
 
-        assertThat(attempts(request, attempt -> ofMillis(each), outage))
-                .as(name)
-                .isEqualTo(expected);
+        assertThat(attempts(request, attempt -> ofMillis(row.getLong(4)), outage))
+                .isEqualTo(row.getInteger(5));
     }
 
     @Test
