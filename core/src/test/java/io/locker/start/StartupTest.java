@@ -111,11 +111,15 @@ final class StartupTest {
         a limit of zero,                     4000,       0,       5,         5000,       1
         """)
     void theLoadingTimeDecides(ArgumentsAccessor row) {
-        Jvm jvm = new Jvm(ofMillis(row.getLong(1)), ofSeconds(row.getLong(2)));
-        OpenRequest request = request("a:", ofSeconds(row.getLong(3)), jvm);
+        Jvm jvm = new Jvm(ofMillis(number(row, 1)), ofSeconds(number(row, 2)));
+        OpenRequest request = request("a:", ofSeconds(number(row, 3)), jvm);
 
-        assertThat(attempts(request, attempt -> ofMillis(row.getLong(4)), outage))
+        assertThat(attempts(request, attempt -> ofMillis(number(row, 4)), outage))
                 .isEqualTo(row.getInteger(5));
+    }
+
+    private static long number(ArgumentsAccessor row, int column) {
+        return Long.parseLong(String.valueOf(row.get(column)));
     }
 
     @Test

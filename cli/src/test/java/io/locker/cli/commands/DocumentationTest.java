@@ -3,6 +3,7 @@ package io.locker.cli.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.cli.support.ExitCode;
+import io.locker.internal.failure.SlowStart;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -85,6 +86,7 @@ final class DocumentationTest {
         void areAllDocumented() throws IOException {
             Set<String> told = new HashSet<>(variables(text));
             Set<String> used = new HashSet<>(variables(read(ROOT.resolve("locker"))));
+            used.add(SlowStart.VARIABLE); // the core reads it
             try (Stream<Path> sources = Files.walk(ROOT.resolve("cli/src/main/java"))) {
                 sources.filter(Files::isRegularFile).forEach(source -> used.addAll(variables(read(source))));
             }

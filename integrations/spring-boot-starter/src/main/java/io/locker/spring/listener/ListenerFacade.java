@@ -47,10 +47,9 @@ record ListenerFacade(Method original, Method method, Object bean) {
 
     static ListenerFacade of(Object target, Method original) {
         if (KotlinDetector.isSuspendingFunction(original)) {
-            throw new IllegalStateException(
-                    "@Locked cannot be applied to this method. method="
-                            + ClassUtils.getQualifiedMethodName(original)
-                            + " why=A suspending listener needs @Header(required = false) on its hold or token.");
+            throw new IllegalStateException("@Locked cannot be applied to this method. method="
+                    + ClassUtils.getQualifiedMethodName(original)
+                    + " why=A suspending listener needs @Header(required = false) on its hold or token.");
         }
         List<MethodParameter> shown = Stream.of(new AnnotatedMethod(original).getMethodParameters())
                 .filter(parameter -> !isHidden(parameter))
