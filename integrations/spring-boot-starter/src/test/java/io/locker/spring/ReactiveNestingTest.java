@@ -158,6 +158,6 @@ class ReactiveNestingTest {
             Await.until("the work has begun", () -> work.currentSubscriberCount() > 0);
             subscription.dispose();
         }
-        assertThat(warnings.all()).singleElement().asString().contains("was cancelled", "@Transactional");
+        assertThat(warnings.all()).singleElement().asString().contains("was cancelled", "in a transaction");
     }
 }

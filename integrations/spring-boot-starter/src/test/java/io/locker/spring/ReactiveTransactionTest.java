@@ -17,11 +17,14 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.reactive.TransactionSynchronization;
+import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
@@ -259,6 +262,71 @@ class ReactiveTransactionTest {
         Await.until("the inner transaction has ended", () -> rest.currentSubscriberCount() > 0);
         subscription.dispose();
         assertHeldUntil(rollback);
+    }
+
+    /** Spring reports no completion here. */
+    @ParameterizedTest
+    @EnumSource
+    @Tag("ci")
+    void aFailureAfterTheCommitStillReleases(Owner owner) {
+        TransactionSynchronization failing = new TransactionSynchronization() {
+            @Override
+            public Mono<Void> afterCommit() {
+                return Mono.error(new ArithmeticException());
+            }
+        };
+        Mono<String> work = TransactionSynchronizationManager.forCurrentTransaction()
+                .doOnNext(current -> current.registerSynchronization(failing))
+                .thenReturn("done");
+        assertThatThrownBy(call(owner, work)::block).isInstanceOf(RuntimeException.class);
+        Await.until("the release", () -> !locks.isLocked("a"));
+    }
+
+    /** Spring rolls the outer transaction back while that is suspended, and reports no completion of it. */
+    @ParameterizedTest
+    @CsvSource({"begin, false", "commit, false", "rollback, false", "begin, true", "commit, true", "rollback, true"})
+    @Tag("ci")
+    void aCancellationInASeparateTransactionStillReleases(String step, boolean ofCaller) {
+        CompletableFuture<CompletableFuture<Void>> delay = new CompletableFuture<>();
+        Sinks.One<String> pending = Sinks.one();
+        Mono<String> inner = Mono.defer(() -> {
+            delay.complete(manager.delay(step));
+            manager.steps().clear();
+            Mono<String> statement = Mono.fromFuture(CompletableFuture.completedFuture("done"));
+            return service.separate(step.equals("rollback") ? statement.then(pending.asMono()) : statement);
+        });
+        Disposable subscription = (ofCaller
+                        ? service.required(stock.locked("a", Mono.just("done")).then(inner))
+                        : stock.mono(() -> inner))
+                .subscribe(done -> {}, failure -> {});
+        Await.until(
+                "the inner transaction",
+                () -> delay.isDone()
+                        && (step.equals("rollback")
+                                ? pending.currentSubscriberCount() > 0
+                                : manager.steps().contains(step)));
+        subscription.dispose();
+        if (!step.equals("begin")) {
+            Await.always(ofMillis(1500), "the lock is held", () -> locks.isLocked("a"));
+        }
+        delay.join().complete(null);
+        Await.until("the release", () -> !locks.isLocked("a"));
+    }
+
+    @Test
+    void aCancellationAfterATransactionHasEndedIsReported() {
+        BeanWarnings warnings = new BeanWarnings(Stock.class);
+        try {
+            Sinks.One<String> write = Sinks.one();
+            Disposable subscription = stock.locked(
+                            "a", service.required(Mono.just("read")).then(write.asMono()))
+                    .subscribe();
+            Await.until("the write has begun", () -> write.currentSubscriberCount() > 0);
+            subscription.dispose();
+            assertThat(warnings.all()).anyMatch(warning -> warning.contains("cancelled outside of a transaction"));
+        } finally {
+            warnings.close();
+        }
     }
 
     @Test

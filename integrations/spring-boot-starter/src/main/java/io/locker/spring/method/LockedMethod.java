@@ -59,8 +59,6 @@ public final class LockedMethod {
     private final LazyResults lazyResults;
     private final @Nullable String jobName;
 
-    private volatile boolean hadTransaction;
-
     /** Throws an {@link IllegalStateException} that names the method if the annotation cannot work there. */
     public LockedMethod(
             Method method,
@@ -254,15 +252,6 @@ public final class LockedMethod {
 
     public boolean isTransactional() {
         return transactional;
-    }
-
-    /** Returns whether the method declares a transaction, or any of its calls has had one. */
-    public boolean hasHadTransaction() {
-        return transactional || hadTransaction;
-    }
-
-    public void noteTransaction() {
-        hadTransaction = true;
     }
 
     public EntityRules entityRules() {

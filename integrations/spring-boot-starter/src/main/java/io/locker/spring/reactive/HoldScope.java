@@ -39,8 +39,6 @@ final class HoldScope {
     private final CompletableFuture<Boolean> idle = new CompletableFuture<>();
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
 
-    private volatile boolean hadTransaction;
-
     /** Gives back what a scope has taken, without blocking. */
     interface Release {
         CompletableFuture<?> start();
@@ -74,15 +72,6 @@ final class HoldScope {
 
     boolean hasEnded() {
         return users.get() == 0;
-    }
-
-    /** Returns whether a transaction has used the scope. */
-    boolean hasHadTransaction() {
-        return hadTransaction;
-    }
-
-    void noteTransaction() {
-        hadTransaction = true;
     }
 
     @Nullable

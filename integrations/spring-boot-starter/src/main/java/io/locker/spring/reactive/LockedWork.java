@@ -3,6 +3,7 @@ package io.locker.spring.reactive;
 import io.locker.api.Hold;
 import io.locker.internal.holding.LossCheck;
 import io.locker.spring.method.LockedMethod;
+import io.locker.spring.transaction.CallersTransaction;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,7 @@ final class LockedWork {
     private final Executor stages;
     private final AtomicBoolean left = new AtomicBoolean();
     private volatile boolean begun;
+    private volatile boolean isResponse;
     private volatile boolean handedOver;
 
     /** Takes over one use of the scope. */
@@ -44,16 +46,14 @@ final class LockedWork {
     }
 
     /** A transaction rolls back what a cancelled call has sent. Without one, nothing says when a request has ended. */
-    private void warnIfUnprotected() {
-        if (begun && !left.get() && !scope.hasHadTransaction() && !method.hasHadTransaction()) {
-            method.warnings()
-                    .warn(
-                            "A @Locked method was cancelled outside of a transaction. A write that it had already"
-                                    + " sent can take effect after the release. If the method writes, add"
-                                    + " @Transactional, or check the fencing token where it writes.",
-                            "",
-                            ReactiveThreads::log);
-        }
+    private void warnOfCancellation() {
+        method.warnings()
+                .warn(
+                        "A @Locked method was cancelled outside of a transaction. If it had sent a write, that can take"
+                                + " effect after the release. Make each write in a transaction, or check the fencing"
+                                + " token with it.",
+                        "",
+                        ReactiveThreads::log);
     }
 
     /** Leaves the scope at the end of the work, and reports that end after the release, or else the loss. */
@@ -64,8 +64,19 @@ final class LockedWork {
     }
 
     private void leaveIfCancelled() {
-        warnIfUnprotected();
+        if (begun && !left.get()) {
+            boolean rollsBack = CallersTransaction.isSupported() && ReactiveTransactions.cancelled(scope);
+            if (!rollsBack && (isResponse || !method.isTransactional() || method.suspendsTransaction())) {
+                warnOfCancellation();
+            }
+        }
         leave();
+    }
+
+    /** Runs the body of a response, which the method's own transaction does not cover. */
+    Flux<Object> write(Flux<Object> body) {
+        isResponse = true;
+        return endingWith(watch(body));
     }
 
     /** Notes that other work continues under the holds, so that the end of this one waits for no release. */
@@ -78,9 +89,6 @@ final class LockedWork {
     }
 
     void leave() {
-        if (scope.hasHadTransaction()) {
-            method.noteTransaction();
-        }
         if (!left.getAndSet(true)) {
             scope.leaveAtOnce();
         }
@@ -93,6 +101,9 @@ final class LockedWork {
     private Mono<Object> finish(@Nullable Throwable failure) {
         LossCheck check = LossCheck.atEndOfWork(scope.plainHolds());
         RunningTasks.leaveOnThisThread(scope);
+        if (CallersTransaction.isSupported() && check.failureOf(null, failure).isPresent()) {
+            ReactiveTransactions.cancelled(scope); // a loss or a timeout cancels the work
+        }
         leave();
         long grace = handedOver || failure instanceof TimeoutException ? 0 : GRACE_MILLIS;
         CompletableFuture<Boolean> ended = ReactiveThreads.offEventLoop(

@@ -1,8 +1,5 @@
 package io.locker.spring.reactive;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.locker.api.Hold;
-import io.locker.spring.call.Stages;
 import io.locker.spring.method.LockedMethod;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +45,6 @@ final class ReactiveTransactions {
         HoldScope scope = new HoldScope(HoldScope.in(context), kept);
         scope.atEnd(kept::leave);
         if (callers.isActualTransactionActive()) {
-            scope.noteTransaction();
             // Were it a user of this scope, the transaction would keep the call's turn from its later calls.
             scope.transactions().put(callers, kept);
             if (!method.suspendsTransaction() && !join(kept, callers, callers)) {
@@ -88,6 +84,35 @@ final class ReactiveTransactions {
         }
     }
 
+    /** Joins the transaction of a new subscription, and returns the publisher to subscribe to. */
+    static Mono<Object> observe(Mono<Object> step, ContextView context) {
+        TransactionContext transaction = context.getOrDefault(TransactionContext.class, null);
+        if (transaction == null) {
+            return step;
+        }
+        HoldScope innermost = HoldScope.in(context);
+        if (innermost != null) {
+            joinInner(innermost, context);
+        }
+        HoldScope kept = CALLERS.get(transaction);
+        // A transaction that has suspended the keeper must report to it too.
+        if (kept != null && kept.transactions().containsKey(transaction)) {
+            join(kept, transaction, transaction);
+        }
+        return TransactionUse.counted(step, transaction);
+    }
+
+    /** Notes that the work of a scope was cancelled, and returns whether a transaction will undo its last writes. */
+    static boolean cancelled(HoldScope scope) {
+        scope.transactions().values().forEach(use -> {
+            if (use instanceof TransactionUse own) {
+                own.expectEnd();
+            }
+        });
+        return scope.transactions().keySet().stream()
+                .anyMatch(key -> key instanceof TransactionContext context && context.isActualTransactionActive());
+    }
+
     /** Lets a transaction for which a method has suspended its caller's use the method's scope. */
     static void joinSuspending(HoldScope scope, ContextView context) {
         TransactionContext transaction = activeIn(context);
@@ -120,73 +145,11 @@ final class ReactiveTransactions {
     private static boolean join(HoldScope scope, TransactionContext transaction, Object key) {
         Set<TransactionSynchronization> registered = transaction.getSynchronizations();
         if (registered != null
-                && scope.transactions().computeIfAbsent(key, same -> new Synchronization(scope, key))
-                        instanceof Synchronization own
+                && scope.transactions().computeIfAbsent(key, same -> new TransactionUse(scope, transaction, key))
+                        instanceof TransactionUse own
                 && own.use()) {
             registered.add(own);
-            scope.noteTransaction();
         }
         return registered != null;
-    }
-
-    /** Uses a scope until the outermost of the transactions that it is registered in has ended. */
-    private static final class Synchronization implements TransactionSynchronization {
-        private final HoldScope scope;
-        private final Object key;
-
-        @GuardedBy("this")
-        private boolean isUser;
-
-        @GuardedBy("this")
-        private int suspensions;
-
-        Synchronization(HoldScope scope, Object key) {
-            this.scope = scope;
-            this.key = key;
-        }
-
-        synchronized boolean use() {
-            isUser = isUser || scope.join();
-            return isUser;
-        }
-
-        @Override
-        public Mono<Void> suspend() {
-            return Mono.fromRunnable(() -> count(1));
-        }
-
-        @Override
-        public Mono<Void> resume() {
-            return Mono.fromRunnable(() -> count(-1));
-        }
-
-        private synchronized void count(int change) {
-            suspensions += change;
-        }
-
-        @Override
-        public Mono<Void> beforeCommit(boolean readOnly) {
-            return Mono.fromRunnable(() -> scope.plainHolds().forEach(Hold::check));
-        }
-
-        @Override
-        public Mono<Void> afterCompletion(int status) {
-            return Mono.defer(() -> {
-                if (!endUse()) {
-                    return Mono.empty();
-                }
-                scope.transactions().remove(key, this);
-                CompletableFuture<Boolean> left = scope.leave();
-                return left.isDone()
-                        ? Mono.empty()
-                        : ReactiveThreads.await(left, Stages.forCaller()).then();
-            });
-        }
-
-        private synchronized boolean endUse() {
-            boolean ends = isUser && suspensions == 0;
-            isUser = isUser && !ends;
-            return ends;
-        }
     }
 }

@@ -56,7 +56,7 @@ final class ResponseBody {
             }
             Flux<Object> body = Publishers.deferred(
                     () -> ((ProxyMethodInvocation) call).invocableClone().proceed());
-            return Flux.defer(() -> taken.getAndSet(true) ? lockAgain.apply(body) : work.endingWith(work.watch(body)))
+            return Flux.defer(() -> taken.getAndSet(true) ? lockAgain.apply(body) : work.write(body))
                     .then();
         });
         return factory.getProxy(response.getClass().getClassLoader());

@@ -1,13 +1,10 @@
 package io.locker.spring.reactive;
 
 import io.locker.spring.transaction.CallersTransaction;
-import java.util.function.Function;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.Operators;
-import reactor.util.context.Context;
 
 /**
  * Finds the transactions and flows that the work of a call begins on its own. Both go on after a cancellation, and
@@ -16,16 +13,6 @@ import reactor.util.context.Context;
  */
 final class SubscriptionHook {
     private static final String FLOW_AS_FLUX = "kotlinx.coroutines.reactor.FlowAsFlux";
-
-    private static final Function<? super Publisher<Object>, ? extends Publisher<Object>> JOIN_TRANSACTION =
-            Operators.lift((source, subscriber) -> {
-                Context context = subscriber.currentContext();
-                HoldScope scope = HoldScope.in(context);
-                if (scope != null) {
-                    ReactiveTransactions.joinInner(scope, context);
-                }
-                return subscriber;
-            });
 
     private SubscriptionHook() {}
 
@@ -38,8 +25,8 @@ final class SubscriptionHook {
         if (!HoldScope.isAnyOpen()) {
             return publisher;
         }
-        if (publisher instanceof Mono && CallersTransaction.isSupported()) {
-            return JOIN_TRANSACTION.apply(publisher);
+        if (publisher instanceof Mono<Object> step && CallersTransaction.isSupported()) {
+            return Mono.deferContextual(context -> ReactiveTransactions.observe(step, context));
         }
         return publisher.getClass().getName().equals(FLOW_AS_FLUX)
                 ? Coroutines.counted(Flux.from(publisher))
