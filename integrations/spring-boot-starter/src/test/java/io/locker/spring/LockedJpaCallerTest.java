@@ -10,6 +10,7 @@ import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spring.JpaModel.Basket;
 import io.locker.spring.JpaModel.Customer;
 import io.locker.spring.JpaModel.Item;
+import io.locker.spring.hold.ThreadHolds;
 import io.locker.test.TestLocker;
 import io.locker.testkit.Await;
 import jakarta.persistence.EntityManager;
@@ -223,7 +224,7 @@ class LockedJpaCallerTest {
     private static boolean waitsForTheLock(@Nullable Thread thread) {
         return thread != null
                 && Stream.of(thread.getStackTrace())
-                        .anyMatch(frame -> frame.getClassName().endsWith(".CurrentHolds")
+                        .anyMatch(frame -> frame.getClassName().equals(ThreadHolds.class.getName())
                                 && frame.getMethodName().equals("acquire"));
     }
 
