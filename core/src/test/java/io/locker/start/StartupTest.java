@@ -99,7 +99,9 @@ final class StartupTest {
     @CsvSource(textBlock = """
         # case,                              loading ms, limit s, timeout s, attempt ms, attempts
         a quick start and a silent server,   300,        300,     5,         5000,       1
-        a quick start and a short timeout,   300,        300,     1,         1000,       1
+        a quick start and a short timeout,   300,        300,     1,         1000,       2
+        a short timeout and a refusal,       300,        300,     1,         100,        1
+        a short timeout and a limit of zero, 300,        0,       1,         1000,       1
         a start of exactly one second,       1000,       300,     5,         5000,       1
         a start of a little more,            1100,       300,     5,         5000,       2
         a slow start and a silent server,    2000,       300,     5,         5000,       7

@@ -27,6 +27,7 @@ public final class ColdCall {
     private final TimeSource time;
     private final Executor logs;
     private final long timesOutAfter;
+    private final boolean hasShortTimeout;
     private volatile long attemptStart;
     private volatile long backoffEnd;
 
@@ -35,6 +36,7 @@ public final class ColdCall {
         this.time = time;
         this.logs = logs;
         timesOutAfter = Math.max(MIN_TIMEOUT, Math.min(MAX_TIMEOUT, timeout.toNanos() / 2));
+        hasShortTimeout = timeout.toNanos() / 2 < MAX_TIMEOUT;
         attemptStart = time.nanos();
         backoffEnd = attemptStart;
     }
@@ -59,7 +61,9 @@ public final class ColdCall {
         if (now - attemptStart >= timesOutAfter) {
             backoffEnd = now + BACKOFF;
         }
-        return RetryPolicy.mayPass(failure) && backoffEnd - now > 0 && phase.extend(failure, logs);
+        return RetryPolicy.mayPass(failure)
+                && backoffEnd - now > 0
+                && (phase.extend(failure, logs) || (hasShortTimeout && phase.repeatOnce(failure, logs)));
     }
 
     /** Plans another attempt, and returns the time at which it begins. */

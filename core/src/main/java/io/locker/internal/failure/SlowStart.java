@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The extra time that the first calls of a JVM get: 30 seconds for each second beyond the first that Locker has needed
- * to load its own code, up to the user's limit. This class is thread-safe.
+ * to load its own code, up to the user's limit. Without extra time, a call with a short timeout is repeated once. This
+ * class is thread-safe.
  */
 public final class SlowStart {
     /** The system property with the user's limit, which overrides the variable. */
@@ -73,6 +75,7 @@ public final class SlowStart {
     public final class Phase {
         private final Duration userLimit = limit.get();
         private final AtomicReference<@Nullable Long> extraTimeEnd = new AtomicReference<>();
+        private final AtomicBoolean repeated = new AtomicBoolean();
         private volatile boolean ended;
 
         /** Begins a call with the given timeout, which logs on the given executor; null if the phase has ended. */
@@ -83,6 +86,18 @@ public final class SlowStart {
         /** Records that a call has succeeded, so that its code is loaded. Calls that have begun keep their time. */
         public void end() {
             ended = true;
+        }
+
+        /** Grants one repeat in a phase, because even a quick JVM can need longer than a short timeout for a driver. */
+        boolean repeatOnce(RuntimeException failure, Executor logs) {
+            if (userLimit.isZero() || repeated.getAndSet(true)) {
+                return false;
+            }
+            warn(
+                    logs,
+                    "A first call has timed out, perhaps while its driver was loading, so Locker repeats it once; "
+                            + VARIABLE + "=0 turns that off. cause=" + failure.getMessage());
+            return true;
         }
 
         /** Returns whether any extra time is left for a call that has timed out. Logs the first extension. */
@@ -97,8 +112,13 @@ public final class SlowStart {
             String message = "This JVM starts slowly, so Locker repeats its first calls beyond their time limits; "
                     + VARIABLE + " limits that. extraTime=" + DurationText.of(extra) + " loadingTime="
                     + DurationText.of(loaded) + " cause=" + failure.getMessage();
-            logs.execute(() -> System.getLogger("io.locker.start").log(Level.WARNING, message));
+            repeated.set(true);
+            warn(logs, message);
             return true;
+        }
+
+        private static void warn(Executor logs, String message) {
+            logs.execute(() -> System.getLogger("io.locker.start").log(Level.WARNING, message));
         }
     }
 }
