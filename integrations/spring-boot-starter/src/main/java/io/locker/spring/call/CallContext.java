@@ -6,27 +6,40 @@ import io.locker.spring.hold.PoolDeadlocks;
 import io.locker.spring.hold.ThreadHolds;
 import io.locker.spring.method.LockedMethod;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.function.SingletonSupplier;
 
 /** What all calls in one application context share. The beans are looked up at their first use. */
 public final class CallContext {
-    private final SingletonSupplier<Locker> locker;
-    private final SingletonSupplier<ThreadHolds> threads;
+    private final Supplier<Locker> locker;
+    private final Supplier<ThreadHolds> threads;
     private final PoolDeadlocks poolDeadlocks = new PoolDeadlocks(Stages.THREADS);
 
     public CallContext(Supplier<Locker> locker, Supplier<ThreadHolds> threads) {
-        this.locker = SingletonSupplier.of(locker);
-        this.threads = SingletonSupplier.of(threads);
+        this.locker = remembered(locker);
+        this.threads = remembered(threads);
+    }
+
+    /** Takes no lock, for which an event loop might have to wait. Threads that race find the same bean. */
+    private static <T> Supplier<T> remembered(Supplier<T> lookup) {
+        AtomicReference<@Nullable T> known = new AtomicReference<>();
+        return () -> {
+            T bean = known.get();
+            if (bean == null) {
+                bean = lookup.get();
+                known.set(bean);
+            }
+            return bean;
+        };
     }
 
     public Locker locker() {
-        return locker.obtain();
+        return locker.get();
     }
 
     public ThreadHolds threads() {
-        return threads.obtain();
+        return threads.get();
     }
 
     /** Returns the locks that a call with these arguments needs, without entering them. */

@@ -4,7 +4,6 @@ import io.locker.api.Hold;
 import io.locker.api.LockTimeoutException;
 import io.locker.spring.call.CallContext;
 import io.locker.spring.call.CallStyle;
-import io.locker.spring.call.Stages;
 import io.locker.spring.hold.LockRequest;
 import io.locker.spring.method.LockedMethod;
 import io.locker.spring.method.MethodSecurity;
@@ -42,7 +41,7 @@ public final class ReactiveStyle implements CallStyle {
     public Object call(ProxyMethodInvocation call) {
         List<LockRequest> requests = method.requestsFor(call.getArguments(), context.locker());
         Flux<Object> locked = new ReactiveCall.Assembly(
-                        method, call, requests, context.threads().runningCalls(), Stages.forCaller())
+                        method, call, requests, context.threads().runningCalls(), ReactiveThreads.stages())
                 .locked(scope -> proceed(call, scope))
                 .onErrorResume(ScopeLocks.Busy.class, busy -> whenBusy(call, busy.timeout));
         return toResult(locked);
@@ -55,7 +54,7 @@ public final class ReactiveStyle implements CallStyle {
      */
     public Flux<Object> recorded(
             ProxyMethodInvocation call, LockRequest lock, Function<Hold, Consumer<@Nullable Throwable>> recorder) {
-        Executor stages = Stages.forCaller();
+        Executor stages = ReactiveThreads.stages();
         return new ReactiveCall.Assembly(
                         method, call, List.of(lock), context.threads().runningCalls(), stages)
                 .locked(scope -> {
@@ -78,7 +77,7 @@ public final class ReactiveStyle implements CallStyle {
      * @param unused runs when the work, its threads and its transactions have ended, which can be after a cancellation
      */
     public Flux<Object> runUnder(Hold hold, ProxyMethodInvocation call, Runnable unused) {
-        Executor stages = Stages.forCaller();
+        Executor stages = ReactiveThreads.stages();
         return Flux.deferContextual(subscriber -> {
             HoldScope scope = new HoldScope(HoldScope.in(subscriber), null);
             scope.add(ScopedHold.of(hold, 0, stages));
@@ -153,7 +152,7 @@ public final class ReactiveStyle implements CallStyle {
             // A cancellation passes a flow with a delay, so it may have reached the transaction but not yet the guard.
             Flux<Object> wanted = method.isTransactional() ? TransactionStart.inside(work) : work;
             return method.annotation().guard()
-                    ? R2dbcGuard.check(guard, scope.plainHolds(), Stages.forCaller())
+                    ? R2dbcGuard.check(guard, scope.plainHolds(), ReactiveThreads.stages())
                             .thenMany(wanted)
                     : wanted;
         }));

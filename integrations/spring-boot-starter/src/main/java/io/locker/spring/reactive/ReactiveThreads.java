@@ -25,10 +25,22 @@ final class ReactiveThreads {
                 .thenComposeAsync(now -> action.get(), Schedulers.isInNonBlockingThread() ? REQUESTS : Runnable::run);
     }
 
+    /** Returns {@link Stages#forCaller()} for event loops too, which must not wait for the pool to add a thread. */
+    static Executor stages() {
+        Executor stages = Stages.forCaller();
+        return task -> {
+            if (Schedulers.isInNonBlockingThread()) {
+                REQUESTS.execute(() -> stages.execute(task));
+            } else {
+                stages.execute(task);
+            }
+        };
+    }
+
     /** Runs an action that may log. */
     static void log(Runnable action) {
         if (Schedulers.isInNonBlockingThread()) {
-            Stages.forCaller().execute(action);
+            stages().execute(action);
         } else {
             action.run();
         }

@@ -2,7 +2,6 @@ package io.locker.spring.reactive;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.Hold;
-import io.locker.spring.call.Stages;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -136,7 +135,7 @@ final class TransactionUse implements TransactionSynchronization {
             CompletableFuture<Boolean> left = isSuspended() ? CompletableFuture.completedFuture(true) : end();
             return left.isDone()
                     ? Mono.empty()
-                    : ReactiveThreads.await(left, Stages.forCaller()).then();
+                    : ReactiveThreads.await(left, ReactiveThreads.stages()).then();
         });
     }
 
