@@ -201,7 +201,8 @@ class LockedJobLogTest {
 
     @Test
     void instancesThatKeepDifferentSchedulesAreWarned() {
-        start("shop", "0 0/20 * * * *");
+        // No tick is at the start: the scheduler's clock stands still, so the instance seems older than that tick.
+        start("shop", "0 20/20 * * * *");
         awaitNextTick(0, 20);
         start("shop", "0 10/20 * * * *");
         awaitNextTick(0, 10);
