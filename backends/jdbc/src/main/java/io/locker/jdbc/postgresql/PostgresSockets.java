@@ -144,8 +144,15 @@ final class PostgresSockets {
             return new FilterInputStream(super.getInputStream()) {
                 @Override
                 public int read(byte[] into, int at, int most) throws IOException {
-                    if (millis == DO_NOT_WAIT && in.available() == 0) {
-                        throw new SocketTimeoutException("There is nothing to read.");
+                    while (millis == DO_NOT_WAIT) {
+                        if (in.available() == 0) {
+                            throw new SocketTimeoutException("There is nothing to read.");
+                        }
+                        try {
+                            return in.read(into, at, most);
+                        } catch (SocketTimeoutException paused) {
+                            // Java 25 times out without reading if the thread is held up for that millisecond.
+                        }
                     }
                     return in.read(into, at, most);
                 }
