@@ -1,7 +1,10 @@
 package io.locker.spring;
 
 import io.locker.api.JobInfo;
+import io.locker.jobs.LockJob;
+import io.locker.jobs.history.JobBacklog;
 import io.locker.test.TestLocker;
+import io.locker.testkit.Await;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,10 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.test.util.ReflectionTestUtils;
 
 /** Instances of an application that share a {@link TestLocker}, each with a {@link ManualScheduler}. */
 final class JobCluster implements AutoCloseable {
@@ -34,6 +40,8 @@ final class JobCluster implements AutoCloseable {
     final TestLocker locks = new TestLocker();
     final Reports reports = new Reports();
     private final List<Instance> instances = new ArrayList<>();
+    private final AtomicInteger backgroundTasks = new AtomicInteger();
+    private boolean inOutage;
 
     /** The work of all jobs, which notes the minute of each run. */
     static final class Reports {
@@ -58,6 +66,22 @@ final class JobCluster implements AutoCloseable {
     @EnableScheduling
     static class Scheduling {}
 
+    JobCluster() {
+        JobBacklog backlog = LockJob.of(locks.locker().job("any")).client().backlog();
+        Executor threads = backlog.threads();
+        Executor counting = task -> {
+            backgroundTasks.incrementAndGet();
+            threads.execute(() -> {
+                try {
+                    task.run();
+                } finally {
+                    backgroundTasks.decrementAndGet();
+                }
+            });
+        };
+        ReflectionTestUtils.setField(backlog, "threads", counting);
+    }
+
     Instance start(Class<?>... beans) {
         return start(START, beans);
     }
@@ -80,11 +104,28 @@ final class JobCluster implements AutoCloseable {
         return instance;
     }
 
-    /** Moves all clocks, and runs nothing. */
+    void beginOutage() {
+        awaitBackgroundTasks();
+        inOutage = true;
+        locks.refuseRequests();
+    }
+
+    void endOutage() {
+        inOutage = false;
+        locks.reset();
+    }
+
+    /** In an outage, a task may be waiting for the clock. */
+    private void awaitBackgroundTasks() {
+        Await.until("the jobs' background tasks have ended", () -> inOutage || backgroundTasks.get() == 0);
+    }
+
+    /** Moves all clocks, and runs nothing. Waits for background tasks first, so that none seems to take minutes. */
     void skip(long minutes) {
+        awaitBackgroundTasks();
         reports.minute += minutes;
-        locks.advance(Duration.ofMinutes(minutes));
         instances.forEach(each -> each.scheduler.now = each.scheduler.now.plus(Duration.ofMinutes(minutes)));
+        locks.advance(Duration.ofMinutes(minutes));
     }
 
     /** Runs what is due in steps of ten minutes, which the real duration of a test cannot blur. */

@@ -59,9 +59,9 @@ class LockedJobDowntimeTest {
         ManualScheduler scheduler = announce(bean).scheduler();
         cluster.runUntil(60);
         runs.clear();
-        cluster.locks.refuseRequests();
+        cluster.beginOutage();
         cluster.runUntil(80);
-        cluster.locks.reset();
+        cluster.endOutage();
         cluster.runUntil(150);
         assertThat(runs).containsExactly(80L, bean == WithDelay.class ? 140L : 120L);
         assertThat(scheduler.errors).hasSize(1);
@@ -72,9 +72,9 @@ class LockedJobDowntimeTest {
     @CsvSource({"true, 120, 1", "false, 240, 0"})
     void aTickExpiresAtTheNextOneOrAfterAnHour(boolean hourly, int outageEnds, int laterRuns) {
         announce(hourly ? Hourly.class : OnWeekdays.class);
-        cluster.locks.refuseRequests();
+        cluster.beginOutage();
         cluster.runUntil(outageEnds);
-        cluster.locks.reset();
+        cluster.endOutage();
         cluster.runUntil(outageEnds + 30L);
         assertThat(runs).hasSize(laterRuns);
         assertThat(job.inspectSchedule().missedCount()).isOne();

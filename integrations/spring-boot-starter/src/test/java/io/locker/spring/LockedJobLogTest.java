@@ -160,9 +160,9 @@ class LockedJobLogTest {
 
     private void sitOutAnOutage() {
         runUntil(10, 30);
-        cluster.locks.refuseRequests();
+        cluster.beginOutage();
         runUntil(11, 0);
-        cluster.locks.reset();
+        cluster.endOutage();
         runUntil(12, 0);
         assertThat(up).allMatch(instance -> instance.scheduler().errors.size() == 1);
         assertThat(log.containing("reaches the backend again")).hasSize(2);
