@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reports claims to the observers of a client. Events arise under the mutexes of drivers, so a separate thread delivers
  * them.
+ *
+ * <p>A slow exporter thus cannot delay the notice of a loss. Only the first call is on the caller's thread, which knows
+ * the current trace. If observers fall far behind, all events of new claims are omitted, because dropping single events
+ * would leave gauges wrong.
  */
 final class ClaimReporter {
     private static final int LONGEST_BACKLOG = 100_000;

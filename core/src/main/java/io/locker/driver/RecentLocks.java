@@ -11,6 +11,8 @@ import java.util.function.Predicate;
 /**
  * The locks that a client has used last. A failover may lose the last writes to a store, and with them a release: the
  * hold is then back, under a session that lives and has forgotten it.
+ *
+ * <p>A failover causes a gap in the wake-ups, after which the client reads these locks again.
  */
 final class RecentLocks {
     /** How many locks {@link #trim} leaves. This bounds the reads that each client sends after a longer outage. */

@@ -11,6 +11,9 @@ import java.util.concurrent.Executor;
 
 /**
  * The threads and the poller that all elections of one client share. Idle threads end, so there is nothing to close.
+ *
+ * <p>A program can therefore run an election for each tenant. Elections avoid the client's callback thread, where a
+ * slow callback would leave the lock held without a leader.
  */
 public final class ElectionRuntime {
     private static final Duration IDLE = Duration.ofMillis(1_500);

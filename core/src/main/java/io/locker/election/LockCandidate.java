@@ -26,6 +26,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If a hand-over comes back to the old leader, it stays away for a request timeout, unless only the chosen candidate
  * had been waiting. Others may be between their release and their new claim, and older clients yield without checking.
+ *
+ * <p>A hand-over is a value attached to the lock. Any other candidate that gets the lock while the chosen one is
+ * waiting releases it and queues again, once for each such value. That needs no clock, but it costs those candidates
+ * their places.
  */
 final class LockCandidate implements Candidate {
     /** A limited wait retries even if the backend has never been reached. */

@@ -11,7 +11,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Polls the locks of all observers of one client, with one timer and in batches. */
+/**
+ * Polls the locks of all observers of one client, with one timer and in batches.
+ *
+ * <p>Observers poll because backends have no subscription for clients without a claim.
+ */
 final class ObserverPoller {
     private final ElectionLocks locks;
     private final LockElection.Settings settings;

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Calls a program's worker during one turn. A worker that exceeds its time limit or loses its hold is interrupted. If
  * it does not return soon, it is <em>abandoned</em>: another thread ends the turn, and the worker's results are
  * ignored.
+ *
+ * <p>Retrying a failed batch one operation at a time is more predictable than bisecting it. A batch with an unknown
+ * outcome is not retried.
  */
 final class BatchApplier {
     private static final long GRACE_NANOS = 500_000_000L;

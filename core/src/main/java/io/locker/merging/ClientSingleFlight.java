@@ -16,6 +16,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A computation that one does for all: a merge point on which each process has one operation under way, and whose turn
  * gives the outcome of one computation to all that wait.
+ *
+ * <p>No caller gets the result before the holder knows all waiters. Otherwise a caller could get it, change the data,
+ * ask again through another process, and get the old result. So delivery takes two round trips. On a log or a service,
+ * the holder first catches up, and then sends the results. On a store, it writes the results, and then each waiter
+ * reads them. The store refuses that write if the inbox has a claim that the holder has not seen. Such a claim costs a
+ * third round trip, or a new computation if the write's outcome is unknown.
  */
 public final class ClientSingleFlight<T> implements SingleFlight<T> {
     private final MergePointRegistry points;

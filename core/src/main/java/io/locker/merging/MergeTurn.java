@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>What a worker did counts only if the hold is still valid when it has returned. Else nobody is told anything: the
  * claims of others wait on for the next holder, and the operations of this client come again.
+ *
+ * <p>A failure of this client's own operation is reported only after the backend has confirmed the hold, because it may
+ * only mean that a guard has refused a lost hold.
  */
 final class MergeTurn {
     /** After how many rounds others get their turn, also those who want the lock for something else. */

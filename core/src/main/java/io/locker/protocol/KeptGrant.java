@@ -14,6 +14,9 @@ import io.locker.api.FencingToken;
  *
  * <p>Keeping lasts at most a second. That bounds the delay after a lost wake-up. It also frees the lock now and then
  * for older clients, which cannot recall it.
+ *
+ * <p>The claim's actor marks the grant as kept. A new command would prevent a rolling upgrade on a log, because older
+ * participants stop at an entry that they do not know.
  */
 public final class KeptGrant {
 

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Its decisions depend only on the entries, so all participants agree on which marks are ignored, where tokens are
  * raised, and what the digest is. A replica throws {@link DivergedException} if its digest differs from one that
  * another participant has reported.
+ *
+ * <p>A higher epoch means that the log may have lost its tail, so all tables then raise their tokens to that entry's
+ * timestamp.
  */
 public final class Replica {
     private static final String MAGIC = "locker-snapshot";

@@ -25,6 +25,9 @@ import java.util.function.UnaryOperator;
  *
  * <p>A grant without a token was made by the write that stored this document. It gets the token of that write's
  * revision when the document and the revision are read together.
+ *
+ * <p>A document with an unknown version or line is refused, because skipping the line could give the lock to two
+ * holders. So a new kind of line needs a new version, which all clients must understand before any of them writes it.
  */
 public final class LockDocumentCodec {
     private static final String FIRST_LINE = "locker 1";

@@ -13,7 +13,12 @@ import io.locker.tableclient.ReplicaIoRequest.SaveSnapshot;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a replica in step with the log: joins the log, follows it, and restarts if its entries have changed. */
+/**
+ * Keeps a replica in step with the log: joins the log, follows it, and restarts if its entries have changed.
+ *
+ * <p>Joining starts at the last entry that the newest snapshot covers, to check that snapshot and log agree. The
+ * participant opens no session before it has caught up, so no lease runs meanwhile.
+ */
 final class ReplicaSync {
     private static final Backoff BACKOFF = Backoff.ofMillis(40, 1_280);
     private static final long REFOLLOW_DELAY = 20_000_000L;

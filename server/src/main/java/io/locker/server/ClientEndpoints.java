@@ -87,6 +87,7 @@ final class ClientEndpoints implements AutoCloseable {
 
     /** Sets what gRPC's health service answers. */
     void reportHealth(boolean ready) {
+        // A follower counts as serving too, or a rolling update would stall.
         grpc.serving(ready);
     }
 

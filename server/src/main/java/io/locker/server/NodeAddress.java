@@ -7,6 +7,9 @@ import java.util.List;
  * The addresses of one node, for its peers and for clients. The peer address is also the node's name. Written as
  * {@code host:peer/grpc/http}; omitted ports take their defaults.
  *
+ * <p>Nodes learn from the leader's entries at which address it serves clients. So a node whose own settings are
+ * outdated, and that has only loaded a snapshot, knows that address only after the next entry.
+ *
  * @param host the host name or IP address
  * @param peerPort the port for other nodes
  * @param grpcPort the port for gRPC clients

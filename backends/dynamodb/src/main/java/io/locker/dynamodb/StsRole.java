@@ -18,6 +18,9 @@ import software.amazon.awssdk.utils.SdkAutoCloseable;
  * The credentials of a role, from a client of STS that Locker builds. The SDK's own would know neither the address's
  * region nor the profiles as {@link AwsProfiles} reads them. Only this class needs the artifact {@code sts}.
  *
+ * <p>The library does not bring {@code sts} or {@code sso}. Their presence changes which identity the SDK's default
+ * chain finds, and so could change that of the application's clients.
+ *
  * @param role assumes the role, and renews its credentials
  * @param sts the client, which closes the credentials that it signs with
  */

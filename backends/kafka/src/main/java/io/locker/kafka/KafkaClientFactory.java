@@ -98,6 +98,7 @@ final class KafkaClientFactory implements AutoCloseable {
         settings.remove(ConsumerConfig.GROUP_ID_CONFIG);
         settings.remove(ProducerConfig.TRANSACTIONAL_ID_CONFIG);
         settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, address.servers());
+        // JMX and client metrics would lengthen the start.
         settings.put(CommonClientConfigs.METRIC_REPORTER_CLASSES_CONFIG, "");
         settings.put("enable.metrics.push", false);
         return settings;

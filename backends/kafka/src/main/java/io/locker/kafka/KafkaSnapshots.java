@@ -44,6 +44,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A reader of snapshots asks the broker to answer each fetch at once, even without data. Otherwise its next seek
  * would queue behind the open fetch.
+ *
+ * <p>Snapshots have a topic of their own, because in the log a large one would delay every grant behind it. That topic
+ * is not compacted. With fixed keys, a half-written snapshot could replace chunks of the last complete one. With new
+ * keys for each snapshot, the old ones would need tombstones.
  */
 final class KafkaSnapshots {
     private static final System.Logger LOG = System.getLogger(KafkaSnapshots.class.getName());

@@ -25,6 +25,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A lost connection is not recovered: pending requests fail, followers are notified, and the next call opens a new
  * connection, subject to a back-off after failed attempts.
+ *
+ * <p>RabbitMQ does not report the end of a stream, and lets a consumer wait beyond it. So a client finds the end by
+ * appending an empty <i>probe</i>.
+ *
+ * <p>Entries have no epochs: AMQP does not show a loss of entries, and an epoch that clients write would come too late
+ * for entries in flight.
  */
 final class RabbitBackend implements LogBackend {
     /** Short, because it also delays heartbeats. The client has a longer back-off of its own. */

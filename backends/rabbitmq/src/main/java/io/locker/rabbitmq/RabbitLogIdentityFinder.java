@@ -13,6 +13,8 @@ import java.time.temporal.ChronoUnit;
  *
  * <p>The first message that states a time is authoritative, so clients that all find the stream empty still agree.
  * After that message has been dropped, every entry and every snapshot part still carries the time.
+ *
+ * <p>Offsets cannot tell the two apart, because a recreated stream starts at 0 again.
  */
 final class RabbitLogIdentityFinder {
     private final RabbitLogConnection link;

@@ -7,7 +7,11 @@ import java.net.Socket;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** The socket of one connection or attempt to connect, and when the broker last responded on it. Thread-safe. */
+/**
+ * The socket of one connection or attempt to connect, and when the broker last responded on it. Thread-safe.
+ *
+ * <p>A write of RabbitMQ's client can hang, so the socket is closed at the request timeout.
+ */
 final class RabbitSocket {
     private final HostAddress node;
     private final TimeSource time;

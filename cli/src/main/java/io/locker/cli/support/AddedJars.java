@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * {@code LOCKER_DRIVERS} names, from the installation's directory {@code drivers}, and from the bundled drivers.
  *
  * <p>A jar that cannot be used is left out, and reported if a search finds nothing.
+ *
+ * <p>On the class path, one faulty list of services would break every address. So these jars have a class loader of
+ * their own, and are opened only for an address that needs them. H2 is loaded in the same way, so that a user's version
+ * can precede it.
  */
 final class AddedJars {
     private final Path directory;

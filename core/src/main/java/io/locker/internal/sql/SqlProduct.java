@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 /**
  * The SQL products that Locker knows, with their column types and the queries about their servers. The portable store
  * and the guards build their statements from it. An empty text means that Locker knows no such SQL for the product.
+ *
+ * <p>It is in the core because the guards must not depend on the drivers that {@code locker-jdbc} brings.
  */
 public enum SqlProduct {
     H2("H2", "varbinary(#)", "varbinary(#)", "select cast(extract(epoch from current_timestamp) * 1000 as bigint)"),

@@ -10,6 +10,9 @@ import java.util.TreeMap;
  *
  * <p>As a text, each outcome is {@code NUMBER:LENGTH:OUTCOME}. Not every database keeps the character 0, so it is
  * written as a backslash and 0, and a backslash as itself and a minus.
+ *
+ * <p>The number stays when the outcomes up to it are deleted, so that late copies are rejected. Failures are stored
+ * too, so no later holder applies an operation that was reported as failed.
  */
 final class AppliedOperations {
     private final boolean isNew;

@@ -22,6 +22,14 @@ import org.jspecify.annotations.Nullable;
  * <p>The row of a resource is changed, and so locked, by every check until its transaction ends. A row that is missing
  * is added, and then the floor is read. The clean-up removes rows first and raises the floor then, in one transaction.
  * A transaction that adds a row again therefore runs after the one that removed it, and sees the raised floor.
+ *
+ * <p>InnoDB updates a row that has changed since the snapshot without an error. To check the snapshot there, the guard
+ * locks its row unchanged, and compares a locking read with a plain one. If a token is used again, the row's time
+ * advances by a second, so that each commit leaves a different row.
+ *
+ * <p>No decision rests on a read that a replica could answer. A token is admitted by a write. The floor is read after a
+ * write or under a row lock, with a locking read on PostgreSQL and MySQL. Any read may show that a token is stale,
+ * because tokens only rise. If reads and writes keep disagreeing, a locking read decides on PostgreSQL.
  */
 final class GuardTable {
     /**

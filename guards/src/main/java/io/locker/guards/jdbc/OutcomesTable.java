@@ -15,6 +15,9 @@ import java.util.TreeMap;
 /**
  * The table of applied operations, within the transaction of one connection. The caller has already passed the guard
  * for the resource, so no other transaction accesses its rows until this one ends.
+ *
+ * <p>On PostgreSQL, a read still locks its rows, because Pgpool-II can be set to send a plain read to a standby even
+ * after a write. Elsewhere, a proxy must keep a transaction on one server.
  */
 final class OutcomesTable {
     private static final int CLIENTS = 100;

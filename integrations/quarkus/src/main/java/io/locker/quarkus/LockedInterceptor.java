@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 @Interceptor
 @Priority(Interceptor.Priority.PLATFORM_BEFORE + 190)
 final class LockedInterceptor {
+    // Going by the thread's name avoids a dependency on Vert.x.
     private static final String EVENT_LOOP_PREFIX = "vert.x-eventloop-thread";
 
     /** The container creates an interceptor for each bean instance, so a method has only one annotation. */

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Ties holds to JTA transactions. A transaction keeps its holds until it has ended, and does not commit if one of them
  * is lost. They are filed under the transaction and not under its thread, which may go on to serve another caller.
+ *
+ * <p>New transactions are observed, because a second interceptor would miss those that the program begins itself.
  */
 @Singleton
 final class TransactionHolds {

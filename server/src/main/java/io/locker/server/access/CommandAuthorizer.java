@@ -7,7 +7,12 @@ import io.locker.statemachine.Claim;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.Demand;
 
-/** Checks commands against a user's permissions. The commands' session ids already have the user's prefix. */
+/**
+ * Checks commands against a user's permissions. The commands' session ids already have the user's prefix.
+ *
+ * <p>Releasing, withdrawing and closing need no permission, so a user who loses one keeps existing holds. The
+ * permissions to share and to acquire include that to inspect, because a failed attempt reveals the holder.
+ */
 final class CommandAuthorizer {
     private final Principal user;
     private final UserPermissions rights;

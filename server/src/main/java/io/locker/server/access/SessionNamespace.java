@@ -16,6 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * The namespace of one user's sessions and actors: the table knows them as {@code user!id}, and the user as {@code id}.
  * A user therefore cannot refer to another user's session, even if it knows the id, and all nodes enforce this without
  * keeping any state. Other users see a session with its owner's authenticated name as a prefix.
+ *
+ * <p>A separate field for the user would change every entry, snapshot and message. The prefix also keeps one user from
+ * causing false deadlocks for another. Only {@code Settle}, which delivers merged work, names the claims of other
+ * users, and the table checks that they wait for that lock.
  */
 final class SessionNamespace {
     private static final char MARK = '!';

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps libraries from flooding the log. SOFAJRaft and its transport report each attempt to reach a node that is down,
  * many times a second; the node logs that once itself. Any other message passes once in ten minutes.
+ *
+ * <p>Routine messages are recognized by their text, because the same loggers report real faults.
  */
 final class LibraryLogFilter implements Filter {
     static final Duration REPEAT_AFTER = Duration.ofMinutes(10);

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>No client of this node can tell that the release is late: every later command follows it in the log, and reads
  * wait for it. Its call is answered only when it is applied, so the client repeats it if this node fails before.
+ *
+ * <p>A release is deferred only if its outcome is certain, and the client has opted in with {@code may_defer}. Only a
+ * back-up, the status and the metrics may still show the hold.
  */
 final class DeferredRelease {
     /** How long a release waits for other commands to share its entry, in nanoseconds. */

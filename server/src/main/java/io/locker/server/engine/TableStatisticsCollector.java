@@ -6,7 +6,11 @@ import io.locker.statemachine.LockTable;
 import io.locker.statemachine.LockView;
 import java.util.List;
 
-/** Gathers statistics of the lock table one page at a time, so that a large table holds up no client for long. */
+/**
+ * Gathers statistics of the lock table one page at a time, so that a large table holds up no client for long.
+ *
+ * <p>A scrape reads the last result, and so cannot trigger a scan.
+ */
 final class TableStatisticsCollector {
     static final int PAGE = 5_000;
 

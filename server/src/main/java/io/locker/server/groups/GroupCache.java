@@ -13,6 +13,9 @@ import java.util.concurrent.Executor;
 /**
  * A cache of the members of one directory's groups. It polls the directory in the background, so no client request
  * waits for it. If the directory fails, the last response applies until it expires; then the groups are empty.
+ *
+ * <p>Dropping the response at once would end holds in every outage, and keeping it forever would preserve revoked
+ * rights.
  */
 public final class GroupCache implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(GroupCache.class.getName());

@@ -40,6 +40,8 @@ import javax.net.ssl.SSLSocketFactory;
  * The groups of RFC 2307 in an LDAP directory: entries of the class {@code posixGroup}, with their {@code memberUid}.
  * It follows no referrals, and reads its files anew for each look-up.
  *
+ * <p>JNDI accepts a socket factory object only for StartTLS, so {@code ldaps://} cannot have authorities of its own.
+ *
  * @param server the server
  * @param ldaps whether the connection begins with TLS, using Java's default trust store
  * @param startTlsCa the authorities to trust after StartTLS; empty for no StartTLS

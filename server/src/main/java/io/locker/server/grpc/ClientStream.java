@@ -31,6 +31,12 @@ import org.jspecify.annotations.Nullable;
  * <p>The network thread forwards the calls. The thread that produces a message writes it if the client is ready;
  * otherwise it is buffered, and buffered messages are sent together. Reading pauses while too many calls are pending,
  * so a client that sends too fast slows down only itself and its network connection.
+ *
+ * <p>A message can carry a ping, because gRPC's own pings are at least ten seconds apart, which is too slow for a short
+ * lease. A slow reader is disconnected, because gRPC would buffer without a limit.
+ *
+ * <p>A follower ends the stream with a trailer that names the leader. A node that knows no leader delays that answer.
+ * If clients polled instead, they would find the new leader later, and load the nodes.
  */
 final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
     private static final System.Logger LOG = System.getLogger(ClientStream.class.getName());

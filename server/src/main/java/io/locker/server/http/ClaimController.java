@@ -27,6 +27,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Handles the HTTP requests for claims. The engine executes each numbered request of a session once. An HTTP request
  * uses two such numbers: one for the command, and one for undoing it.
+ *
+ * <p>An acquire without a session gets one that is derived from its {@code requestId}, so a repeat is the same claim.
+ * The release retires the claim's number, so a late copy is refused. After that, a copy is only delayed, because
+ * programs may use a {@code requestId} again.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the exchange receives every outcome
 final class ClaimController {

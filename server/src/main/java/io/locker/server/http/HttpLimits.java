@@ -15,6 +15,8 @@ public record HttpLimits(Sizes sizes, Counts counts, Patience patience, Serving 
             new Sizes(8 << 10, 16 << 10, 64 << 10),
             new Counts(10_000, 8, 1_000, 1_000),
             new Patience(Duration.ofSeconds(10), Duration.ofMinutes(2), Duration.ofSeconds(10), 256 << 10),
+            // Some proxies give up before the longest wait, which is a safe error. With a lower limit, a script that
+            // waits 30 s with "curl --fail" would get 202, and continue without the lock.
             new Serving(Duration.ofSeconds(10), Duration.ofSeconds(50), Duration.ofSeconds(5), Duration.ofMinutes(10)));
 
     /**

@@ -22,7 +22,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.net.ssl.SSLException;
 
-/** Opens connections from a follower to the leader's HTTP port. */
+/**
+ * Opens connections from a follower to the leader's HTTP port.
+ *
+ * <p>With TLS, follower and leader identify each other by their peer certificates. A node has no authority with which
+ * to verify the certificates that nodes present to clients.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // the promise receives every outcome
 final class LeaderConnector implements AutoCloseable {
     private static final int CONNECT_MILLIS = 5_000;

@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>If all clients disconnect, the claim is withdrawn only if it was never reported. Otherwise the hold stays until
  *       its lease ends. A grant is reported only after the connection has been polled once more.
  * </ol>
+ *
+ * <p>The last poll is needed because, after a stall, a node reads a request before the disconnection that follows it. A
+ * reset after the response revokes nothing: proxies also reset connections whose response they have delivered.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the exchange receives every outcome
 final class PendingClaimRequest implements ClaimRequests.Request {

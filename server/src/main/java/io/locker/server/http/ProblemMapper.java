@@ -15,7 +15,11 @@ import io.locker.statemachine.Reply;
 import java.util.List;
 import java.util.Map;
 
-/** Maps failures and replies to HTTP problems. */
+/**
+ * Maps failures and replies to HTTP problems.
+ *
+ * <p>A conflict over a lock has the status 409, because some proxies do not know 423.
+ */
 final class ProblemMapper {
     private static final System.Logger LOG = System.getLogger(ProblemMapper.class.getName());
 

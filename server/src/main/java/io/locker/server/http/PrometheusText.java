@@ -1,6 +1,10 @@
 package io.locker.server.http;
 
-/** A builder of metrics in the Prometheus text format. Names, labels and help texts are not escaped. */
+/**
+ * A builder of metrics in the Prometheus text format. Names, labels and help texts are not escaped.
+ *
+ * <p>No metric has a label for each lock, which would be unbounded and would reveal names.
+ */
 public final class PrometheusText {
     private final StringBuilder out = new StringBuilder();
 

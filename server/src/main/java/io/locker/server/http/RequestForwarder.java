@@ -8,7 +8,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Follows the redirects of one client's connection in the client's place, on that connection's thread. */
+/**
+ * Follows the redirects of one client's connection in the client's place, on that connection's thread.
+ *
+ * <p>A follower forwards because most clients drop {@code Authorization} on a redirect.
+ */
 final class RequestForwarder {
     private static final int REDIRECT = 307;
 

@@ -11,7 +11,11 @@ import io.locker.statemachine.Reply;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** Handles the HTTP requests for sessions. */
+/**
+ * Handles the HTTP requests for sessions.
+ *
+ * <p>The node never renews a session that the client has opened, because a frozen program has open connections too.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // the exchange receives every outcome
 final class SessionController {
     private final ClaimController claims;

@@ -30,6 +30,7 @@ final class RaftNodeOptions {
         PeerNodeOptions options = new PeerNodeOptions(tls);
         options.setElectionTimeoutMs((int) settings.electionTimeout().toMillis());
         RaftOptions raft = options.newRaftOptions();
+        // Entries and votes are on disk before they count, and reads trust no clock.
         raft.setSync(true);
         raft.setSyncMeta(true);
         raft.setReadOnlyOptions(ReadOnlyOption.ReadOnlySafe);
@@ -44,6 +45,7 @@ final class RaftNodeOptions {
         options.setRaftMetaUri(directory.part("vote"));
         options.setSnapshotUri(directory.part("snapshot"));
         options.setSnapshotIntervalSecs(NO_TIMED_SNAPSHOTS);
+        // Reaching the peer port must not suffice to change the members.
         options.setDisableCli(true);
         // The shared timers sleep until they are due; SOFAJRaft's own timers poll the clock a thousand times a second.
         options.setSharedElectionTimer(true);

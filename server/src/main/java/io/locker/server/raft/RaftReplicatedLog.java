@@ -345,6 +345,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
                 failed.accept(failure(status));
             }
         });
+        // A command that was accepted in one term must not be written in another.
         task.setExpectedTerm(term);
         try {
             node().apply(task);

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A program, with the locks that it holds and waits for. Its dead sessions have a summary of their own, because a
  * restarted program may have the same name. Does not change after {@link #of} has returned.
+ *
+ * <p>A program is a holder name. It has a session for each lease and partition, and over HTTP for each hold, and the
+ * name is the only link between them that every version stores.
  */
 public final class ClientSummary {
     private final List<LockName> holds = new ArrayList<>();

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * The wait-for graph of programs. Programs with several threads wait for each other all the time, and locks are not
  * read atomically. So a wait is part of a cycle only if its lock has had the same grants for
  * {@link ObservedLock#PERSISTENCE}. Immutable.
+ *
+ * <p>A longer time would raise fewer false alarms for long holds, but {@code locker top --once} has to wait for it.
  */
 public final class WaitGraph {
     /** Bounds the edges of a lock with many holders and many waiters. Holders that wait themselves come first. */

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A server that serves the web page over plain HTTP. A random token, made at start-up, is the only login. It is
  * required to break a lock, and also to read unless the server listens on a loopback address.
+ *
+ * <p>The token travels in the URL's fragment, and then in a header. Browsers do not send a fragment, and without
+ * cookies other sites cannot use the login.
  */
 public final class UiServer implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(UiServer.class.getName());

@@ -25,7 +25,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
-/** Formats the parts of a view for the page. Tokens are strings, because they may exceed 2^53. */
+/**
+ * Formats the parts of a view for the page. Tokens are strings, because they may exceed 2^53.
+ *
+ * <p>The formats only gain fields, and the page treats new fields as optional. During an upgrade, a follower serves its
+ * own files with the responses of a leader of another version.
+ */
 final class ViewJson {
     private static final int MAX_NAMES = 20;
     private static final int MAX_SHARDS = 200;

@@ -28,7 +28,16 @@ import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.dynamodb.model.ConditionalCheckFailedException;
 
-/** Makes calls of the SDK without its retries, and reads the server's clock from the responses. Thread-safe. */
+/**
+ * Makes calls of the SDK without its retries, and reads the server's clock from the responses. Thread-safe.
+ *
+ * <p>After a lost response, the SDK would resend a conditional write, which then conflicts with its own success. A
+ * plugin on each request turns retries off, so the application's client stays as it is. An interceptor lets a request
+ * be transmitted only once, and not after its caller has given up.
+ *
+ * <p>Calls run on the runner's threads, while the caller only waits. The SDK fails a call if its thread is interrupted,
+ * and its timeout cannot end the search for credentials or a host.
+ */
 public final class DynamoDbRequests {
     public static final int MAX_REQUESTS = 12;
     public static final int MAX_HEARTBEATS = 4;

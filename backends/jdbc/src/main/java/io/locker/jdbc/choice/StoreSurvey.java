@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An empty portable table beside a native store does not count, because each portable client leaves a row when it
  * opens. Instances are immutable.
+ *
+ * <p>Counting only stores with live sessions would let two cron jobs take turns in different stores. A missing
+ * privilege does not select the portable store, or the first user to connect would decide for all others.
  */
 public final class StoreSurvey {
     private static final System.Logger LOG = System.getLogger(StoreSurvey.class.getName());

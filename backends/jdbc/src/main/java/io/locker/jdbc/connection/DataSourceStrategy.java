@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A strategy for using the application's data source without competing for its connections. Locker opens connections of
  * its own if it can, and otherwise reserves some of the pool's.
+ *
+ * <p>A release that waits for the pool would deadlock with callers that keep their connections.
  */
 public final class DataSourceStrategy {
     private static final System.Logger LOG = System.getLogger(DataSourceStrategy.class.getName());

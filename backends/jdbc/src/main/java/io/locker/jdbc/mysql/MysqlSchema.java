@@ -36,6 +36,10 @@ import java.util.regex.Pattern;
  *
  * <p>Marker rows keep writers out of a restore. A dump creates a table before it locks it, and a client cannot notice
  * that in time. Reading the table's age in each request would need the catalog, so only a missing marker causes that.
+ *
+ * <p>The tables stay in the database of the address, although migration tools notice them. Anywhere else, they would
+ * not exclude clients of earlier releases. An empty database is not refused, because that is also what a database of
+ * Locker's own looks like.
  */
 final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
     private static final System.Logger LOG = System.getLogger(MysqlSchema.class.getName());

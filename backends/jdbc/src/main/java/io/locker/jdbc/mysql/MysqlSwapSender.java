@@ -30,6 +30,9 @@ import java.util.StringJoiner;
  *
  * <p>A batch skips locked stripes instead of waiting for them in order. A waiting batch would hold its other stripes,
  * so one blocked lock would block many. It leaves out swaps that wake sessions, whose rows it could not lock in order.
+ *
+ * <p>A single {@code DELETE} that locks the stripe in a subquery would depend on the order of its plan, and on the
+ * session's isolation level.
  */
 final class MysqlSwapSender implements GroupCommit.Sender<SwapRequest, SwapResult> {
     /** A batch keeps its stripes locked until it commits, and there are only 256. */

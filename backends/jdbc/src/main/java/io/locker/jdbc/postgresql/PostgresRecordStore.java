@@ -27,7 +27,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes the records of locks, through the schema's functions. */
+/**
+ * Reads and writes the records of locks, through the schema's functions.
+ *
+ * <p>A write takes a transaction-level advisory lock on the name, which works even if the row is missing. It draws its
+ * revision under that lock, so revisions follow the order of writes; a column default would draw it too early. Inbox
+ * positions come from the same sequence, so a promotion does not reuse them.
+ */
 final class PostgresRecordStore implements GroupCommit.Sender<SwapRequest, SwapResult> {
     private static final String[] NOBODY = {};
     private static final Pattern INBOX_ID = Pattern.compile("[0-9]{1,18}");

@@ -21,7 +21,12 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the tables of a new schema, and refuses a schema that this version cannot use. */
+/**
+ * Creates the tables of a new schema, and refuses a schema that this version cannot use.
+ *
+ * <p>Installed functions keep their behaviour, so that several releases can share the tables. New checks go into the
+ * calling statement.
+ */
 final class PostgresSchema implements UpgradableSchema {
     private static final System.Logger LOG = System.getLogger(PostgresSchema.class.getName());
     private static final int VERSION = 1;

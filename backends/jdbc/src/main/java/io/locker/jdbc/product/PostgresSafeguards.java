@@ -5,7 +5,11 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import org.postgresql.util.PSQLWarning;
 
-/** The parts of statements that keep a client from relying on what a crash or a promotion of PostgreSQL would undo. */
+/**
+ * The parts of statements that keep a client from relying on what a crash or a promotion of PostgreSQL would undo.
+ *
+ * <p>They ask a proxy for the primary with a comment, because a row lock would make each poll write to disk.
+ */
 public final class PostgresSafeguards {
     /**
      * Pgpool-II sends a statement that begins with this comment to the primary, unless it is set to ignore comments.

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * holds, the watch takes a shared <i>marker</i> lock whose purpose names the awaited lock. It then follows the markers
  * of other threads. Of the waits in a cycle, only the one with the greatest id fails. Short waits cost no request.
  * Semaphores are left out, because any holder may return a permit.
+ *
+ * <p>The client's own deadlock detection would not do: on a store, it sees only the claims of one process. A time limit
+ * would end a deadlock too, but also waits that are merely long.
  */
 public final class DeadlockWatch {
     private static final Logger LOG = System.getLogger(Locked.class.getName());

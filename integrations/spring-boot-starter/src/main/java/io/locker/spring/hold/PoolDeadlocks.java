@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 /**
  * Ends the deadlock in which a holder waits for a database connection while the waiters for its lock occupy the pool.
  * The holder has not begun its method yet, so it can release its locks, and queue again once it has a connection.
+ *
+ * <p>If each request took a connection before it waits, waiters that need none yet would fill the pool, and a routing
+ * data source would choose its target too early.
  */
 public final class PoolDeadlocks {
     /** A healthy pool answers much sooner, so that a holder rarely loses its turn without need. */

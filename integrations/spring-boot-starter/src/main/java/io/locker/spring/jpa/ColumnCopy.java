@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies a row into its entity, so that Hibernate takes the entity for unchanged. It copies all of the row or nothing,
  * and replaces values instead of changing them, because the program may share them.
+ *
+ * <p>Hibernate's own {@code refresh} would replace collections, cascade, and discard unflushed changes. Clearing the
+ * session would detach the caller's entities.
  */
 final class ColumnCopy {
     private final StoredRow row;

@@ -18,6 +18,11 @@ import org.springframework.core.env.Environment;
  *       that has no version, unflushed change or load callback.
  *   <li>Any other write that is certain to lose an update throws. Where Locker cannot tell, it warns.
  * </ul>
+ *
+ * <p>A collection is never refreshed, because the rows that a filtered fetch has left out look like those of another
+ * writer. Running a load callback again can transform a value twice, and skipping it leaves derived fields out of date.
+ * Comparing the whole session would cost statements for rows that the lock does not protect, and would defeat their
+ * version checks.
  */
 public final class EntityRules {
     private final BiConsumer<String, String> warnings;

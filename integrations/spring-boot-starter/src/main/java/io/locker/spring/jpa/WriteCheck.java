@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds a write that is certain to lose an update, among the entities that a locked method uses or changes. The
  * caller's changes of other entities are not the lock's business.
+ *
+ * <p>On MySQL and MariaDB, a write in the caller's transaction is checked by a locking read. Their {@code REPEATABLE
+ * READ} lets an update overwrite a row that is newer than the snapshot. PostgreSQL refuses that itself.
  */
 final class WriteCheck {
     /** Whether queries may return rows that are older than the lock. Only MySQL lets an update overwrite newer ones. */

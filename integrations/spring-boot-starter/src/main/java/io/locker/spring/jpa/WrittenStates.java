@@ -10,6 +10,8 @@ import org.hibernate.event.spi.EventType;
 /**
  * Remembers which entity states a session has written rather than read. Only those can differ from their rows without
  * another writer. Hibernate keeps the array that it has written as the entity's loaded state, so that array is the key.
+ *
+ * <p>Reading each row back would be exact, but would add a statement to every write of the application.
  */
 final class WrittenStates {
     private static final Set<EventListenerRegistry> REGISTRIES = newWeakSet();

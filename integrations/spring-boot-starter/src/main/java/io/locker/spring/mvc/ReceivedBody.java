@@ -16,7 +16,12 @@ import java.nio.file.Files;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StreamUtils;
 
-/** Receives a body, and replays it: from a file if it is long, then from memory, and then a failure of the transfer. */
+/**
+ * Receives a body, and replays it: from a file if it is long, then from memory, and then a failure of the transfer.
+ *
+ * <p>If long bodies stayed in memory, waiting requests could fill the heap. If they arrived under the lock, a slow
+ * client would delay all others.
+ */
 final class ReceivedBody extends ServletInputStream {
     private static final int MAX_IN_MEMORY = 16 << 20;
     private static final long MAX_IN_FILE = 1L << 30;

@@ -15,7 +15,11 @@ import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 
-/** Gives Spring MVC the arguments that were resolved for the name of a lock, so that no resolver runs twice. */
+/**
+ * Gives Spring MVC the arguments that were resolved for the name of a lock, so that no resolver runs twice.
+ *
+ * <p>The application's resolver may consume a one-time token or the body.
+ */
 final class ReplayingResolver implements HandlerMethodArgumentResolver {
     private static final ThreadLocal<@Nullable Offer> OFFERED = new ThreadLocal<>();
 

@@ -26,6 +26,9 @@ import java.util.function.LongSupplier;
  * </ol>
  *
  * <p>This class uses no clock and no network.
+ *
+ * <p>Founders already share their numbers, so they need no agreement, and have the id from their first start after an
+ * upgrade. It has 31 random bits for each founder, up to 64.
  */
 final class ClusterIdDecision {
     private ClusterIdDecision() {}

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A call without an id may come from a member that runs an earlier version, or from that member's namesake in
  * another cluster. So the guard queries the node to which the name leads from here, and admits such calls only while
  * that node has no id either. A thread repeats the queries until this node and all members that respond have the id.
+ *
+ * <p>Refusing all such calls would rule out a rolling upgrade and a rollback. Accepting them all would leave an
+ * upgraded cluster open to an older one beside it.
  */
 public final class ClusterIdGuard implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ClusterIdGuard.class.getName());

@@ -18,6 +18,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * <p>Such calls are refused, because SOFAJRaft would mix the two logs. The node stops permanently only if the caller
  * leads a cluster that counts it as a member and could be its earlier cluster.
+ *
+ * <p>The file {@code alone} marks such a cluster until it has committed a second member. The list of members could not
+ * serve instead, because a node that was removed from it may call at any time. A node that stops does not empty its
+ * directory: only the operator can tell a healed partition from an abandoned cluster that was started again.
  */
 public final class SecondClusterGuard {
     private static final System.Logger LOG = System.getLogger(SecondClusterGuard.class.getName());

@@ -19,6 +19,10 @@ import java.util.function.IntSupplier;
  *
  * <p>For 30 s after a slow response, the timeout is three times that round trip, and at most four times the configured
  * value.
+ *
+ * <p>SOFAJRaft discards a heartbeat's response after half of the timeout, and a leader without responses steps down. A
+ * timeout that is always long would delay every failover. The price of adapting is that a leader that is cut off just
+ * after a slow response keeps its clients waiting for longer. No grant and no read relies on the timeout.
  */
 public final class AdaptiveElectionTimeout {
     /** A leader's heartbeats follow one another, so its last confirmed one is up to two round trips old. */

@@ -20,6 +20,8 @@ import java.util.concurrent.TimeUnit;
  * contains an attribute of the file itself that no copy preserves: its creation time, or its inode number if the file
  * system or Java does not report that time. The inode number alone would be weaker evidence, because it may be reused
  * for a file that is restored in place of the original.
+ *
+ * <p>The device number is no evidence, because it can change at a remount.
  */
 final class IdentityFile {
     private static final String MAGIC = "locker-identity 1 ";

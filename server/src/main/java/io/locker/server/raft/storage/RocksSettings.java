@@ -45,6 +45,7 @@ public final class RocksSettings {
 
     private static void register() {
         DBOptions options = StorageOptionsFactory.getDefaultRocksDBOptions();
+        // The default silently drops everything after damage in the middle of the file.
         options.setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords);
         options.setMaxTotalWalSize(WAL_BYTES);
         options.setInfoLogLevel(InfoLogLevel.WARN_LEVEL);
