@@ -1,4 +1,5 @@
-// Makes links that were written for the repository work on the site.
+// Makes links that were written for the repository work on the site. A linked source file is copied, because the
+// repository has no fixed public address.
 import { cpSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 

@@ -10,7 +10,10 @@ function boostDocument(url) {
     return url.includes('/CHANGELOG') ? 0.5 : 1;
 }
 
-/** Returns the settings of a search that leaves out the pages for contributors. */
+/**
+ * Returns the settings of a search that leaves out the pages for contributors. They use the words of a user's question,
+ * such as "timeout" and "election", for other things.
+ */
 export function localSearch(sidebar) {
     const excluded = new Set(pagesOf(sidebar.find(group => group.text === 'Contribute').items).map(pageOf));
     return {
