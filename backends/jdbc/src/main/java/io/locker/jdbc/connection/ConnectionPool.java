@@ -76,8 +76,8 @@ public final class ConnectionPool implements ConnectionSource {
         LISTENER
     }
 
-    /** An open connection, with its host and its {@linkplain Dialect marker}. */
-    private record OwnConnection(Connection connection, String host, String marker) {}
+    /** An open connection, with its statements, its host and its {@linkplain Dialect marker}. */
+    private record OwnConnection(Connection connection, StatementCache statements, String host, String marker) {}
 
     /** A connection that is not in use. */
     private record IdleConnection(OwnConnection own, long since) {}
@@ -199,7 +199,10 @@ public final class ConnectionPool implements ConnectionSource {
             Connections.setDeadline(opened.connection(), deadline);
             String marker = dialect.attach(opened.connection(), false);
             abandoned.makeRoom(opened.connection(), () -> room(role), deadline);
-            own = new OwnConnection(opened.connection(), opened.host(), marker);
+            StatementCache statements = dialect.keepsStatements(opened.connection())
+                    ? StatementCache.keeping(opened.connection())
+                    : StatementCache.none(opened.connection());
+            own = new OwnConnection(opened.connection(), statements, opened.host(), marker);
             return own;
         } finally {
             if (own == null) {
@@ -344,6 +347,11 @@ public final class ConnectionPool implements ConnectionSource {
         @Override
         public Connection connection() {
             return own.connection();
+        }
+
+        @Override
+        public StatementCache statements() {
+            return own.statements();
         }
 
         @Override

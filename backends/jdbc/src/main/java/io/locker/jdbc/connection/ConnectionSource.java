@@ -20,6 +20,11 @@ public interface ConnectionSource {
     interface BorrowedConnection {
         Connection connection();
 
+        /** Returns the connection's prepared statements. None stays open on a connection of the application. */
+        default StatementCache statements() {
+            return StatementCache.none(connection());
+        }
+
         /** Returns whether the connection was opened for this loan, so that it cannot have broken while idle. */
         boolean isFresh();
 

@@ -41,6 +41,11 @@ public interface Dialect {
         connection.setNetworkTimeout(Runnable::run, millis);
     }
 
+    /** Returns whether prepared statements stay open between requests, on a connection of Locker's own. */
+    default boolean keepsStatements(Connection connection) throws SQLException {
+        return false;
+    }
+
     /** Returns whether a connection from the source is unpooled. */
     boolean isUnpooled(DataSource source, Connection connection);
 

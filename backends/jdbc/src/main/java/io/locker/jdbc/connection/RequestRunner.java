@@ -50,6 +50,11 @@ public final class RequestRunner {
         /** Sends the request on a connection whose network timeout is {@code millis}. */
         T send(Connection connection, long millis) throws SQLException;
 
+        /** Likewise, for a request that can use the statements that the connection keeps. */
+        default T send(StatementCache statements, long millis) throws SQLException {
+            return send(statements.connection(), millis);
+        }
+
         /** Sets the connection's network timeout, and returns it in milliseconds. */
         default int setDeadline(Connection connection, long deadline) throws SQLException {
             return Connections.setDeadline(connection, deadline);
@@ -104,7 +109,7 @@ public final class RequestRunner {
             boolean usable = false;
             try {
                 long sentAt = System.nanoTime();
-                T result = request.send(loan.connection(), request.setDeadline(loan.connection(), deadline));
+                T result = request.send(loan.statements(), request.setDeadline(loan.connection(), deadline));
                 fastestNanos.accumulate(System.nanoTime() - sentAt);
                 usable = true;
                 return result;

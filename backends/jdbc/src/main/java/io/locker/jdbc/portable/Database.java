@@ -3,6 +3,7 @@ package io.locker.jdbc.portable;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.connection.Connections;
+import io.locker.jdbc.connection.StatementCache;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
@@ -86,12 +87,12 @@ record Database(
     }
 
     /** Returns the time of a database that {@linkplain #hasClock has a clock}. */
-    Instant time(Connection connection) throws SQLException {
+    Instant time(StatementCache statements) throws SQLException {
         if (product.timeQuery().isEmpty()) {
             return Instant.now(); // The server is this process.
         }
         return safeguards
-                .select(connection, SqlStatement.of(product.timeQuery()), Database::instant)
+                .select(statements, SqlStatement.of(product.timeQuery()), Database::instant)
                 .get(0);
     }
 

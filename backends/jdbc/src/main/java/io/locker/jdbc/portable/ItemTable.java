@@ -15,12 +15,15 @@ import io.locker.jdbc.connection.SchemaRepair;
 import io.locker.jdbc.connection.SchemaRepair.Catalog;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.jdbc.connection.SqlErrors;
+import io.locker.jdbc.connection.StatementCache;
 import io.locker.jdbc.product.PostgresSafeguards;
 import io.locker.jdbc.product.ServerQueries;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.VersionedStore;
 import io.locker.spi.VersionedStore.Item;
 import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -58,7 +61,13 @@ record ItemTable(SqlRequests requests, Database database, StoreName store, Durat
         return new ItemTable(requests, database, store, timeout, true);
     }
 
-    private <T> T ask(SqlRequests.Work<T> work) {
+    /** Statements about the table itself, which are rare and must see its present definition, so none is kept. */
+    private interface Inspection<T> {
+        T run(Connection connection, int seconds) throws SQLException;
+    }
+
+    private <T> T ask(Inspection<T> inspection) {
+        SqlRequests.Work<T> work = (statements, seconds) -> inspection.run(statements.connection(), seconds);
         return inAttempt ? requests.send(timeout, work) : requests.ask(timeout, work);
     }
 
@@ -92,7 +101,7 @@ record ItemTable(SqlRequests requests, Database database, StoreName store, Durat
     ServerQueries queries() {
         String route = database.product() == SqlProduct.POSTGRESQL ? PostgresSafeguards.AT_PRIMARY : "";
         return query -> ask((connection, seconds) -> SqlStatement.of(route + query)
-                .run(connection, statement -> SqlStatement.rows(statement, ServerQueries::texts)));
+                .run(StatementCache.none(connection), statement -> SqlStatement.rows(statement, ServerQueries::texts)));
     }
 
     void requireSupportedServer() {
@@ -118,19 +127,22 @@ record ItemTable(SqlRequests requests, Database database, StoreName store, Durat
         SqlStatement query =
                 SqlStatement.of("select item_key, item_version, item_value from " + name() + " where 1 = 0");
         try {
-            return ask((connection, seconds) -> database.safeguards().atPrimary(connection, query, statement -> {
-                try (ResultSet none = statement.executeQuery()) {
-                    requireBinary(none.getMetaData(), 1, VersionedStore.MAX_KEY_LENGTH);
-                    requireBinary(none.getMetaData(), 2, VERSION_BYTES);
-                    requireBinary(none.getMetaData(), 3, MAX_VALUE_BYTES);
-                    return true;
-                }
-            }));
+            return ask((connection, seconds) ->
+                    database.safeguards().atPrimary(StatementCache.none(connection), query, this::requireColumns));
         } catch (BackendUnavailableException e) {
             if (isMissing(e)) {
                 return false;
             }
             throw e;
+        }
+    }
+
+    private boolean requireColumns(PreparedStatement query) throws SQLException {
+        try (ResultSet none = query.executeQuery()) {
+            requireBinary(none.getMetaData(), 1, VersionedStore.MAX_KEY_LENGTH);
+            requireBinary(none.getMetaData(), 2, VERSION_BYTES);
+            requireBinary(none.getMetaData(), 3, MAX_VALUE_BYTES);
+            return true;
         }
     }
 

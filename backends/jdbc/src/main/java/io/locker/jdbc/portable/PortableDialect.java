@@ -59,6 +59,16 @@ final class PortableDialect implements Dialect {
         }
     }
 
+    /**
+     * Only on products where that is tested. The drivers of PostgreSQL and MySQL need no round trip to prepare, and
+     * Firebird cannot drop a table while a statement on it is prepared.
+     */
+    @Override
+    public boolean keepsStatements(Connection connection) throws SQLException {
+        SqlProduct product = SqlProduct.of(connection);
+        return product == SqlProduct.H2 || product == SqlProduct.HSQLDB || product == SqlProduct.DERBY;
+    }
+
     /** HSQLDB's own pool hands out the same class as its driver. */
     @Override
     public boolean isUnpooled(DataSource source, Connection connection) {

@@ -2,11 +2,11 @@ package io.locker.jdbc.portable;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.sql.SqlFailure;
-import io.locker.jdbc.portable.SqlStatement.Execution;
+import io.locker.jdbc.connection.StatementCache;
+import io.locker.jdbc.connection.StatementCache.Execution;
 import io.locker.jdbc.portable.SqlStatement.Row;
 import io.locker.jdbc.product.MysqlSafeguards;
 import io.locker.jdbc.product.ServerQueries;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -25,13 +25,13 @@ final class PortableMysql implements Safeguards {
 
     /** A locking read needs the right to write, and waits for writers, so a plain one comes first. */
     @Override
-    public <T> T atPrimary(Connection connection, SqlStatement query, Execution<T> execution) throws SQLException {
+    public <T> T atPrimary(StatementCache statements, SqlStatement query, Execution<T> execution) throws SQLException {
         SqlStatement locking = query.withText(query.text() + " for update");
         if (splitsReads) {
-            return locking.run(connection, execution);
+            return locking.run(statements, execution);
         }
         try {
-            return query.run(connection, execution);
+            return query.run(statements, execution);
         } catch (SQLException plain) {
             SqlFailure failure = SqlFailure.of(plain);
             // A replica may not have a new table yet.
@@ -39,7 +39,7 @@ final class PortableMysql implements Safeguards {
                 throw plain;
             }
             try {
-                T result = locking.run(connection, execution);
+                T result = locking.run(statements, execution);
                 splitsReads = failure == SqlFailure.READ_ONLY;
                 return result;
             } catch (SQLException e) {
@@ -49,8 +49,8 @@ final class PortableMysql implements Safeguards {
     }
 
     @Override
-    public <T> List<T> select(Connection connection, SqlStatement query, Row<T> reader) throws SQLException {
+    public <T> List<T> select(StatementCache statements, SqlStatement query, Row<T> reader) throws SQLException {
         SqlStatement checked = PrimaryQuery.of(query, "(" + MysqlSafeguards.READ_ONLY + ")");
-        return atPrimary(connection, checked, statement -> PrimaryQuery.rows(statement, reader));
+        return atPrimary(statements, checked, statement -> PrimaryQuery.rows(statement, reader));
     }
 }

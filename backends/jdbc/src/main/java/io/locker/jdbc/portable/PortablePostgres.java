@@ -1,7 +1,8 @@
 package io.locker.jdbc.portable;
 
 import io.locker.jdbc.connection.Connections;
-import io.locker.jdbc.portable.SqlStatement.Execution;
+import io.locker.jdbc.connection.StatementCache;
+import io.locker.jdbc.connection.StatementCache.Execution;
 import io.locker.jdbc.portable.SqlStatement.Row;
 import io.locker.jdbc.product.PostgresSafeguards;
 import io.locker.spi.VersionedStore.Item;
@@ -41,8 +42,8 @@ final class PortablePostgres implements Safeguards {
     }
 
     @Override
-    public <T> T atPrimary(Connection connection, SqlStatement query, Execution<T> execution) throws SQLException {
-        return query.withText(PostgresSafeguards.AT_PRIMARY + query.text()).run(connection, statement -> {
+    public <T> T atPrimary(StatementCache statements, SqlStatement query, Execution<T> execution) throws SQLException {
+        return query.withText(PostgresSafeguards.AT_PRIMARY + query.text()).run(statements, statement -> {
             T result = execution.run(statement);
             PostgresSafeguards.refuseUnconfirmed(statement);
             return result;
@@ -50,20 +51,20 @@ final class PortablePostgres implements Safeguards {
     }
 
     @Override
-    public <T> List<T> select(Connection connection, SqlStatement query, Row<T> reader) throws SQLException {
+    public <T> List<T> select(StatementCache statements, SqlStatement query, Row<T> reader) throws SQLException {
         return atPrimary(
-                connection, PrimaryQuery.of(query, IS_STANDBY), statement -> PrimaryQuery.rows(statement, reader));
+                statements, PrimaryQuery.of(query, IS_STANDBY), statement -> PrimaryQuery.rows(statement, reader));
     }
 
     @Override
-    public List<Item> get(Connection connection, SqlStatement query, String key) throws SQLException {
+    public List<Item> get(StatementCache statements, SqlStatement query, String key) throws SQLException {
         if (!needsConfirmation(key)) {
-            return select(connection, query, ItemTable::item);
+            return select(statements, query, ItemTable::item);
         }
         SqlStatement confirming = PrimaryQuery.of(query, CONFIRM + ", " + IS_STANDBY)
                 .withFirstParameter(confirmedVersions.getOrDefault(key, ""));
         List<Item> items =
-                atPrimary(connection, confirming, statement -> PrimaryQuery.rows(statement, ItemTable::item));
+                atPrimary(statements, confirming, statement -> PrimaryQuery.rows(statement, ItemTable::item));
         items.forEach(item -> confirmed(key, item.version()));
         return items;
     }
@@ -74,9 +75,9 @@ final class PortablePostgres implements Safeguards {
     }
 
     @Override
-    public int change(Connection connection, SqlStatement write) throws SQLException {
+    public int change(StatementCache statements, SqlStatement write) throws SQLException {
         SqlStatement safe = write.withText(write.text() + " returning " + SAFE_COMMIT);
-        return atPrimary(connection, safe, statement -> SqlStatement.rows(statement, row -> true))
+        return atPrimary(statements, safe, statement -> SqlStatement.rows(statement, row -> true))
                 .size();
     }
 

@@ -3,7 +3,8 @@ package io.locker.jdbc.portable;
 import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.ProductName;
-import io.locker.jdbc.portable.SqlStatement.Execution;
+import io.locker.jdbc.connection.StatementCache;
+import io.locker.jdbc.connection.StatementCache.Execution;
 import io.locker.jdbc.portable.SqlStatement.Row;
 import io.locker.jdbc.product.ServerQueries;
 import io.locker.spi.VersionedStore.Item;
@@ -32,23 +33,23 @@ interface Safeguards {
     default void requireSupported(ServerQueries queries) {}
 
     /** Runs a query so that a proxy sends it to the primary. */
-    default <T> T atPrimary(Connection connection, SqlStatement query, Execution<T> execution) throws SQLException {
-        return query.run(connection, execution);
+    default <T> T atPrimary(StatementCache statements, SqlStatement query, Execution<T> execution) throws SQLException {
+        return query.run(statements, execution);
     }
 
     /** Returns the rows of a query in any order, and fails if a replica has answered. No first column may be null. */
-    default <T> List<T> select(Connection connection, SqlStatement query, Row<T> reader) throws SQLException {
-        return query.run(connection, statement -> SqlStatement.rows(statement, reader));
+    default <T> List<T> select(StatementCache statements, SqlStatement query, Row<T> reader) throws SQLException {
+        return query.run(statements, statement -> SqlStatement.rows(statement, reader));
     }
 
     /** Selects the item of one key, in a version that is as safe as a write of this client would be. */
-    default List<Item> get(Connection connection, SqlStatement query, String key) throws SQLException {
-        return select(connection, query, ItemTable::item);
+    default List<Item> get(StatementCache statements, SqlStatement query, String key) throws SQLException {
+        return select(statements, query, ItemTable::item);
     }
 
     /** Runs a write, and returns the number of changed rows. */
-    default int change(Connection connection, SqlStatement write) throws SQLException {
-        return write.run(connection, PreparedStatement::executeUpdate);
+    default int change(StatementCache statements, SqlStatement write) throws SQLException {
+        return write.run(statements, PreparedStatement::executeUpdate);
     }
 
     /** Records a version whose commit the server has confirmed. */

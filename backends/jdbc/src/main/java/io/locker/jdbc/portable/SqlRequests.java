@@ -7,6 +7,7 @@ import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.Connections;
 import io.locker.jdbc.connection.RequestRunner;
 import io.locker.jdbc.connection.SqlErrors;
+import io.locker.jdbc.connection.StatementCache;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.TimeSource;
 import io.locker.versioned.Attempt;
@@ -36,7 +37,7 @@ final class SqlRequests {
     /** The statements of one request. */
     interface Work<T> {
         /** Runs on a connection in autocommit mode; each statement should take at most {@code seconds}. */
-        T run(Connection connection, int seconds) throws SQLException;
+        T run(StatementCache statements, int seconds) throws SQLException;
     }
 
     private final ConnectionSource connections;
@@ -64,7 +65,7 @@ final class SqlRequests {
 
     /** Identifies the database. This is the first request. */
     Database connect(Duration timeout) {
-        Database database = ask(timeout, (connection, seconds) -> Database.of(connection));
+        Database database = ask(timeout, (statements, seconds) -> Database.of(statements.connection()));
         inMemory = database.inMemory();
         return database;
     }
@@ -86,14 +87,14 @@ final class SqlRequests {
         attempt.describeTimeout(() ->
                 new BackendUnavailableException("The database did not respond in time. " + errors.server(), null));
         try {
-            return send(attempt.kind(), attempt.remaining(), (connection, seconds) -> {
+            return send(attempt.kind(), attempt.remaining(), (statements, seconds) -> {
                 try {
                     attempt.sending();
                 } catch (BackendUnavailableException e) {
                     // With this state, the connection stays in the pool.
                     throw new SQLException(e.getMessage(), SqlFailure.ROLLED_BACK_STATE, e);
                 }
-                return work.run(connection, seconds);
+                return work.run(statements, seconds);
             });
         } catch (BackendUnavailableException e) {
             throw SqlErrors.isCausedBy(e, SqlFailure.CONFLICT) ? attempt.retry(e) : e;
@@ -133,10 +134,16 @@ final class SqlRequests {
 
         @Override
         public T send(Connection connection, long millis) throws SQLException {
+            return send(StatementCache.none(connection), millis);
+        }
+
+        @Override
+        public T send(StatementCache statements, long millis) throws SQLException {
             try {
-                return work.run(connection, PortableDialect.secondsUntil(deadline));
+                return work.run(statements, PortableDialect.secondsUntil(deadline));
             } catch (SQLException e) {
-                throw SqlFailure.of(e) == SqlFailure.OTHER && !connection.isValid(CANCEL_SECONDS)
+                throw SqlFailure.of(e) == SqlFailure.OTHER
+                                && !statements.connection().isValid(CANCEL_SECONDS)
                         ? new SQLException(e.getMessage(), SqlFailure.BROKEN_STATE, e.getErrorCode(), e)
                         : e;
             }

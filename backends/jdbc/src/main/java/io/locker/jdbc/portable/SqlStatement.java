@@ -2,7 +2,8 @@ package io.locker.jdbc.portable;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.sql.Connection;
+import io.locker.jdbc.connection.StatementCache;
+import io.locker.jdbc.connection.StatementCache.Execution;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -24,11 +25,6 @@ record SqlStatement(String text, List<String> parameters, int seconds, int maxRo
         T read(ResultSet row) throws SQLException;
     }
 
-    /** Executes a prepared statement. */
-    interface Execution<T> {
-        T run(PreparedStatement statement) throws SQLException;
-    }
-
     static SqlStatement of(String text) {
         return new SqlStatement(text, List.of(), 0, 0);
     }
@@ -42,8 +38,8 @@ record SqlStatement(String text, List<String> parameters, int seconds, int maxRo
                 text, Stream.concat(Stream.of(first), parameters.stream()).toList(), seconds, maxRows);
     }
 
-    <T> T run(Connection connection, Execution<T> execution) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(text)) {
+    <T> T run(StatementCache statements, Execution<T> execution) throws SQLException {
+        return statements.run(text, statement -> {
             if (seconds > 0) {
                 statement.setQueryTimeout(seconds);
             }
@@ -52,7 +48,7 @@ record SqlStatement(String text, List<String> parameters, int seconds, int maxRo
             }
             statement.setMaxRows(maxRows);
             return execution.run(statement);
-        }
+        });
     }
 
     static <T> List<T> rows(PreparedStatement query, Row<T> reader) throws SQLException {

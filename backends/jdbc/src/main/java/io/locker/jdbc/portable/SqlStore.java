@@ -6,6 +6,7 @@ import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.SchemaRepair;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
+import io.locker.jdbc.connection.StatementCache;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.ServerClock;
 import io.locker.spi.StoreBackend;
@@ -13,7 +14,6 @@ import io.locker.spi.TimeSource;
 import io.locker.versioned.AbstractVersionedStore;
 import io.locker.versioned.Attempt;
 import io.locker.versioned.VersionedBackend;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -99,7 +99,7 @@ final class SqlStore extends AbstractVersionedStore {
     protected Optional<Item> get(String key, Attempt attempt) {
         String sql = query("item_key = ?");
         List<Item> found = send(
-                attempt, (connection, seconds) -> safeguards.get(connection, statement(sql, seconds, 0, key), key));
+                attempt, (statements, seconds) -> safeguards.get(statements, statement(sql, seconds, 0, key), key));
         return found.stream().findFirst();
     }
 
@@ -130,8 +130,8 @@ final class SqlStore extends AbstractVersionedStore {
         String sql = query(condition);
         List<Item> found = send(
                 attempt,
-                (connection, seconds) ->
-                        safeguards.select(connection, statement(sql, seconds, limit, parameters), ItemTable::item));
+                (statements, seconds) ->
+                        safeguards.select(statements, statement(sql, seconds, limit, parameters), ItemTable::item));
         return found.stream().sorted(Comparator.comparing(Item::key)).toList();
     }
 
@@ -167,12 +167,12 @@ final class SqlStore extends AbstractVersionedStore {
     }
 
     private boolean change(String sql, Attempt attempt, String... parameters) {
-        return send(attempt, (connection, seconds) -> change(connection, statement(sql, seconds, 0, parameters)));
+        return send(attempt, (statements, seconds) -> change(statements, statement(sql, seconds, 0, parameters)));
     }
 
-    private boolean change(Connection connection, SqlStatement write) throws SQLException {
+    private boolean change(StatementCache statements, SqlStatement write) throws SQLException {
         try {
-            int rows = safeguards.change(connection, write);
+            int rows = safeguards.change(statements, write);
             if (rows < 0 || rows > 1) {
                 throw new SQLException("The database reports a wrong number of changed rows; turn NOCOUNT off, and"
                         + " remove triggers from Locker's table. rows=" + rows);
@@ -208,9 +208,9 @@ final class SqlStore extends AbstractVersionedStore {
 
     @Override
     protected void readClock(Attempt attempt) {
-        boolean unused = requests.send(attempt, (connection, seconds) -> {
+        boolean unused = requests.send(attempt, (statements, seconds) -> {
             long sentAt = clock.nanos();
-            clock.observe(database.time(connection), sentAt);
+            clock.observe(database.time(statements), sentAt);
             return true;
         });
     }

@@ -49,6 +49,8 @@ public final class FaultProxy implements AutoCloseable {
     private volatile int port;
     private final AtomicInteger connections = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong roundTrips = new AtomicLong();
+    private final Set<Socket> awaitingReply = ConcurrentHashMap.newKeySet();
     private volatile boolean silent;
     private volatile boolean advertisesItself;
     private volatile long oneWayNanos;
@@ -133,6 +135,15 @@ public final class FaultProxy implements AutoCloseable {
      */
     public long bytes() {
         return bytes.get();
+    }
+
+    /**
+     * Returns the number of round trips so far. One ends whenever a reply follows a request on its connection.
+     *
+     * @return the sum of all connections
+     */
+    public long roundTrips() {
+        return roundTrips.get();
     }
 
     /**
@@ -225,6 +236,11 @@ public final class FaultProxy implements AutoCloseable {
                     n >= 0;
                     n = from.getInputStream().read(buffer)) {
                 bytes.addAndGet(n);
+                if (direction == Direction.REQUESTS) {
+                    awaitingReply.add(from);
+                } else if (awaitingReply.remove(to)) {
+                    roundTrips.incrementAndGet();
+                }
                 LockSupport.parkNanos(oneWayNanos);
                 waitWhileBlocked(clientPort);
                 waitWhile(() -> frozen || stuck.contains(from) || blocked.contains(direction));
@@ -247,6 +263,7 @@ public final class FaultProxy implements AutoCloseable {
             closeQuietly(to);
         }
         sockets.remove(from);
+        awaitingReply.remove(from);
     }
 
     /** Tests the port without the lock, because a slow test must not hold up other connections. */
