@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Test;
 final class DocumentationTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern OPTION_ROW = Pattern.compile("(?m)^\\|`(--[a-z-]+)(?: ([A-Z/:\\[\\]]+))?`\\|");
+    private static final Pattern SYNOPSIS = Pattern.compile("(?m)^`locker [^`]+`");
+    private static final Pattern OPTION = Pattern.compile("(--[a-z-]+)(?: ((?:\\[HOST:])?[A-Z]+))?");
     private static final Pattern CODE_ROW = Pattern.compile("(?m)^\\|(\\d+)\\|");
     private static final Pattern VARIABLE = Pattern.compile("\\bLOCKER_[A-Z_]+\\b");
 
@@ -52,9 +54,7 @@ final class DocumentationTest {
         void areThoseOfTheProgram() {
             CommandHelpOptions.all().forEach((command, options) -> {
                 Map<String, String> rows = new TreeMap<>();
-                OPTION_ROW
-                        .matcher(section("locker " + command))
-                        .results()
+                optionsIn(section("locker " + command))
                         .forEach(row -> rows.put(row.group(1), row.group(2) == null ? "" : row.group(2)));
                 if (options.containsKey("--at")) {
                     assertThat(section("Where the locks live")).contains("`--at ADDRESS`");
@@ -62,6 +62,17 @@ final class DocumentationTest {
                 }
                 assertThat(rows).as(command).isEqualTo(options);
             });
+        }
+
+        /** Finds the options in a command's table, or in its synopsis if it has no table. */
+        private static Stream<MatchResult> optionsIn(String section) {
+            if (OPTION_ROW.matcher(section).find()) {
+                return OPTION_ROW.matcher(section).results();
+            }
+            return SYNOPSIS.matcher(section)
+                    .results()
+                    .limit(1)
+                    .flatMap(synopsis -> OPTION.matcher(synopsis.group()).results());
         }
     }
 

@@ -8,7 +8,6 @@ import java.time.*;
 import java.util.*;
 import org.h2.jdbcx.JdbcConnectionPool;
 
-// region own-store
 record TableStore(JdbcConnectionPool pool, ServerClock serverClock) implements VersionedStore {
     static TableStore at(String location, TimeSource time) {
         // The network timeout frees a thread that waits on a dead connection.
@@ -17,6 +16,7 @@ record TableStore(JdbcConnectionPool pool, ServerClock serverClock) implements V
         return new TableStore(pool, new ServerClock(time, Duration.ofMillis(20)));
     }
 
+    // region own-store
     @Override
     public Optional<Item> get(String key, Duration timeout) {
         return run("select * from items where id = ?", key).stream().findAny();
@@ -44,6 +44,7 @@ record TableStore(JdbcConnectionPool pool, ServerClock serverClock) implements V
         String select = "select * from items where id like ? and id > ? order by id limit " + limit;
         return run(select, prefix + "%", after);
     }
+    // endregion
 
     @Override
     public int maxValueBytes() {
@@ -93,4 +94,3 @@ record TableStore(JdbcConnectionPool pool, ServerClock serverClock) implements V
         }
     }
 }
-// endregion
