@@ -26,7 +26,8 @@ class HouseRulesCanaryTest {
     private Path directory;
 
     static Stream<Arguments> canaries() {
-        return Stream.of(sources(), testsWithoutATier(), poms(), documents()).flatMap(each -> each);
+        return Stream.of(sources(), testsWithoutATier(), poms(), documents(), guides())
+                .flatMap(each -> each);
     }
 
     private static Stream<Arguments> testsWithoutATier() {
@@ -103,6 +104,13 @@ class HouseRulesCanaryTest {
                         "prefix"));
     }
 
+    private static Stream<Arguments> guides() {
+        String rule = "guides are short and begin with code";
+        return Stream.of(
+                arguments(rule, "docs/guide/a.md", "word\n".repeat(901), "a.md:1: has 901 words"),
+                arguments(rule, "docs/guide/a.md", "\n".repeat(30) + "```sh\n```\n", "a.md:30: shows no code"));
+    }
+
     private static Stream<Arguments> documents() {
         return Stream.of(
                 arguments("files and lines are short", "a.md", "x".repeat(121), "120 columns"),
@@ -164,6 +172,14 @@ class HouseRulesCanaryTest {
         plant(file, content);
         assertThat(Objects.requireNonNull(HouseRules.ALL.get(rule)).breaches(new Repository(directory)))
                 .anyMatch(breach -> breach.contains(expected));
+    }
+
+    @Test
+    void aGuideAtItsLimitsAndALongReferencePass() throws IOException {
+        plant("docs/guide/a.md", "\n".repeat(29) + "```sh\n```\n" + "word\n".repeat(898));
+        plant("docs/reference/a.md", "word\n".repeat(901));
+        assertThat(MarkdownRules.guidesAreShortAndBeginWithCode(new Repository(directory)))
+                .isEmpty();
     }
 
     @Test

@@ -6,13 +6,17 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Rules about the documents: where their links lead, how they are divided, and how README begins. */
+/** Rules about the documents: where their links lead, how they are divided, and how README and the guides begin. */
 final class MarkdownRules {
 
     private static final int README_LINES = 200;
     private static final int FIRST_CODE_BY_LINE = 25;
+    private static final int GUIDE_WORDS = 900;
+    private static final int GUIDE_CODE_BY_LINE = 30;
+    private static final Pattern WORD = Pattern.compile("\\S+");
     private static final String BACKEND_SECTIONS = "Address;(Set-up;)?Permissions;Conditions;(Failover;)?"
             + "After a loss of data;(Guards;)?Stored data;Limits and costs;(Errors;)?Versions;";
 
@@ -108,6 +112,26 @@ final class MarkdownRules {
         }
         if (document.fences().stream().noneMatch(fence -> fence.line() <= FIRST_CODE_BY_LINE)) {
             breaches.add(repository.breach(readme, FIRST_CODE_BY_LINE, "shows no code by this line"));
+        }
+        return breaches;
+    }
+
+    /** A guide teaches one task by example. Words are counted as {@code wc -w} counts them, including code. */
+    static List<String> guidesAreShortAndBeginWithCode(Repository repository) {
+        List<String> breaches = new ArrayList<>();
+        for (Markdown guide : repository.documents()) {
+            if (!repository.name(guide.file()).startsWith("docs/guide/")) {
+                continue;
+            }
+            long words =
+                    WORD.matcher(String.join("\n", guide.lines())).results().count();
+            if (words > GUIDE_WORDS) {
+                String advice = "has " + words + " words; move rules to docs/reference until it has " + GUIDE_WORDS;
+                breaches.add(repository.breach(guide.file(), 1, advice));
+            }
+            if (guide.fences().stream().noneMatch(fence -> fence.line() <= GUIDE_CODE_BY_LINE)) {
+                breaches.add(repository.breach(guide.file(), GUIDE_CODE_BY_LINE, "shows no code by this line"));
+            }
         }
         return breaches;
     }
