@@ -99,7 +99,8 @@ final class StartupTest {
     @CsvSource(textBlock = """
         # case,                              loading ms, limit s, timeout s, attempt ms, attempts
         a quick start and a silent server,   300,        300,     5,         5000,       1
-        a quick start and a short timeout,   300,        300,     1,         1000,       2
+        a quick start and a short timeout,   200,        300,     1,         1000,       2
+        a short timeout and a fair start,    800,        300,     1,         1000,       5
         a short timeout and a refusal,       300,        300,     1,         100,        1
         a short timeout and a limit of zero, 300,        0,       1,         1000,       1
         a start of exactly one second,       1000,       300,     5,         5000,       1
@@ -118,6 +119,14 @@ final class StartupTest {
 
         assertThat(attempts(request, attempt -> ofMillis(number(row, 4)), outage))
                 .isEqualTo(row.getInteger(5));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"redis:, 1", "valkey:, 1", "rediss:, 5", "dynamodb:, 5"})
+    void aShortTimeoutIsRepeatedOnlyForADriverOrTls(String address, int expected) {
+        OpenRequest request = request(address, ofSeconds(1), new Jvm(ofMillis(800), ofMinutes(5)));
+
+        assertThat(attempts(request, attempt -> ofSeconds(1), outage)).isEqualTo(expected);
     }
 
     private static long number(ArgumentsAccessor row, int column) {

@@ -61,9 +61,7 @@ public final class ColdCall {
         if (now - attemptStart >= timesOutAfter) {
             backoffEnd = now + BACKOFF;
         }
-        return RetryPolicy.mayPass(failure)
-                && backoffEnd - now > 0
-                && (phase.extend(failure, logs) || (hasShortTimeout && phase.repeatOnce(failure, logs)));
+        return RetryPolicy.mayPass(failure) && backoffEnd - now > 0 && phase.extend(failure, hasShortTimeout, logs);
     }
 
     /** Plans another attempt, and returns the time at which it begins. */

@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The extra time that the first calls of a JVM get: 30 seconds for each second beyond the first that Locker has needed
- * to load its own code, up to the user's limit. Without extra time, a call with a short timeout is repeated once. This
- * class is thread-safe.
+ * to load its own code, up to the user's limit. A short timeout gets at least five times that loading time, if there is
+ * a driver or TLS to load. This class is thread-safe.
  */
 public final class SlowStart {
     /** The system property with the user's limit, which overrides the variable. */
@@ -31,6 +31,12 @@ public final class SlowStart {
 
     /** Leaves room for the largest drivers with TLS, whose loading cannot be told from waiting for the server. */
     private static final int FACTOR = 30;
+
+    /** Even a quick JVM can need several short timeouts for a large driver. */
+    private static final int FACTOR_IF_SHORT = 5;
+
+    /** The schemes that Locker speaks with its own code alone. */
+    private static final Set<String> WITHOUT_DRIVER = Set.of("file", "nis", "redis", "redis-sentinel", "valkey");
 
     private final TimeSource time;
     private final LongSupplier loading;
@@ -61,22 +67,27 @@ public final class SlowStart {
     public Phase opening(String kind) {
         return openings.computeIfAbsent(kind, unused -> {
             clients.clear(); // several drivers can hide behind one type of backend
-            return new Phase();
+            return new Phase(!WITHOUT_DRIVER.contains(kind));
         });
     }
 
     /** Loads Locker's code, and returns the phase that lasts until a type of backend has answered an acquire. */
     public Phase firstCalls(String type) {
         long unusedNanos = loading.getAsLong();
-        return clients.computeIfAbsent(type, unused -> new Phase());
+        return clients.computeIfAbsent(
+                type, unused -> new Phase(openings.isEmpty() || !WITHOUT_DRIVER.containsAll(openings.keySet())));
     }
 
     /** The calls that need the same code. They share the extra time, which counts from the first timeout. */
     public final class Phase {
         private final Duration userLimit = limit.get();
         private final AtomicReference<@Nullable Long> extraTimeEnd = new AtomicReference<>();
-        private final AtomicBoolean repeated = new AtomicBoolean();
+        private final boolean hasDriver;
         private volatile boolean ended;
+
+        private Phase(boolean hasDriver) {
+            this.hasDriver = hasDriver;
+        }
 
         /** Begins a call with the given timeout, which logs on the given executor; null if the phase has ended. */
         public @Nullable ColdCall begin(Duration timeout, Executor logs) {
@@ -88,22 +99,12 @@ public final class SlowStart {
             ended = true;
         }
 
-        /** Grants one repeat in a phase, because even a quick JVM can need longer than a short timeout for a driver. */
-        boolean repeatOnce(RuntimeException failure, Executor logs) {
-            if (userLimit.isZero() || repeated.getAndSet(true)) {
-                return false;
-            }
-            warn(
-                    logs,
-                    "A first call has timed out, perhaps while its driver was loading, so Locker repeats it once; "
-                            + VARIABLE + "=0 turns that off. cause=" + failure.getMessage());
-            return true;
-        }
-
         /** Returns whether any extra time is left for a call that has timed out. Logs the first extension. */
-        boolean extend(RuntimeException failure, Executor logs) {
+        boolean extend(RuntimeException failure, boolean hasShortTimeout, Executor logs) {
             Duration loaded = Duration.ofNanos(loading.getAsLong());
-            Duration extra = Collections.min(List.of(loaded.minus(ORDINARY).multipliedBy(FACTOR), userLimit));
+            Duration least = loaded.multipliedBy(hasShortTimeout && hasDriver ? FACTOR_IF_SHORT : 0);
+            Duration earned = Collections.max(List.of(loaded.minus(ORDINARY).multipliedBy(FACTOR), least));
+            Duration extra = Collections.min(List.of(earned, userLimit));
             long now = time.nanos();
             Long end = extraTimeEnd.compareAndExchange(null, now + extra.toNanos());
             if (end != null || extra.toNanos() <= 0) {
@@ -112,13 +113,8 @@ public final class SlowStart {
             String message = "This JVM starts slowly, so Locker repeats its first calls beyond their time limits; "
                     + VARIABLE + " limits that. extraTime=" + DurationText.of(extra) + " loadingTime="
                     + DurationText.of(loaded) + " cause=" + failure.getMessage();
-            repeated.set(true);
-            warn(logs, message);
-            return true;
-        }
-
-        private static void warn(Executor logs, String message) {
             logs.execute(() -> System.getLogger("io.locker.start").log(Level.WARNING, message));
+            return true;
         }
     }
 }
