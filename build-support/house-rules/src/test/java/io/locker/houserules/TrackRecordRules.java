@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /**
  * The track record and the tests name the same faults. The page describes each fault, and the annotations of the tests
- * generate its last column.
+ * generate its last column. That names one class, so that the page stays short.
  */
 final class TrackRecordRules {
 
@@ -30,13 +30,13 @@ final class TrackRecordRules {
 
     private TrackRecordRules() {}
 
-    /** Each row names the tests with its ids, or says why it has none. {@code -Ddocs.update} writes them. */
+    /** Each row names a test class with its ids, or says why it has none. {@code -Ddocs.update} writes the names. */
     static List<String> namesItsTests(Repository repository) {
         Path record = repository.root().resolve("docs/contribute/track-record.md");
         if (!Files.exists(record)) {
             return List.of();
         }
-        Map<String, Set<String>> withoutRow = tests(repository);
+        Map<String, List<String>> withoutRow = tests(repository);
         List<String> breaches = new ArrayList<>();
         List<String> lines = new ArrayList<>(Repository.lines(record));
         boolean update = System.getProperty("docs.update") != null;
@@ -45,14 +45,14 @@ final class TrackRecordRules {
             if (!row.matches()) {
                 continue;
             }
-            String tests = takeTests(withoutRow, row.group(2));
-            if (tests.isEmpty() && !row.group(3).startsWith(UNTESTED)) {
+            String test = takeMainTest(withoutRow, row.group(2));
+            if (test.isEmpty() && !row.group(3).startsWith(UNTESTED)) {
                 breaches.add(repository.breach(record, i + 1, row.group(2) + " has no test, and does not say why"));
-            } else if (!tests.isEmpty() && !tests.equals(row.group(3))) {
-                lines.set(i, row.group(1) + tests + " |");
+            } else if (!test.isEmpty() && !test.equals(row.group(3))) {
+                lines.set(i, row.group(1) + test + " |");
                 if (!update) {
                     breaches.add(repository.breach(
-                            record, i + 1, "is outdated; run HouseRulesTest with -Ddocs.update. tests=" + tests));
+                            record, i + 1, "is outdated; run HouseRulesTest with -Ddocs.update. test=" + test));
                 }
             }
         }
@@ -63,14 +63,17 @@ final class TrackRecordRules {
         return breaches;
     }
 
-    /** Removes the given ids from the map, and returns the names of their test classes. */
-    private static String takeTests(Map<String, Set<String>> tests, String ids) {
-        Set<String> classes = new TreeSet<>();
+    /** Removes the given ids from the map, and returns the class with the most tests for them; empty if none. */
+    private static String takeMainTest(Map<String, List<String>> tests, String ids) {
+        Map<String, Integer> counts = new TreeMap<>();
         for (String id : ids.split(", ", -1)) {
-            classes.addAll(tests.getOrDefault(id, Set.of()));
+            tests.getOrDefault(id, List.of()).forEach(name -> counts.merge(name, 1, Integer::sum));
             tests.remove(id);
         }
-        return String.join(", ", classes);
+        return counts.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse("");
     }
 
     private static void write(Path page, List<String> lines) {
@@ -115,13 +118,13 @@ final class TrackRecordRules {
                 .toList();
     }
 
-    /** The classes that have a test for each fault. */
-    private static Map<String, Set<String>> tests(Repository repository) {
-        Map<String, Set<String>> tests = new TreeMap<>();
+    /** For each fault, the class of each of its tests. */
+    private static Map<String, List<String>> tests(Repository repository) {
+        Map<String, List<String>> tests = new TreeMap<>();
         for (Path file : repository.javaFiles()) {
             String name = file.getFileName().toString().replace(".java", "");
             for (String id : faultsIn(String.join("\n", Repository.lines(file)))) {
-                tests.computeIfAbsent(id, absent -> new TreeSet<>()).add(name);
+                tests.computeIfAbsent(id, absent -> new ArrayList<>()).add(name);
             }
         }
         return tests;

@@ -19,6 +19,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Judges every scenario, and keeps the first fault. No verdict depends on how fast a thread runs. A check that
  * something happens simply waits for it, and {@link RaceSupervisor} reports the hang.
+ *
+ * <p>Two holds that exclude each other are never valid at once, and the later one has the greater token. After a break,
+ * holds may overlap, and those seen since then only need different tokens. A hold whose grant is gone becomes invalid,
+ * and reports its loss. Afterwards the lock is free, before the clients are closed.
+ *
+ * <p>The scenarios report the rest: every call must return without waiting for the request timeout, no thread may die
+ * of an exception, and a call may fail only in a way that the ending explains. After half a second on the race's clock,
+ * any {@code LockException} is accepted.
  */
 final class RaceChecker {
     private final AtomicReference<@Nullable Throwable> fault = new AtomicReference<>();
