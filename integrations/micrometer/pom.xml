@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>io.locker.micrometer</module.name>
+    <micrometer-tracing.version>1.5.7</micrometer-tracing.version>
     <opentelemetry.version>1.49.0</opentelemetry.version>
     <opentelemetry-agent.version>2.34.0</opentelemetry-agent.version>
   </properties>
@@ -24,6 +25,12 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
       <version>${micrometer.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-tracing</artifactId>
+      <version>${micrometer-tracing.version}</version>
       <scope>provided</scope>
     </dependency>
     <!-- The compiler warns if it cannot read the annotations in these libraries. -->
@@ -37,6 +44,18 @@
       <groupId>io.locker</groupId>
       <artifactId>locker-test</artifactId>
       <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-tracing-bridge-brave</artifactId>
+      <version>${micrometer-tracing.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-tracing-bridge-otel</artifactId>
+      <version>${micrometer-tracing.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

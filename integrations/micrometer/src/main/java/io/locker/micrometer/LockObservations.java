@@ -7,6 +7,7 @@ import io.locker.api.LockMode;
 import io.locker.api.LockObserver;
 import io.locker.api.Loss;
 import io.locker.api.ObservedClaim;
+import io.locker.api.ObservedClaim.Kind;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
@@ -18,7 +19,8 @@ import java.util.Objects;
  * receives the event, a moment after it happened; {@link LockMetrics} has the exact times.
  *
  * <p>The lock's name is the high-cardinality value {@code lock.name}. A timeout, a failure of the backend and a loss
- * mark the span as failed. The run of a job makes only one observation: its hold, or the acquire if that failed.
+ * mark the span as failed. The run of a job makes only one span: its hold, or the acquire if that failed. Its other
+ * observations still count in the timers that Micrometer derives.
  */
 public final class LockObservations implements LockObserver {
     private static final String ACQUIRE = "locker.acquire";
@@ -38,16 +40,12 @@ public final class LockObservations implements LockObserver {
 
     @Override
     public ClaimObserver claimed(String nameTemplate, LockMode mode) {
-        return new ClaimObservations(create(ACQUIRE, nameTemplate).start(), create(HOLD, nameTemplate));
+        return new ClaimObservations(create(ACQUIRE, nameTemplate).start(), create(HOLD, nameTemplate), Kind.LOCK);
     }
 
     @Override
     public ClaimObserver claimed(ObservedClaim claim) {
-        return switch (claim.kind()) {
-            case LOCK -> new ClaimObservations(create(ACQUIRE, claim).start(), create(HOLD, claim));
-            case JOB -> new JobObservation(create(ACQUIRE, claim), create(HOLD, claim));
-            case JOB_RECORD -> new ClaimObserver() {};
-        };
+        return new ClaimObservations(create(ACQUIRE, claim).start(), create(HOLD, claim), claim.kind());
     }
 
     private Observation create(String name, ObservedClaim claim) {
@@ -62,16 +60,23 @@ public final class LockObservations implements LockObserver {
     }
 
     /** Reports the wait, which has been started, and then the hold. */
-    private record ClaimObservations(Observation acquire, Observation hold) implements ClaimObserver {
+    private record ClaimObservations(Observation acquire, Observation hold, Kind kind) implements ClaimObserver {
         @Override
         public void granted(Duration waited, boolean handedOver) {
+            if (kind == Kind.JOB) {
+                Spans.drop(acquire);
+                hold.highCardinalityKeyValue("waited", DurationText.of(waited));
+            }
             stop(acquire, "acquired");
             hold.start();
         }
 
         @Override
         public void notGranted(Duration waited, Outcome outcome) {
-            stopUngranted(acquire, outcome);
+            if (outcome == Outcome.TIMEOUT || outcome == Outcome.ERROR) {
+                failSpan(acquire, "The lock was not granted. outcome=" + TagValues.of(outcome));
+            }
+            stop(acquire, TagValues.of(outcome));
         }
 
         @Override
@@ -81,59 +86,21 @@ public final class LockObservations implements LockObserver {
 
         @Override
         public void lost(Duration held, Loss.Reason reason) {
-            stopLost(hold, reason);
-        }
-    }
-
-    /** Reports the hold of a job, or else the fact that there was none. */
-    private record JobObservation(Observation acquire, Observation hold) implements ClaimObserver {
-        @Override
-        public void granted(Duration waited, boolean handedOver) {
-            start(hold, waited);
+            failSpan(hold, "The hold was lost. reason=" + TagValues.of(reason));
+            stop(hold.highCardinalityKeyValue("reason", TagValues.of(reason)), "lost");
         }
 
-        @Override
-        public void notGranted(Duration waited, Outcome outcome) {
-            start(acquire, waited);
-            stopUngranted(acquire, outcome);
+        private void stop(Observation observation, String outcome) {
+            if (kind == Kind.JOB_RECORD) {
+                Spans.drop(observation);
+            }
+            observation.lowCardinalityKeyValue("outcome", outcome).stop();
         }
-
-        @Override
-        public void released(Duration held) {
-            stop(hold, "released");
-        }
-
-        @Override
-        public void lost(Duration held, Loss.Reason reason) {
-            stopLost(hold, reason);
-        }
-
-        private static void start(Observation observation, Duration waited) {
-            observation
-                    .highCardinalityKeyValue("waited", DurationText.of(waited))
-                    .start();
-        }
-    }
-
-    private static void stopUngranted(Observation acquire, ClaimObserver.Outcome outcome) {
-        if (outcome == ClaimObserver.Outcome.TIMEOUT || outcome == ClaimObserver.Outcome.ERROR) {
-            failSpan(acquire, "The lock was not granted. outcome=" + TagValues.of(outcome));
-        }
-        stop(acquire, TagValues.of(outcome));
-    }
-
-    private static void stopLost(Observation hold, Loss.Reason reason) {
-        failSpan(hold, "The hold was lost. reason=" + TagValues.of(reason));
-        stop(hold.highCardinalityKeyValue("reason", TagValues.of(reason)), "lost");
     }
 
     /** A tracer marks its span at once. An error that stayed would also move the timer to another {@code error} tag. */
     private static void failSpan(Observation observation, String message) {
         observation.error(new ClaimFailure(message)).getContext().setError(null);
-    }
-
-    private static void stop(Observation observation, String outcome) {
-        observation.lowCardinalityKeyValue("outcome", outcome).stop();
     }
 
     /** Has no stack, because that of the observer's thread would tell nothing. */

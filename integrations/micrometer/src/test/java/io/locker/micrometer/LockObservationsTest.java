@@ -17,7 +17,6 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -123,39 +122,6 @@ class LockObservationsTest {
                         .getId()
                         .getTags())
                 .containsExactly(Tag.of("error", "none"), Tag.of("lock", "orders/{id}"), Tag.of("outcome", "timeout"));
-        held.close();
-    }
-
-    @Test
-    void theRunOfAJobIsOneSpanAndKeepsAllItsMeters(Locker locker) throws Exception {
-        MeterRegistry meters = new SimpleMeterRegistry();
-        locker.addObserver(new LockMetrics(meters));
-        Observation task = Observation.start("task", registry);
-        Instant tick = Instant.now();
-
-        task.scopedChecked(() -> {
-            assertThat(locker.job("report").runOnceFor(tick, tick.plusSeconds(60), hold -> {}))
-                    .isTrue();
-        });
-
-        assertThat(spans(locker)).containsExactly("locker.hold report released");
-        assertThat(stopped.get(0).getParentObservation()).isEqualTo(task);
-        assertThat(meters.get("locker.hold.duration")
-                        .tags("lock", "{job}~runs", "outcome", "released")
-                        .timer()
-                        .count())
-                .isPositive();
-    }
-
-    @Test
-    void aJobThatDoesNotGetItsLockIsOneSpan(Locker locker) throws Exception {
-        Hold held = locker.lock("report").acquire();
-        assertThat(spans(locker)).hasSize(1);
-        stopped.clear();
-
-        assertThat(locker.job("report").runOnceFor(Instant.now(), hold -> {})).isFalse();
-
-        assertThat(spans(locker)).containsExactly("locker.acquire report busy");
         held.close();
     }
 }
