@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The calls that a framework is running under locks, and the order in which every framework shuts down: {@link #stop}
- * refuses new ticks, {@link #awaitJobsAndRequests} lets those end while all beans exist, and {@link #finish} says
- * whether locks may be released. Any other call may be a loop that only a destroy method stops.
+ * refuses new ticks, {@link #await} lets the calls end, and {@link #finish} says whether locks may be released. A job or
+ * request ends by itself. Any other call may be a loop that only a destroy method stops, or a future that never ends.
  *
  * <p>A call that only waits for its lock does not count, so it does not delay the shutdown. Thread-safe.
  */
@@ -30,8 +30,10 @@ public final class RunningCalls {
     /** The time for a call that the container has interrupted just before it closes the client. */
     private static final long LAST_WAIT = 1_000_000_000L;
 
-    /** How long a wait stays silent, and how often it looks whether a call has left its thread. */
     private static final long SILENT_WAIT = 1_000_000_000L;
+
+    /** How often a wait looks which of its calls have ended or left their threads. */
+    private static final long POLL_INTERVAL = 100_000_000L;
 
     private final TimeSource time;
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
@@ -47,6 +49,7 @@ public final class RunningCalls {
         private final String name;
         private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
         private volatile @Nullable Thread thread = Thread.currentThread();
+        private volatile Class<?> bean = Object.class;
         private volatile boolean endsByItself;
         private volatile boolean needsLock = true;
 
@@ -57,6 +60,11 @@ public final class RunningCalls {
         /** Notes that the call is a job or serves a request, and so ends without being told to. */
         public void markAsJobOrRequest() {
             endsByItself = true;
+        }
+
+        /** Notes the class of the bean whose method is called. */
+        public void setBean(Class<?> type) {
+            bean = type;
         }
 
         /** Notes that the call continues without the thread that began it. */
@@ -159,22 +167,25 @@ public final class RunningCalls {
         return running(call -> call.needsLock).isEmpty();
     }
 
-    /** Waits for jobs and requests. As the next two methods, it waits only from the shutdown until its limit. */
-    public void awaitJobsAndRequests() {
-        await(deadline.getNow(time.nanos()), call -> call.endsByItself);
-    }
-
-    /** Also waits for each method that runs on a thread. A future or a subscription need never end. */
-    public void awaitThreads() {
-        await(deadline.getNow(time.nanos()), call -> call.endsByItself || call.thread != null);
-    }
-
-    /** Waits for all calls. */
+    /** Waits for all calls. As the next two methods, it waits only from the shutdown until its limit. */
     public void awaitAll() {
-        await(deadline.getNow(time.nanos()), call -> true);
+        awaitUntil(deadline.getNow(time.nanos()), call -> true, beans -> {});
     }
 
-    private void await(long end, Predicate<Call> which) {
+    /** Waits for jobs and requests, and for the methods of the given beans that run on a thread. */
+    public void await(Predicate<Class<?>> ofBean) {
+        await(ofBean, beans -> {});
+    }
+
+    /** Also passes the beans that it still waits for to an action, again and again, which may stop their calls. */
+    public void await(Predicate<Class<?>> ofBean, Consumer<List<Class<?>>> meanwhile) {
+        awaitUntil(
+                deadline.getNow(time.nanos()),
+                call -> call.endsByItself || (call.thread != null && ofBean.test(call.bean)),
+                meanwhile);
+    }
+
+    private void awaitUntil(long end, Predicate<Call> which, Consumer<List<Class<?>>> meanwhile) {
         long start = time.nanos();
         boolean told = false;
         for (List<Call> left = running(which); !left.isEmpty() && end - time.nanos() > 0; left = running(which)) {
@@ -185,8 +196,9 @@ public final class RunningCalls {
                         + " passed. names=" + namesOf(left) + " secondsLeft="
                         + Duration.ofNanos(end - now).toSeconds());
             }
+            meanwhile.accept(left.stream().<Class<?>>map(call -> call.bean).toList());
             boolean unused = time.await(
-                    now + Math.min(end - now, SILENT_WAIT),
+                    now + Math.min(end - now, POLL_INTERVAL),
                     CompletableFuture.allOf(
                             left.stream().map(call -> call.ended).toArray(CompletableFuture<?>[]::new)));
         }
@@ -210,7 +222,7 @@ public final class RunningCalls {
      */
     public boolean finish() {
         finished = true;
-        await(time.nanos() + LAST_WAIT, call -> call.needsLock);
+        awaitUntil(time.nanos() + LAST_WAIT, call -> call.needsLock, beans -> {});
         List<String> names = namesOf(running(call -> call.needsLock));
         if (!names.isEmpty()) {
             warnings.accept("Locked methods are still running at the end of the shutdown. Their holds are lost, and"

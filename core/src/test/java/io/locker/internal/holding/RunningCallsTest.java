@@ -39,7 +39,7 @@ class RunningCallsTest implements TimeSource {
         calls.begin("outbox").detach();
         calls.stop(Duration.ofSeconds(20));
 
-        calls.awaitJobsAndRequests();
+        calls.await(bean -> false);
 
         assertThat(Duration.ofNanos(now)).hasSeconds(20);
         assertThat(warnings).singleElement().asString().endsWith("names=[report] secondsLeft=19");
@@ -50,7 +50,7 @@ class RunningCallsTest implements TimeSource {
         calls.begin("outbox").detach();
         calls.stop(Duration.ofSeconds(20));
 
-        calls.awaitThreads();
+        calls.await(bean -> true);
 
         assertThat(calls.finish()).isFalse();
         assertThat(Duration.ofNanos(now)).hasSeconds(1);
@@ -62,7 +62,7 @@ class RunningCallsTest implements TimeSource {
         calls.awaitAtShutdown(new CompletableFuture<>());
         calls.stop(Duration.ofSeconds(20));
 
-        calls.awaitJobsAndRequests();
+        calls.await(bean -> false);
 
         assertThat(Duration.ofNanos(now)).hasSeconds(20);
         assertThat(calls.finish()).isTrue();

@@ -79,9 +79,10 @@ public final class CurrentHolds {
     }
 
     /** Begins a call that has just got its lock on this thread. */
-    RunningCalls.Call begin(LockName name, boolean job) {
+    RunningCalls.Call begin(LockName name, Class<?> bean, boolean job) {
         boolean endsByItself = job || inRequest.getAsBoolean();
         RunningCalls.Call call = runningCalls.begin(name.value());
+        call.setBean(bean);
         if (endsByItself) {
             call.markAsJobOrRequest();
         }

@@ -69,7 +69,7 @@ final class LockedInterceptor {
         boolean joins = transaction.isActive() && !runsOutsideCallersTransaction(call);
         CountedHold hold;
         try {
-            hold = enter(method, name, joins, call.getInterceptorBinding(LockedJob.class) != null);
+            hold = enter(call, method, name, joins);
         } catch (LockTimeoutException busy) {
             if (method.annotation().onBusy() == OnBusy.SKIP) {
                 return method.emptyResult();
@@ -86,7 +86,7 @@ final class LockedInterceptor {
     }
 
     /** Enters the hold of an outer call or of the caller's transaction, or else acquires one. */
-    private CountedHold enter(LockedMethod method, LockName name, boolean joins, boolean job) {
+    private CountedHold enter(InvocationContext call, LockedMethod method, LockName name, boolean joins) {
         Optional<CountedHold> held = current.find(name).or(() -> transaction.find(name));
         if (held.isPresent()) {
             checkMode(held.get(), method.annotation().mode());
@@ -103,7 +103,10 @@ final class LockedInterceptor {
         if (joins) {
             transaction.warnOfOlderTransaction(method);
         }
-        return new CountedHold(method.acquire(locker.get(), name), current.begin(name, job));
+        boolean job = call.getInterceptorBinding(LockedJob.class) != null;
+        return new CountedHold(
+                method.acquire(locker.get(), name),
+                current.begin(name, call.getMethod().getDeclaringClass(), job));
     }
 
     private static void checkMode(CountedHold held, LockMode wanted) {

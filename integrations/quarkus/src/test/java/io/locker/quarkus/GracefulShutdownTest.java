@@ -7,20 +7,26 @@ import io.locker.api.Hold;
 import io.locker.api.Loss;
 import io.locker.internal.holding.RunningCalls;
 import io.locker.testkit.Await;
+import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ContextNotActiveException;
 import jakarta.enterprise.context.spi.Context;
 import jakarta.enterprise.event.Shutdown;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanContainer;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The container shuts down while a method runs, and another client watches its lock. */
 class GracefulShutdownTest {
@@ -32,10 +38,39 @@ class GracefulShutdownTest {
 
     private final CompletableFuture<Boolean> beansDestroyed = new CompletableFuture<>();
     private boolean inRequest;
+    private Class<?> otherBean = Unrelated.class;
 
     static class Service {
         @Locked("a")
         void work() {}
+    }
+
+    static class Unrelated {
+        @Nullable
+        Object anything;
+
+        @PreDestroy
+        void close() {}
+    }
+
+    static class User {
+        @Nullable
+        Service service;
+    }
+
+    static class Owner extends User {
+        @PreDestroy
+        void stop() {}
+    }
+
+    static class LazyOwner extends Unrelated {
+        @Nullable
+        Instance<Service> services;
+    }
+
+    static class Relay extends Service {
+        @PreDestroy
+        void stop() {}
     }
 
     @AfterEach
@@ -57,7 +92,7 @@ class GracefulShutdownTest {
                         () -> calls.call("work", () -> started.complete(calls.holds.get()) && finish.join())))
                 .start();
         Await.get(started);
-        GracefulShutdown shutdown = new GracefulShutdown(settings, calls.holds, factory);
+        GracefulShutdown shutdown = new GracefulShutdown(settings, calls.holds, factory, container());
         Thread container = new Thread(() -> {
             shutdown.stop(new Shutdown());
             shutdown.await("event");
@@ -69,20 +104,23 @@ class GracefulShutdownTest {
         return container;
     }
 
+    /** Returns a container that is also its request context and its only other bean. */
     private BeanContainer container() {
         return (BeanContainer) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
-                new Class<?>[] {BeanContainer.class, Context.class},
-                (proxy, method, arguments) -> {
-                    if (!inRequest) {
-                        throw new ContextNotActiveException();
-                    }
-                    return method.getName().equals("getContext") ? proxy : true;
+                new Class<?>[] {BeanContainer.class, Context.class, Bean.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "getBeans" -> Set.of(proxy);
+                    case "getBeanClass" -> otherBean;
+                    case "getContext" -> Optional.of(proxy).filter(context -> inRequest).orElseThrow(ContextNotActiveException::new);
+                    default -> true;
                 });
     }
 
-    @Test
-    void aLoopIsStoppedByADestroyMethodUnderItsLock() throws Exception {
+    @ParameterizedTest
+    @ValueSource(classes = {Relay.class, Owner.class, LazyOwner.class})
+    void aLoopIsStoppedByADestroyMethodUnderItsLock(Class<?> stopper) throws Exception {
+        otherBean = stopper;
         CompletableFuture<Boolean> heldAtDestruction = beansDestroyed.thenApply(destroyed -> {
             boolean held = started.join().isValid();
             finish.complete(true);
@@ -100,7 +138,18 @@ class GracefulShutdownTest {
     @CsvSource({"1h, false", "'', true"})
     void aRequestOrACallWithALimitKeepsItsLockAndItsBeans(String limit, boolean request) throws Exception {
         inRequest = request;
-        Thread container = shutDownDuringCall(limit);
+        otherBean = Owner.class;
+        assertThatTheCallEndsFirst(shutDownDuringCall(limit));
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Unrelated.class, User.class})
+    void aCallThatNoDestroyMethodCanStopKeepsItsLockAndItsBeans(Class<?> bean) throws Exception {
+        otherBean = bean;
+        assertThatTheCallEndsFirst(shutDownDuringCall(""));
+    }
+
+    private void assertThatTheCallEndsFirst(Thread container) throws Exception {
         Await.until(
                 "the shutdown waits or has ended",
                 () -> !container.isAlive() || container.getState() == Thread.State.TIMED_WAITING);

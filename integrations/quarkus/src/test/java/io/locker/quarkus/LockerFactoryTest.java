@@ -10,6 +10,8 @@ import io.locker.api.Loss;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import jakarta.enterprise.event.Startup;
+import jakarta.enterprise.inject.spi.BeanContainer;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -43,7 +45,11 @@ final class LockerFactoryTest {
         assertThat(hold.remaining()).isGreaterThan(Duration.ofMinutes(30));
         assertThat(locker.lock("order").inspect().holders().get(0).holder()).startsWith("warehouse");
 
-        new GracefulShutdown(new Settings(name -> Optional.empty()), new CurrentHolds(), factory).closeIfIdle("event");
+        BeanContainer container = (BeanContainer) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {BeanContainer.class}, (proxy, method, arguments) -> {
+                    throw new AssertionError("A shutdown without calls needs no beans.");
+                });
+        new GracefulShutdown(new Settings(name -> Optional.empty()), new CurrentHolds(), factory, container).closeIfIdle("event");
 
         assertThat(Await.loss(hold).reason()).isEqualTo(Loss.Reason.CLOSED);
     }

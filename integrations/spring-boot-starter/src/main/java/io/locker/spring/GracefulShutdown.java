@@ -6,13 +6,13 @@ import io.locker.spring.method.LockedMethod;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ApplicationEventMulticaster;
@@ -23,8 +23,8 @@ import org.springframework.util.ObjectUtils;
 
 /**
  * Places the steps of {@link RunningCalls} in Spring's shutdown. Jobs and requests end before any bean is destroyed.
- * Other calls end before the database and the client close, and after the destroy methods that may stop them. If the
- * application has set the limit, they also end before their own bean is destroyed.
+ * Any other method ends before the beans that it needs are, and after the other destroy methods, which may stop it. If
+ * the application has set the limit, all calls end before any bean is destroyed.
  *
  * <p>A call that passes the limit keeps its hold until Spring closes the client, because an executor may wait longer.
  */
@@ -33,16 +33,22 @@ final class GracefulShutdown implements DestructionAwareBeanPostProcessor {
     private final ConfigurableListableBeanFactory beans;
     private final Duration limit;
     private final boolean limitIsSet;
-    private final AtomicBoolean reordered = new AtomicBoolean();
+    private final DestructionOrder order;
     private volatile @Nullable RunningCalls calls;
     private volatile @Nullable Locker used;
 
     GracefulShutdown(ConfigurableListableBeanFactory beans, Environment environment) {
         this.beans = beans;
+        order = new DestructionOrder(beans);
         Optional<Duration> property = LockedMethod.time("${locker.shutdown-timeout:}", environment);
         limit = property.orElse(RunningCalls.DEFAULT_TIMEOUT);
         limitIsSet = property.isPresent();
         LockedMethod.require(!limit.isNegative(), "locker.shutdown-timeout must not be negative. found=" + limit);
+    }
+
+    /** Notes a bean that has locked methods. */
+    void addBean(Class<?> type, String name) {
+        order.add(type, name);
     }
 
     /** Notes which of the context's clients the annotations use, and returns it. */
@@ -74,10 +80,10 @@ final class GracefulShutdown implements DestructionAwareBeanPostProcessor {
 
     @Override
     public boolean requiresDestruction(Object bean) {
-        return DestructionOrder.isResource(bean)
-                || (limitIsSet && AopUtils.canApply(LockedPostProcessor.ANNOTATED, bean.getClass()));
+        return DestructionOrder.isResource(bean);
     }
 
+    /** Waits again before a resource closes, for calls that have begun in the meantime. */
     @Override
     public void postProcessBeforeDestruction(Object bean, String beanName) {
         RunningCalls running = calls;
@@ -89,16 +95,10 @@ final class GracefulShutdown implements DestructionAwareBeanPostProcessor {
         if (closing != null) {
             running.stop(limit); // a context that fails to start sends no event
         }
-        if (running.isStopping()
-                && !running.isIdle()
-                && DestructionOrder.isResource(bean)
-                && !reordered.getAndSet(true)) {
-            DestructionOrder.destroyAllButResources(beans, beanName);
-        }
         if (limitIsSet) {
             running.awaitAll();
         } else {
-            running.awaitThreads();
+            running.await(type -> true);
         }
         if (closing != null && !running.finish()) {
             closing.abandon();
@@ -150,7 +150,14 @@ final class GracefulShutdown implements DestructionAwareBeanPostProcessor {
 
         @Override
         public void stop() {
-            running.awaitJobsAndRequests();
+            if (limitIsSet) {
+                running.awaitAll();
+            } else if (running.isStopping() && beans instanceof DefaultSingletonBeanRegistry registry) {
+                running.await(order::mustEndBeforeConnectionsStop);
+                // Spring destroys the newest bean first.
+                DisposableBean first = () -> running.await(type -> true, order::destroyAllUnneededBy);
+                registry.registerDisposableBean(ObjectUtils.identityToString(first), first);
+            }
         }
 
         /** Calls can run even in a stopped context. */

@@ -63,7 +63,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     /** The name of a bean that only the contexts of Spring's test framework have. */
     public static final String TEST_MARKER = TransactionGuard.TEST_MARKER;
 
-    static final Pointcut ANNOTATED = new AnnotationMatchingPointcut(null, Locked.class, true);
+    private static final Pointcut ANNOTATED = new AnnotationMatchingPointcut(null, Locked.class, true);
     private static final Pattern RETRY_ADVICE =
             Pattern.compile("org\\.springframework\\.(retry|resilience)\\..*Retry.*");
     private static final String TRANSACTION_ADVICE =
@@ -207,6 +207,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
             });
             Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(result), bean);
             jobMethods.forEach(method -> jobs.add(method.addBean(target, result.getClass()), beanName));
+            shutdown.addBean(beanClass, Objects.requireNonNullElse(beanName, ""));
             moveInsideAsync(proxy);
             addInnerAdvisors(proxy);
             for (String lockerName : beans.getBeanNamesForType(Locker.class, false, false)) {

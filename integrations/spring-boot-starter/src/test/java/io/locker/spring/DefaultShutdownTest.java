@@ -14,17 +14,22 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.Lifecycle;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -33,7 +38,7 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 import reactor.core.publisher.Mono;
 
-/** Without {@code locker.shutdown-timeout}, only jobs and requests delay the destroy methods. */
+/** Without {@code locker.shutdown-timeout}, a destroy method can stop a call, which keeps what its bean needs. */
 @Tag("ci")
 class DefaultShutdownTest {
     /** A shutdown that has waited for its limit takes longer. */
@@ -120,6 +125,61 @@ class DefaultShutdownTest {
         }
     }
 
+    static class Mailer {
+        volatile boolean closed;
+
+        @PreDestroy
+        void close() {
+            closed = true;
+        }
+    }
+
+    static class Outbox {
+        @Autowired
+        @Nullable
+        Mailer mailer;
+    }
+
+    /** Depends on the mailer through a bean that has no destroy method. */
+    static class Sender {
+        @Autowired
+        @Nullable
+        Outbox outbox;
+
+        @Locked("a")
+        public boolean send(BooleanSupplier work) {
+            return work.getAsBoolean();
+        }
+    }
+
+    static class ClosingSender extends Sender {
+        @PreDestroy
+        void close() {}
+    }
+
+    /** Stops in the phase in which Spring Data stops a connection factory of Redis. */
+    static class Connections implements SmartLifecycle {
+        private volatile boolean running = true;
+
+        @Override
+        public void start() {}
+
+        @Override
+        public void stop() {
+            running = false;
+        }
+
+        @Override
+        public boolean isRunning() {
+            return running;
+        }
+
+        @Override
+        public int getPhase() {
+            return 0;
+        }
+    }
+
     @AfterEach
     void close() {
         finish.complete(true);
@@ -160,7 +220,7 @@ class DefaultShutdownTest {
                 () -> closing.isDone()
                         || (Arrays.stream(closer.getStackTrace())
                                         .anyMatch(frame ->
-                                                frame.getMethodName().matches("await(JobsAndRequests|Threads)"))
+                                                frame.getMethodName().equals("awaitUntil"))
                                 && closer.getState() == Thread.State.TIMED_WAITING));
     }
 
@@ -183,10 +243,92 @@ class DefaultShutdownTest {
         assertThat(other.lock("a").tryAcquire()).isPresent();
     }
 
-    @Test
-    void aRelayEndsAtItsDestroyMethod() throws Exception {
-        context.registerBean(Relay.class);
+    @ParameterizedTest
+    @ValueSource(classes = {Sender.class, ClosingSender.class})
+    void aCallOnItsOwnThreadEndsWithTheBeansThatItsBeanDependsOn(Class<? extends Sender> type) throws Exception {
+        context.registerBean(type);
+        context.registerBean(Outbox.class);
+        context.registerBean(Mailer.class);
         start();
+        Sender sender = context.getBean(type);
+        Mailer mailer = context.getBean(Mailer.class);
+        FutureTask<Boolean> call = begin(new FutureTask<>(() -> sender.send(() -> work() && !mailer.closed)));
+
+        closeUntilItWaits();
+        finish.complete(true);
+
+        assertThat(Await.get(call)).isTrue();
+        Await.get(closing);
+        assertThat(mailer.closed).isTrue();
+        assertThat(other.lock("a").tryAcquire()).isPresent();
+    }
+
+    @Test
+    void theExecutorOfACallDoesNotInterruptIt() throws Exception {
+        ExecutorService executor = Executors.newSingleThreadExecutor();
+        context.registerBean(ExecutorService.class, () -> executor, bean -> bean.setDestroyMethodName("shutdownNow"));
+        Service service = start();
+        executor.execute(service::run);
+        Await.get(started);
+
+        closeUntilItWaits();
+
+        assertThat(executor.isShutdown()).isFalse();
+        finish.complete(true);
+        Await.get(closing);
+        assertThat(executor.isShutdown()).isTrue();
+    }
+
+    @Test
+    void aCallThatNoBeanCanStopEndsBeforeItsConnectionsAreStopped() throws Exception {
+        Connections connections = new Connections();
+        context.registerBean("connections", Connections.class, () -> connections);
+        context.registerBean(Sender.class, Sender::new, bean -> bean.setDependsOn("connections"));
+        context.registerBean(Outbox.class);
+        context.registerBean(Mailer.class);
+        start();
+        Sender sender = context.getBean(Sender.class);
+        FutureTask<Boolean> call = begin(new FutureTask<>(() -> sender.send(() -> work() && connections.isRunning())));
+
+        closeUntilItWaits();
+        finish.complete(true);
+
+        assertThat(Await.get(call)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a bean that uses it", "a lifecycle that uses it", "an unrelated bean"})
+    void aLoopInABeanWithoutADestroyMethodIsStoppedByAnother(String stopper) throws Exception {
+        boolean unrelated = stopper.equals("an unrelated bean");
+        String[] ofStopper = unrelated ? new String[0] : new String[] {"sender"};
+        String[] ofSender = unrelated ? new String[0] : new String[] {"connections"};
+        if (stopper.contains("lifecycle")) {
+            context.registerBean(Switch.class, Switch::new, bean -> bean.setDependsOn(ofStopper));
+        } else {
+            context.registerBean(Owner.class, Owner::new, bean -> bean.setDependsOn(ofStopper));
+        }
+        context.registerBean("connections", Connections.class);
+        context.registerBean("sender", Sender.class, Sender::new, bean -> bean.setDependsOn(ofSender));
+        context.registerBean(Outbox.class);
+        context.registerBean(Mailer.class);
+        start();
+        Sender sender = context.getBean(Sender.class);
+        Mailer mailer = context.getBean(Mailer.class);
+        FutureTask<Boolean> loop = begin(new FutureTask<>(() -> sender.send(() -> work() && !mailer.closed)));
+
+        DaemonThreads.start("closer", closing);
+
+        Await.get(closing, PROMPTLY);
+        assertThat(Await.get(loop)).isTrue();
+    }
+
+    @Test
+    void aRelayEndsAtItsDestroyMethodAlsoIfAnotherLoopDependsOnIt() throws Exception {
+        context.registerBean("relay", Relay.class);
+        start();
+        context.getBeanFactory().registerDependentBean("relay", context.getBeanNamesForType(Service.class)[0]);
+        CompletableFuture<?> unused = destroyed.thenAccept(finish::complete);
+        FutureTask<Boolean> loop = begin(new FutureTask<>(context.getBean(Service.class)::run));
         Relay relay = context.getBean(Relay.class);
         AtomicBoolean running = new AtomicBoolean();
         DaemonThreads.start(
@@ -200,6 +342,7 @@ class DefaultShutdownTest {
         DaemonThreads.start("closer", closing);
 
         Await.get(closing, PROMPTLY);
+        assertThat(Await.get(loop)).isTrue();
         assertThat(other.lock("outbox").tryAcquire()).isPresent();
     }
 

@@ -234,8 +234,9 @@ public final class LockedMethod {
         return origin.isHandler();
     }
 
-    /** Lets the shutdown wait for a call that has just begun on this thread, if that is a job or serves a request. */
+    /** Tells the shutdown the bean of a call that has just begun on this thread, and whether it ends by itself. */
     public void tellShutdown(RunningCalls.Call call) {
+        call.setBean(beanClass);
         if (origin.isJobOrRequest()) {
             call.markAsJobOrRequest();
         }
