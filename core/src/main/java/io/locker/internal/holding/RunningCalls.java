@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The calls that a framework is running under locks, and the order in which every framework shuts down: {@link #stop}
- * refuses new ticks, {@link #await} lets the calls end, and {@link #finish} says whether locks may be released. A job or
- * request ends by itself. Any other call may be a loop that only a destroy method stops, or a future that never ends.
+ * refuses new ticks, {@link #await} lets the calls end, and {@link #finish} says whether locks may be released. A job
+ * or request ends by itself. Any other call may be a loop that only a destroy method stops, or a future that never
+ * ends.
  *
  * <p>A call that only waits for its lock does not count, so it does not delay the shutdown. Thread-safe.
  */

@@ -112,7 +112,8 @@ class JobObservationsTest {
     void aRunIsOneSpan(String library, Locker locker) throws Exception {
         observe(locker, library);
 
-        Observation.start("task", registry).scopedChecked(() -> assertThat(run(locker)).isTrue());
+        Observation.start("task", registry)
+                .scopedChecked(() -> assertThat(run(locker)).isTrue());
 
         assertThat(spans(locker)).containsExactly("locker.hold report released");
     }

@@ -112,7 +112,8 @@ class GracefulShutdownTest {
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "getBeans" -> Set.of(proxy);
                     case "getBeanClass" -> otherBean;
-                    case "getContext" -> Optional.of(proxy).filter(context -> inRequest).orElseThrow(ContextNotActiveException::new);
+                    case "getContext" ->
+                        Optional.of(proxy).filter(context -> inRequest).orElseThrow(ContextNotActiveException::new);
                     default -> true;
                 });
     }

@@ -49,7 +49,8 @@ final class LockerFactoryTest {
                 getClass().getClassLoader(), new Class<?>[] {BeanContainer.class}, (proxy, method, arguments) -> {
                     throw new AssertionError("A shutdown without calls needs no beans.");
                 });
-        new GracefulShutdown(new Settings(name -> Optional.empty()), new CurrentHolds(), factory, container).closeIfIdle("event");
+        new GracefulShutdown(new Settings(name -> Optional.empty()), new CurrentHolds(), factory, container)
+                .closeIfIdle("event");
 
         assertThat(Await.loss(hold).reason()).isEqualTo(Loss.Reason.CLOSED);
     }

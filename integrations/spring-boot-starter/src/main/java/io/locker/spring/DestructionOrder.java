@@ -24,8 +24,8 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ClassUtils;
 
 /**
- * Keeps what a running method needs until it has ended, and destroys the other beans first, because one of them may have
- * to stop it. A method needs the beans that its bean depends on, its client, the databases and the executors.
+ * Keeps what a running method needs until it has ended, and destroys the other beans first, because one of them may
+ * have to stop it. A method needs the beans that its bean depends on, its client, the databases and the executors.
  */
 final class DestructionOrder {
     /** The client depends on this bean, which does nothing when the context closes. */

@@ -219,8 +219,7 @@ class DefaultShutdownTest {
                 "the shutdown waits or has ended",
                 () -> closing.isDone()
                         || (Arrays.stream(closer.getStackTrace())
-                                        .anyMatch(frame ->
-                                                frame.getMethodName().equals("awaitUntil"))
+                                        .anyMatch(frame -> frame.getMethodName().equals("awaitUntil"))
                                 && closer.getState() == Thread.State.TIMED_WAITING));
     }
 
