@@ -129,6 +129,21 @@ final class StartupTest {
         assertThat(attempts(request, attempt -> ofSeconds(1), outage)).isEqualTo(expected);
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+        # case,                        elapsed ms, processor ms, counted ms
+        a free processor,              80,         80,           300
+        a tenth of a processor,        800,        80,           3000
+        the same without a cache,      4000,       400,          4000
+        other busy threads,            400,        5000,         400
+        less than the system measures, 2,          0,            60
+        """)
+    void aClassCacheDoesNotHideASlowStart(ArgumentsAccessor row) {
+        long counted = Rehearsal.withoutCache(ofMillis(number(row, 1)).toNanos(), ofMillis(number(row, 2)));
+
+        assertThat(Duration.ofNanos(counted)).hasMillis(number(row, 3));
+    }
+
     private static long number(ArgumentsAccessor row, int column) {
         return Long.parseLong(String.valueOf(row.get(column)));
     }
