@@ -10,10 +10,10 @@ import io.locker.Locker;
 import io.locker.api.Hold;
 import io.locker.test.LockerExtension;
 import io.locker.testkit.Await;
-import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
+import io.micrometer.core.instrument.search.Search;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
@@ -33,8 +33,9 @@ import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -132,23 +133,34 @@ class JobObservationsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Brave", "OpenTelemetry"})
-    void eachLockOfARunHasItsTimers(String library, Locker locker) throws Exception {
+    void eachClaimOfAJobHasTheTimersOfAnyOtherClaim(String library, Locker locker) throws Exception {
+        MeterRegistry expected = new SimpleMeterRegistry();
+        ObservationRegistry untraced = ObservationRegistry.create();
+        untraced.observationConfig().observationHandler(new DefaultMeterObservationHandler(expected));
+        LockObservations plain = new LockObservations(untraced);
+        locker.addObserver((template, mode) -> plain.claimed(template, mode));
         observe(locker, library);
 
         assertThat(run(locker)).isTrue();
+        assertThat(locker.job("report").pause()).isTrue();
 
-        List<String> expected = Stream.of("unnamed", "{job}~runs", "{job}~schedule", "{job}~ticks")
-                .flatMap(lock -> Stream.of("locker.acquire " + lock + " acquired", "locker.hold " + lock + " released"))
-                .toList();
-        Await.until("the timers have counted", () -> timers().containsAll(expected));
-        assertThat(timers()).hasSameSizeAs(expected);
+        Await.until(
+                "both observers have counted the same claims",
+                () -> timers(meters).equals(timers(expected))
+                        && timers(meters)
+                                .keySet()
+                                .containsAll(List.of(
+                                        "locker.acquire unnamed acquired",
+                                        "locker.hold unnamed released",
+                                        "locker.acquire {job}~schedule acquired",
+                                        "locker.hold {job}~schedule released")));
     }
 
-    private List<String> timers() {
-        return meters.getMeters().stream()
-                .filter(meter -> meter instanceof Timer timer && timer.count() > 0)
-                .map(Meter::getId)
-                .map(id -> id.getName() + " " + id.getTag("lock") + " " + id.getTag("outcome"))
-                .toList();
+    private static Map<String, Long> timers(MeterRegistry registry) {
+        return Search.in(registry).timers().stream()
+                .collect(Collectors.toMap(
+                        timer -> timer.getId().getName() + " " + timer.getId().getTag("lock") + " "
+                                + timer.getId().getTag("outcome"),
+                        Timer::count));
     }
 }
