@@ -14,11 +14,13 @@ import io.locker.hold.LockFailureTranslator;
 import io.locker.internal.failure.ColdCall;
 import io.locker.internal.failure.LogThrottle;
 import io.locker.internal.failure.SlowStart;
+import io.locker.internal.store.ValueSwap;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
@@ -101,9 +103,28 @@ final class ClientBackend {
     }
 
     private LockInfo inspectOnce(LockName name) {
+        return request(name, () -> router.of(name).inspect(name));
+    }
+
+    /** Reads a lock for a change of its value; empty if the backend has no swaps. */
+    Optional<ValueSwap.Reading> readForSwap(LockName name) {
+        return router.of(name).hasLockTable()
+                ? Optional.empty()
+                : repeatIfCold(() -> request(name, () -> router.of(name).readForSwap(name)));
+    }
+
+    /** Reads a lock that another client has just used, if that makes the next claim cheaper. */
+    void prepareClaim(LockName name) {
+        if (router.of(name).guessesVersions()) {
+            LockInfo unused = inspect(name);
+        }
+    }
+
+    /** Sends a request about a lock, and names the lock in its failure. */
+    <T> T request(LockName name, Supplier<T> request) {
         client.requireOpen(name);
         try {
-            return router.of(name).inspect(name);
+            return request.get();
         } catch (LockException e) {
             client.requireOpen(name);
             throw LockFailureTranslator.about("name=" + name.value(), e);

@@ -6,19 +6,45 @@ import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
 import io.locker.hold.ClientHold;
+import io.locker.hold.HoldChangeSender;
 import io.locker.hold.LeakDetectingHold;
+import io.locker.internal.store.ValueSwap;
 import io.locker.jobs.history.JobBacklog;
 import io.locker.jobs.history.JobClient;
 import io.locker.spi.Capabilities;
 import io.locker.spi.TimeSource;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** Gives jobs access to the locks of a client. */
-record ClientJobLocks(LockClient client, boolean recoversFromOutages, JobBacklog backlog) implements JobClient {
+record ClientJobLocks(LockClient client, ClientBackend backend, boolean recoversFromOutages, JobBacklog backlog)
+        implements JobClient {
 
     @Override
     public DistributedLock lock(LockName name) {
         return client.lockOfJob(name);
+    }
+
+    @Override
+    public Optional<ValueSwap.Reading> readForSwap(LockName name) {
+        return backend.readForSwap(name);
+    }
+
+    @Override
+    public boolean send(LockName name, ValueSwap swap, String text, Duration keepFor) {
+        return text.length() <= HoldChangeSender.MAX_VALUE_LENGTH
+                && backend.request(name, () -> swap.send(text, keepFor));
+    }
+
+    @Override
+    public void prepareClaim(LockName name) {
+        backend.prepareClaim(name);
+    }
+
+    @Override
+    public Duration requestTimeout() {
+        return client.context().requestTimeout();
     }
 
     @Override

@@ -230,7 +230,7 @@ public final class LockClient implements AutoCloseable {
     /** Returns a job. No I/O. */
     public DistributedJob job(LockName name) {
         return new LockJob(
-                new ClientJobLocks(this, router.any().recoversFromOutages(), jobBacklog),
+                new ClientJobLocks(this, backend, router.any().recoversFromOutages(), jobBacklog),
                 name,
                 AcquireOptions.defaults());
     }

@@ -5,6 +5,7 @@ import io.locker.api.LockException;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
+import io.locker.internal.store.ValueSwap;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
 import io.locker.protocol.ClaimUpdate;
@@ -65,6 +66,16 @@ public interface BackendAdapter {
 
     /** Returns the current state of a lock. */
     LockInfo inspect(LockName name);
+
+    /** Reads a lock for a change of its value. A backend without swaps returns empty, and sends no request. */
+    default Optional<ValueSwap.Reading> readForSwap(LockName name) {
+        return Optional.empty();
+    }
+
+    /** Returns whether a claim costs more after another client's recent use of the lock, unless a read precedes it. */
+    default boolean guessesVersions() {
+        return false;
+    }
 
     /** Returns the current state of several locks. Unless the backend reads in batches, each is inspected alone. */
     default List<LockInfo> inspectAll(List<LockName> names, Function<LockName, LockInfo> inspectOne) {

@@ -8,6 +8,7 @@ import io.locker.api.LockName;
 import io.locker.api.LockStatus;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.store.ValueSwap;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
 import io.locker.protocol.CarriedRecord;
@@ -374,6 +375,20 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
     }
 
     @Override
+    public Optional<ValueSwap.Reading> readForSwap(LockName name) {
+        return reading(name, () -> {
+            long requestedAt = client.time().nanos();
+            DecodedRecord read = decode(name, store.read(name));
+            return Optional.of(new ValueSwap.Reading(describe(name, read), StoreValueSwap.of(this, read, requestedAt)));
+        });
+    }
+
+    @Override
+    public boolean guessesVersions() {
+        return lockSettings.profile().hasConflictingPosts();
+    }
+
+    @Override
     public List<LockInfo> inspectAll(List<LockName> names, Function<LockName, LockInfo> inspectOne) {
         return readAll(names, this::describe);
     }
@@ -450,7 +465,10 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
     }
 
     private LockInfo describe(LockName name, LockRecord record) {
-        DecodedRecord decoded = decode(name, record);
+        return describe(name, decode(name, record));
+    }
+
+    private LockInfo describe(LockName name, DecodedRecord decoded) {
         if (!decoded.coming().sessions().isEmpty()) {
             sweep.inspected(name, decoded.coming().sessions());
         }

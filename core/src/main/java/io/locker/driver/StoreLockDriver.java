@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * in order under the mutex, so their receivers must do no more than record them.
  */
 final class StoreLockDriver implements ClaimDriver {
-    private static final WakeListener NO_LISTENER = new WakeListener() {
+    static final WakeListener NO_LISTENER = new WakeListener() {
         @Override
         public void wake(LockName name) {}
 

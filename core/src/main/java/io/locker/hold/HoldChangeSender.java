@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Sends the operations that change a hold, such as attaching a value, and turns the responses into results or failures.
  */
 public final class HoldChangeSender {
-    private static final int MAX_VALUE_LENGTH = 4_000;
+    /** The maximum length of an attached value, in characters. */
+    public static final int MAX_VALUE_LENGTH = 4_000;
+
     private static final Duration MAX_KEEP_FOR = Duration.ofDays(3650);
 
     private final ClientContext client;

@@ -1,11 +1,12 @@
 package io.locker.jobs;
 
-import io.locker.api.Hold;
 import io.locker.api.LockInfo.AttachedValue;
 import io.locker.api.LockName;
+import io.locker.internal.store.ValueSwap.Reading;
 import io.locker.jobs.history.JobClient;
 import io.locker.jobs.history.JobRecord;
 import io.locker.jobs.history.JobRecordKind;
+import io.locker.jobs.history.RecordDraft;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -13,8 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets all processes together keep a fixed rate or delay. A process uses one instance for all calls of its scheduler.
@@ -33,6 +36,7 @@ public final class IntervalCondition implements RunCondition {
     private final Duration interval;
     private final boolean countsFromEnd;
     private volatile String written = "";
+    private volatile long writtenNanos;
     private volatile Seen seen = new Seen("", 0, false);
     private volatile Duration untilDue = Duration.ZERO;
 
@@ -40,6 +44,9 @@ public final class IntervalCondition implements RunCondition {
     private final Set<String> abandoned = ConcurrentHashMap.newKeySet();
 
     private volatile boolean claiming;
+
+    /** The record as a check has found it due, until a claim builds on it. */
+    private final AtomicReference<@Nullable Reading> checked = new AtomicReference<>();
 
     private record Seen(String text, long since, boolean own) {}
 
@@ -57,19 +64,29 @@ public final class IntervalCondition implements RunCondition {
 
     @Override
     public boolean isDue() {
-        return check(record.inspect().value());
+        Reading reading = record.read();
+        boolean due = check(reading.lock().value());
+        checked.set(due ? reading : null);
+        return due;
     }
 
     @Override
     public boolean claim() throws InterruptedException {
-        return record.change(hold -> {
-            boolean due = check(hold.attached());
-            if (due) {
-                claiming = true;
-                write(hold);
-            }
-            return due;
-        });
+        Reading reading = checked.getAndSet(null);
+        boolean claimed = reading == null ? record.change(this::claimIn) : record.changeAfter(reading, this::claimIn);
+        if (claimed) {
+            seen = new Seen(written, writtenNanos, true);
+        }
+        return claimed;
+    }
+
+    private boolean claimIn(RecordDraft draft) {
+        boolean due = check(draft.value());
+        if (due) {
+            claiming = true;
+            write(draft);
+        }
+        return due;
     }
 
     @Override
@@ -91,16 +108,19 @@ public final class IntervalCondition implements RunCondition {
     @Override
     public void runEnded() throws InterruptedException {
         if (countsFromEnd) {
-            record.update(this::write);
+            boolean unused = record.readAndChange(draft -> {
+                write(draft);
+                return true;
+            });
+            seen = new Seen(written, writtenNanos, true);
         }
     }
 
-    private void write(Hold hold) {
-        String text = HEADER + hold.token() + " " + Instant.now().toEpochMilli();
-        long now = client.time().nanos();
+    private void write(RecordDraft draft) {
+        String text = HEADER + draft.token() + " " + Instant.now().toEpochMilli();
+        writtenNanos = client.time().nanos();
         written = text;
-        record.write(hold, text, JobRecord.retention(interval));
-        seen = new Seen(text, now, true);
+        draft.write(text, JobRecord.retention(interval));
     }
 
     private boolean check(Optional<AttachedValue> stored) {

@@ -90,6 +90,9 @@ public final class RunAttempt {
         if (job.currentPause().isPresent()) {
             return Outcome.PAUSED;
         }
+        if (condition.followsRivalClosely()) {
+            client.prepareClaim(job.name());
+        }
         AcquireOptions atOnce = job.options().waitAtMost(Duration.ZERO).waiting(Waiting.queue());
         Hold taken = client.lock(job.name()).tryAcquire(atOnce).orElse(null);
         if (taken == null) {

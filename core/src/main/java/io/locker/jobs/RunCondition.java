@@ -8,6 +8,11 @@ public interface RunCondition {
     /** Returns whether the run seems due. Takes no lock, so a caller that skips cannot make another one skip. */
     boolean isDue();
 
+    /** Returns whether the last check has shown that another client held the job's lock moments ago. No I/O. */
+    default boolean followsRivalClosely() {
+        return false;
+    }
+
     /** Called before {@link #claim} with the token of the job's lock. No I/O. */
     default void lockAcquired(FencingToken token) {}
 

@@ -1,14 +1,15 @@
 package io.locker.jobs;
 
 import io.locker.api.FencingToken;
-import io.locker.api.Hold;
 import io.locker.api.LockInfo.AttachedValue;
 import io.locker.api.LockName;
 import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.store.ValueSwap.Reading;
 import io.locker.jobs.history.JobBacklog;
 import io.locker.jobs.history.JobClient;
 import io.locker.jobs.history.JobRecord;
 import io.locker.jobs.history.JobRecordKind;
+import io.locker.jobs.history.RecordDraft;
 import io.locker.jobs.history.StartedTicks;
 import io.locker.jobs.history.StartedTicks.Claim;
 import io.locker.spi.TimeSource;
@@ -28,6 +29,9 @@ public final class TickCondition implements RunCondition {
     private static final Logger LOG = System.getLogger("io.locker.jobs");
     private static final long SUSPICIOUS_LAG_MILLIS = 60_000;
 
+    /** A versioned store keeps the key of a free lock for at least this long. */
+    private static final Duration RECENT = Duration.ofSeconds(10);
+
     private final JobRecord record;
     private final long tick;
     private final long next;
@@ -35,15 +39,21 @@ public final class TickCondition implements RunCondition {
     private final LogThrottle warnings;
     private final TimeSource time;
     private final JobBacklog backlog;
+    private final boolean hasClock;
     private Supplier<Instant> clock = Instant::now;
     private Optional<Claim> own = Optional.empty();
     private boolean written;
+
+    /** The record as the last check has read it, until a claim builds on it. */
+    private Optional<Reading> checked = Optional.empty();
+
     private Optional<Claim> latestSeen = Optional.empty();
 
     TickCondition(JobClient client, LockName job, Instant tick, Instant next, LogThrottle warnings) {
         this.warnings = warnings;
         time = client.time();
         backlog = client.backlog();
+        hasClock = client.backendHasClock();
         this.job = job;
         record = new JobRecord(client, job, JobRecordKind.TICKS);
         this.tick = tick.toEpochMilli();
@@ -58,7 +68,9 @@ public final class TickCondition implements RunCondition {
 
     @Override
     public boolean isDue() {
-        Optional<Long> startedUntil = check(record.inspect().value()).endOfRangeWith(tick);
+        Reading reading = record.read();
+        checked = Optional.of(reading);
+        Optional<Long> startedUntil = check(reading.lock().value()).endOfRangeWith(tick);
         startedUntil
                 .filter(last -> last - Math.max(tick, clock.get().toEpochMilli()) > SUSPICIOUS_LAG_MILLIS
                         && warnings.tryAcquire(time.nanos()))
@@ -91,6 +103,18 @@ public final class TickCondition implements RunCondition {
     }
 
     @Override
+    public boolean followsRivalClosely() {
+        Optional<Duration> age =
+                checked.flatMap(reading -> reading.lock().value()).map(AttachedValue::age);
+        return hasClock
+                && age.filter(since -> since.compareTo(RECENT) < 0).isPresent()
+                && latestSeen
+                        .filter(claim -> claim.token() > 0)
+                        .filter(claim -> !backlog.hasOutlived(job, new FencingToken(claim.token())))
+                        .isPresent();
+    }
+
+    @Override
     public void lockAcquired(FencingToken token) {
         own = Optional.of(new Claim(tick, token.value()));
         written = false;
@@ -98,17 +122,21 @@ public final class TickCondition implements RunCondition {
 
     @Override
     public boolean claim() throws InterruptedException {
-        return record.change(hold -> {
-            StartedTicks started = check(hold.attached());
-            if (started.contains(tick)) {
-                return false;
-            }
-            started.add(tick, next);
-            own.ifPresent(started::setLatestClaim);
-            written = true;
-            write(hold, started);
-            return true;
-        });
+        Optional<Reading> reading = checked;
+        checked = Optional.empty();
+        return reading.isPresent() ? record.changeAfter(reading.get(), this::claimIn) : record.change(this::claimIn);
+    }
+
+    private boolean claimIn(RecordDraft draft) {
+        StartedTicks started = check(draft.value());
+        if (started.contains(tick)) {
+            return false;
+        }
+        started.add(tick, next);
+        own.ifPresent(started::setLatestClaim);
+        written = true;
+        write(draft, started);
+        return true;
     }
 
     @Override
@@ -119,12 +147,12 @@ public final class TickCondition implements RunCondition {
         }
     }
 
-    /** Frees the tick for other clients. Any thread may call this method. */
+    /** Frees the tick for other clients. The lock also stops a claim that is still on its way. Thread-safe. */
     private void withdraw() throws InterruptedException {
-        record.update(hold -> {
-            StartedTicks started = decode(hold.attached());
+        record.update(draft -> {
+            StartedTicks started = decode(draft.value());
             if (removeAbandoned(started)) {
-                write(hold, started);
+                write(draft, started);
             }
         });
     }
@@ -135,11 +163,11 @@ public final class TickCondition implements RunCondition {
         return abandoned.isPresent();
     }
 
-    private void write(Hold hold, StartedTicks started) {
+    private void write(RecordDraft draft, StartedTicks started) {
         if (started.isEmpty()) {
-            hold.attach("", Duration.ZERO);
+            draft.delete();
         } else {
-            record.write(hold, started.encode(), JobRecord.retention(Duration.ofMillis(next - tick)));
+            draft.write(started.encode(), JobRecord.retention(Duration.ofMillis(next - tick)));
         }
     }
 

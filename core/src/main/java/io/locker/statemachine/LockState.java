@@ -264,6 +264,28 @@ public final class LockState extends LockView {
     }
 
     /**
+     * Returns whether the lock is free, and has a value that outlasts its holders but nothing else.
+     *
+     * @return true if {@link #replaceOnlyValue} may be called
+     */
+    public boolean hasOnlyValue() {
+        return isFree() && hasNoNotes() && !isIdle();
+    }
+
+    /**
+     * Does what an acquire, an {@link #attach} and a release would do to a lock that {@link #hasOnlyValue}.
+     *
+     * @param value the new value, with a text and an end
+     * @param limits the limits of a lock
+     * @return false if the value is too long
+     */
+    public boolean replaceOnlyValue(LockAttachment value, StateMachineLimits limits) {
+        boolean fits = limits.refusalOfPayload("value", value.text()) == null;
+        attached = fits ? value : attached;
+        return fits;
+    }
+
+    /**
      * Breaks all holds, including lingering ones. Each live hold leaves a note for its holder. Grants made in the same
      * write count as later than the break and remain: no client has seen them yet, and they have no token that a note
      * could name.

@@ -5,11 +5,13 @@ import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
+import io.locker.internal.store.ValueSwap;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** What jobs need of their client. */
@@ -17,6 +19,18 @@ public interface JobClient {
 
     /** Returns an exclusive lock. */
     DistributedLock lock(LockName name);
+
+    /** Reads a lock for a change of its value. A backend without swaps returns empty, and sends no request. */
+    Optional<ValueSwap.Reading> readForSwap(LockName name);
+
+    /** Sends a swap, unless an attach would refuse its value. Returns whether the store has confirmed it. */
+    boolean send(LockName name, ValueSwap swap, String text, Duration keepFor);
+
+    /** Reads a lock that another client has just used, if that makes the next claim cheaper. */
+    void prepareClaim(LockName name);
+
+    /** Returns the time after which a request gives up. */
+    Duration requestTimeout();
 
     /** Reads locks with the liveness of their sessions. */
     List<LockStatus> statusOf(List<LockName> names);

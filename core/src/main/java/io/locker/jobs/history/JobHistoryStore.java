@@ -1,7 +1,6 @@
 package io.locker.jobs.history;
 
 import io.locker.api.FencingToken;
-import io.locker.api.Hold;
 import io.locker.api.JobState;
 import io.locker.api.Liveness;
 import io.locker.api.LockException;
@@ -52,9 +51,9 @@ public final class JobHistoryStore {
      */
     Optional<JobRun> addStart(JobStart start, Optional<JobSchedule> schedule) throws InterruptedException {
         long calledAt = client.time().nanos();
-        return record.change(hold -> {
-            JobHistory history = withDeadRunsEnded(scheduled(current(hold), schedule));
-            write(hold, history.with(start.withAge(start.age().plus(client.since(calledAt)))));
+        return record.readAndChange(draft -> {
+            JobHistory history = withDeadRunsEnded(scheduled(current(draft), schedule));
+            write(draft, history.with(start.withAge(start.age().plus(client.since(calledAt)))));
             return history.runs().stream().findFirst();
         });
     }
@@ -69,14 +68,15 @@ public final class JobHistoryStore {
      */
     void addEnd(Function<FencingToken, JobRun> run, Optional<JobSchedule> schedule) throws InterruptedException {
         long calledAt = client.time().nanos();
-        record.update(hold -> {
-            JobHistory history = scheduled(current(hold), schedule);
-            JobRun ended = run.apply(hold.token());
+        boolean unused = record.readAndChange(draft -> {
+            JobHistory history = scheduled(current(draft), schedule);
+            JobRun ended = run.apply(draft.token());
             if (history.running().stream().anyMatch(start -> !start.holder().equals(ended.holder()))) {
                 history = withDeadRunsEnded(history);
             }
             JobRun aged = ended.withAge(ended.timing().age().plus(client.since(calledAt)));
-            write(hold, history.with(aged, retention(history)));
+            write(draft, history.with(aged, retention(history)));
+            return true;
         });
     }
 
@@ -90,18 +90,18 @@ public final class JobHistoryStore {
         if (decode(record.inspect().value())
                 .filter(history -> !history.schedule().equals(Optional.of(schedule)))
                 .isPresent()) {
-            record.update(hold -> write(hold, current(hold).with(schedule)));
+            record.update(draft -> write(draft, current(draft).with(schedule)));
         }
     }
 
     /** Removes this client's run with the given token, even if another client has recorded it as dead. */
     void remove(FencingToken token) throws InterruptedException {
-        record.update(hold -> {
-            JobHistory rest = current(hold).without(client.holder(), token);
+        record.update(draft -> {
+            JobHistory rest = current(draft).without(client.holder(), token);
             if (rest.state() == JobState.UNKNOWN) {
-                hold.attach("", Duration.ZERO);
+                draft.delete();
             } else {
-                write(hold, rest);
+                write(draft, rest);
             }
         });
     }
@@ -111,7 +111,7 @@ public final class JobHistoryStore {
     }
 
     /**
-     * No run can record its end while the caller holds the history's lock, so one read of the job's lock decides. A
+     * No run can record its end between the read and the write of a change, so one read of the job's lock decides. A
      * user who may not inspect that lock regards all runs as dead; a live one corrects this when it ends.
      */
     private JobHistory withDeadRunsEnded(JobHistory history) {
@@ -127,9 +127,9 @@ public final class JobHistoryStore {
         }
     }
 
-    private void write(Hold hold, JobHistory history) {
+    private void write(RecordDraft draft, JobHistory history) {
         Duration retention = retention(history);
-        record.write(hold, history.trimmed(retention).encode(), retention);
+        draft.write(history.trimmed(retention).encode(), retention);
     }
 
     /** An overdue job stays visible for the minimum retention. */
@@ -147,16 +147,16 @@ public final class JobHistoryStore {
      * @throws InterruptedException if interrupted while another client updates the history
      */
     public boolean delete() throws InterruptedException {
-        return record.change(hold -> {
-            boolean existed = current(hold).state() != JobState.UNKNOWN;
-            hold.attach("", Duration.ZERO);
+        return record.change(draft -> {
+            boolean existed = current(draft).state() != JobState.UNKNOWN;
+            draft.delete();
             return existed;
         });
     }
 
-    private JobHistory current(Hold hold) {
+    private JobHistory current(RecordDraft draft) {
         Optional<AttachedValue> value =
-                hold.attached().filter(attached -> !attached.text().isEmpty());
+                draft.value().filter(attached -> !attached.text().isEmpty());
         return value.isEmpty() ? new JobHistory(job, List.of()) : decode(value).orElseThrow(record::foreignValue);
     }
 

@@ -8,30 +8,43 @@ import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
 import io.locker.api.NotPermittedException;
+import io.locker.internal.store.ValueSwap;
+import io.locker.internal.store.ValueSwap.Reading;
+import io.locker.jobs.history.RecordDraft.Replacement;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/** Reads and writes one record of one job. All I/O throws a {@link LockException} if the backend fails or refuses. */
+/**
+ * Reads and writes one record of one job. All I/O throws a {@link LockException} if the backend fails or refuses.
+ *
+ * <p>A client changes a record under the record's lock. On a store, the writes of an ordinary run try a
+ * {@link ValueSwap} first, which has the same effect with one request instead of three.
+ */
 public final class JobRecord {
     /** The maximum retention, and the only one that a backend without a clock accepts. */
     public static final Duration UNTIL_REPLACED = Duration.ofDays(3650);
 
     private static final Duration MIN_RETENTION = Duration.ofDays(90);
 
+    /** A request fails early if it has used less than a quarter of its time. */
+    private static final int EARLY_FRACTION = 4;
+
     private final JobClient client;
     private final JobRecordKind kind;
     private final DistributedLock lock;
 
     /**
-     * What a client does under the lock of a record.
+     * What a client makes of a record. It is applied again if another client has written the record meanwhile.
      *
      * @param <T> the result
      */
     public interface Change<T> {
-        /** Reads the record from the hold, and may write it. */
-        T apply(Hold hold);
+        /** Reads the record from the draft, and may give it a new text. */
+        T apply(RecordDraft draft);
     }
 
     /** Creates the access to a record. No I/O. */
@@ -50,13 +63,64 @@ public final class JobRecord {
         return lock.inspect();
     }
 
+    /** Reads the record with one request, for a check that {@link #changeAfter} may follow. */
+    public Reading read() {
+        return client.readForSwap(lock.name()).orElseGet(() -> new Reading(inspect(), Optional.empty()));
+    }
+
+    /** Like {@link #changeAfter}, but reads the record itself. */
+    public <T> T readAndChange(Change<T> change) throws InterruptedException {
+        Optional<Reading> reading = unlessFailingEarly(() -> client.readForSwap(lock.name()), Optional.empty());
+        return reading.isPresent() ? changeAfter(reading.get(), change) : change(change);
+    }
+
+    /**
+     * Applies a change with one swap if the record is still as it was read, and otherwise under its lock. After a
+     * failure, the swap may take effect until the next write of the record, so only {@link #change} can take it back.
+     */
+    public <T> T changeAfter(Reading reading, Change<T> change) throws InterruptedException {
+        ValueSwap swap = reading.swap().orElse(null);
+        if (swap == null || Thread.currentThread().isInterrupted()) {
+            return change(change);
+        }
+        RecordDraft draft = new RecordDraft(reading.lock().value(), swap.token());
+        T result = change.apply(draft);
+        Replacement next = draft.replacement().orElse(null);
+        if (next == null) {
+            return result;
+        }
+        if (!next.text().isEmpty()
+                && unlessFailingEarly(() -> client.send(lock.name(), swap, next.text(), keepFor(next)), false)) {
+            client.backlog().backendAnswered();
+            return result;
+        }
+        // The acquire decides the fate of the swap: it has arrived by now, or never will.
+        return change(locked -> locked.hasText(next.text()) ? result : change.apply(locked));
+    }
+
+    /** The lock's requests are repeated for a whole timeout, which a caller must not wait for twice. */
+    private <T> T unlessFailingEarly(Supplier<T> request, T otherwise) {
+        long sentAt = client.time().nanos();
+        try {
+            return request.get();
+        } catch (LockException e) {
+            if (client.since(sentAt).compareTo(client.requestTimeout().dividedBy(EARLY_FRACTION)) >= 0) {
+                throw e;
+            }
+            return otherwise;
+        }
+    }
+
     /** Applies a change under the record's lock, and returns its result. */
     public <T> T change(Change<T> change) throws InterruptedException {
         Hold hold = acquire();
         client.logLossOf(hold, false); // a write under a lost hold is refused
         boolean outage = false;
         try {
-            return change.apply(hold);
+            RecordDraft draft = new RecordDraft(hold.attached(), hold.token());
+            T result = change.apply(draft);
+            draft.replacement().ifPresent(next -> hold.attach(next.text(), keepFor(next)));
+            return result;
         } catch (LockException e) {
             outage = JobBacklog.isTransient(e);
             throw e;
@@ -79,10 +143,10 @@ public final class JobRecord {
         }
     }
 
-    /** Applies a change that has no result. */
-    public void update(Consumer<Hold> change) throws InterruptedException {
-        boolean unused = change(hold -> {
-            change.accept(hold);
+    /** Applies a change that has no result, under the record's lock. */
+    public void update(Consumer<RecordDraft> change) throws InterruptedException {
+        boolean unused = change(draft -> {
+            change.accept(draft);
             return true;
         });
     }
@@ -100,9 +164,8 @@ public final class JobRecord {
         }
     }
 
-    /** Replaces the record, within a change. */
-    public void write(Hold hold, String text, Duration retention) {
-        hold.attach(text, client.backendHasClock() ? retention : UNTIL_REPLACED);
+    private Duration keepFor(Replacement next) {
+        return client.backendHasClock() || next.text().isEmpty() ? next.retention() : UNTIL_REPLACED;
     }
 
     /** Returns the refusal to replace a value that a program, or a later version, has attached. */
@@ -120,6 +183,6 @@ public final class JobRecord {
         } catch (NotPermittedException refused) {
             return;
         }
-        update(hold -> hold.attach("", Duration.ZERO));
+        update(RecordDraft::delete);
     }
 }

@@ -101,7 +101,7 @@ public final class ScheduleAnnouncer {
     public JobWrite completion(Instant tick, boolean beganLate, Optional<StartedTicks.Claim> replaced) {
         Instant endedAt = timetable.now();
         long calledAt = client.time().nanos();
-        return () -> update((schedule, evidence) -> {
+        BiPredicate<AnnouncedSchedule, TickEvidence> change = signed((schedule, evidence) -> {
             replaced.filter(claim -> !evidence.history().hasRunWith(claim.token()))
                     .ifPresent(claim -> evidence.ticks().remove(claim.tick()));
             if (beganLate && schedule.hasUnlistedMiss(timetable.tickAt(tick))) {
@@ -114,6 +114,10 @@ public final class ScheduleAnnouncer {
             schedule.started(tick);
             return true;
         });
+        return () -> {
+            boolean unused = store.updateAfterRun(witness::causeOfMisses, change);
+            agreedAt = client.time().nanos();
+        };
     }
 
     /** Returns the write that settles a tick, or an interval, whose work another scheduler has taken on. */
@@ -163,12 +167,17 @@ public final class ScheduleAnnouncer {
     }
 
     private void update(BiPredicate<AnnouncedSchedule, TickEvidence> change) throws InterruptedException {
-        boolean unused = store.update(witness::causeOfMisses, (schedule, evidence) -> {
+        boolean unused = store.update(witness::causeOfMisses, signed(change));
+        agreedAt = client.time().nanos();
+    }
+
+    /** Returns a change that also reads and writes the name of the application. */
+    private BiPredicate<AnnouncedSchedule, TickEvidence> signed(BiPredicate<AnnouncedSchedule, TickEvidence> change) {
+        return (schedule, evidence) -> {
             Optional.ofNullable(schedule.application).ifPresent(witness::sawApplication);
             boolean changed = change.test(schedule, evidence);
             witness.application().ifPresent(name -> schedule.application = name);
             return changed;
-        });
-        agreedAt = client.time().nanos();
+        };
     }
 }

@@ -123,8 +123,19 @@ public final class ScheduleStore {
     /** Applies a change under the record's lock, and writes the result if the change returns true. */
     boolean update(Supplier<String> causeOfMisses, BiPredicate<AnnouncedSchedule, TickEvidence> change)
             throws InterruptedException {
-        Optional<Long> missed = record.change(hold -> {
-            AnnouncedSchedule schedule = hold.attached()
+        return warnOfMisses(record.change(countingMisses(change)), causeOfMisses);
+    }
+
+    /** Like {@link #update}, but cheaper if no other client writes at the same time. The change may run twice. */
+    boolean updateAfterRun(Supplier<String> causeOfMisses, BiPredicate<AnnouncedSchedule, TickEvidence> change)
+            throws InterruptedException {
+        return warnOfMisses(record.readAndChange(countingMisses(change)), causeOfMisses);
+    }
+
+    /** The result is the number of ticks that the write newly counts as missed, or empty if there is no write. */
+    private JobRecord.Change<Optional<Long>> countingMisses(BiPredicate<AnnouncedSchedule, TickEvidence> change) {
+        return draft -> {
+            AnnouncedSchedule schedule = draft.value()
                     .filter(value -> !value.text().isEmpty())
                     .map(value -> decode(value).orElseThrow(record::foreignValue))
                     .orElseGet(() -> new AnnouncedSchedule(job, Instant.now()));
@@ -136,9 +147,12 @@ public final class ScheduleStore {
                 return Optional.empty();
             }
             schedule.settle(evidence);
-            record.write(hold, AnnouncedScheduleCodec.encode(schedule), schedule.retention());
+            draft.write(AnnouncedScheduleCodec.encode(schedule), schedule.retention());
             return Optional.of(schedule.missedCount - missedBefore);
-        });
+        };
+    }
+
+    private boolean warnOfMisses(Optional<Long> missed, Supplier<String> causeOfMisses) {
         missed.filter(count -> count > 0)
                 .ifPresent(count -> LOG.log(
                         Level.WARNING,

@@ -13,6 +13,7 @@ import io.locker.api.LockName;
 import io.locker.api.LockStatus;
 import io.locker.api.Loss;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.store.ValueSwap;
 import io.locker.jobs.history.JobBacklog;
 import io.locker.jobs.history.JobClient;
 import io.locker.memory.VirtualTime;
@@ -45,6 +46,7 @@ final class SimulatedStore {
     private @Nullable Outage outage;
     private int requestsBeforeOutage;
     private long tokens;
+    private int clients;
 
     private record Value(String text, long writtenAt) {}
 
@@ -173,6 +175,32 @@ final class SimulatedStore {
         }
     }
 
+    private final class Swap implements ValueSwap {
+        private final Client client;
+        private final LockName name;
+        private final Value expected;
+        private final FencingToken token;
+
+        Swap(Client client, LockName name, Value expected, FencingToken token) {
+            this.client = client;
+            this.name = name;
+            this.expected = expected;
+            this.token = token;
+        }
+
+        @Override
+        public FencingToken token() {
+            return token;
+        }
+
+        @Override
+        public boolean send(String text, Duration keepFor) {
+            client.request(true);
+            return !grants.containsKey(name)
+                    && values.replace(name, expected, new Value(writeFilter.apply(text), time.nanos()));
+        }
+    }
+
     /** One client. Its threads are events of the same clock. */
     final class Client implements JobClient {
         /** How many requests have waited in vain. */
@@ -180,6 +208,9 @@ final class SimulatedStore {
 
         /** An operator reads the store itself. */
         boolean immune;
+
+        /** Every other client locks a record for each change, as released clients do. */
+        private final boolean swapsValues = ++clients % 2 == 0;
 
         private final String name;
         private final JobBacklog backlog = new JobBacklog(time, task -> {
@@ -225,6 +256,32 @@ final class SimulatedStore {
                             .orElseThrow(() -> new BackendUnavailableException("The record is locked.", null));
                 default -> throw new UnsupportedOperationException(method);
             });
+        }
+
+        @Override
+        public Optional<ValueSwap.Reading> readForSwap(LockName lock) {
+            if (!swapsValues) {
+                return Optional.empty();
+            }
+            request(false);
+            Optional<ValueSwap> swap = Optional.ofNullable(values.get(lock))
+                    .filter(value -> !grants.containsKey(lock))
+                    .map(value -> new Swap(this, lock, value, new FencingToken(++tokens)));
+            return Optional.of(new ValueSwap.Reading(infoOf(lock), swap));
+        }
+
+        @Override
+        public boolean send(LockName lock, ValueSwap swap, String text, Duration keepFor) {
+            return swap.send(text, keepFor);
+        }
+
+        @Override
+        public void prepareClaim(LockName lock) {}
+
+        /** A request that fails has used up its time. */
+        @Override
+        public Duration requestTimeout() {
+            return Duration.ZERO;
         }
 
         @Override
