@@ -15,6 +15,7 @@ import io.locker.benchmarks.workload.RoundTable;
 import io.locker.benchmarks.workload.Workload;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.logging.LogManager;
 import java.util.stream.Stream;
 
@@ -38,6 +39,7 @@ public final class LibrariesTrial implements Trial {
     private final EverydaySchedule schedule;
     private final Duration warmupOfSeveral;
     private final Duration time;
+    private final Duration work;
     private final int kills;
     private final int names;
     private final boolean newNames;
@@ -47,7 +49,7 @@ public final class LibrariesTrial implements Trial {
     /** Reads the settings. */
     public LibrariesTrial(Settings settings) {
         // These settings mean nothing to the everyday part, so a command line that has one asks for the others.
-        boolean others = settings.hasAny("shapes", "new-names", "kills", "names");
+        boolean others = settings.hasAny("shapes", "work", "new-names", "kills", "names");
         parts = settings.choices(
                 "parts", others ? "contests,kills,names" : EVERYDAY, List.of(EVERYDAY, "contests", "kills", "names"));
         boolean onlyEveryday = List.of(EVERYDAY).containsAll(parts);
@@ -57,6 +59,7 @@ public final class LibrariesTrial implements Trial {
         shapes = settings.list("shapes", "1x1,1x16x16,1x16,4x4", ContentionShape::parse);
         warmupOfSeveral = settings.seconds("warmup-of-several", 40);
         time = settings.seconds("seconds", 4);
+        work = Duration.ofMillis(settings.number("work", 0));
         schedule = readSchedule(settings, time);
         kills = settings.number("kills", 3);
         names = settings.number("names", 20_000);
@@ -66,13 +69,18 @@ public final class LibrariesTrial implements Trial {
         if (settings.hasAny("page", "baseline", "delay") && !parts.contains(EVERYDAY)) {
             throw new IllegalArgumentException("Only the everyday part has a page, baseline or delay. parts=" + parts);
         }
-        if (!onlyEveryday
-                && peers.stream()
-                        .anyMatch(peer ->
-                                peer.backend().isService() || peer.backend().isVersionedStore())) {
-            throw new IllegalArgumentException("The other parts support only Redis, PostgreSQL and MariaDB."
+        if (!onlyEveryday && anyPeerUses(Backend::isVersionedStore)) {
+            throw new IllegalArgumentException(
+                    "Only the everyday part supports the versioned stores. parts=" + parts + " peers=" + wanted);
+        }
+        if ((parts.contains("kills") || parts.contains("names")) && anyPeerUses(Backend::isService)) {
+            throw new IllegalArgumentException("The parts kills and names support only Redis, PostgreSQL and MariaDB."
                     + " See also the server benchmark. parts=" + parts + " peers=" + wanted);
         }
+    }
+
+    private boolean anyPeerUses(Predicate<Backend> kind) {
+        return peers.stream().map(Competitor::backend).anyMatch(kind);
     }
 
     private static EverydaySchedule readSchedule(Settings settings, Duration seconds) {
@@ -117,7 +125,8 @@ public final class LibrariesTrial implements Trial {
 
     private void contest(Report report, ContentionShape shape) throws Exception {
         Workload.Names uncontended = newNames ? Workload.Names.NEW : Workload.Names.OWN;
-        Workload workload = Workload.of(shape.isUncontended() ? uncontended : Workload.Names.SHARED, shape.threads());
+        Workload workload = new Workload(
+                shape.isUncontended() ? uncontended : Workload.Names.SHARED, 1, shape.threads(), work, false);
         boolean several = shape.processes() > 1;
         // One process alone would keep its locks, and this benchmark would no longer measure the store.
         ClientOptions options = new ClientOptions(schedule.lease(), several, false);

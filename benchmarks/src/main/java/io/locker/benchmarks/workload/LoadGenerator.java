@@ -1,5 +1,6 @@
 package io.locker.benchmarks.workload;
 
+import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 import io.locker.benchmarks.clients.AsyncLocks;
 import io.locker.benchmarks.clients.ComparedClient;
@@ -38,8 +39,9 @@ record LoadGenerator(Workload workload, List<String> clients, String name, int s
      *
      * @param threads for each thread, four times for each cycle: the start and end of its acquire and of its release
      * @param allocated the bytes that all threads of the process allocated meanwhile
+     * @param processorNanos its processor time meanwhile, with the compilers and the garbage collector
      */
-    record Timings(long begin, List<long[]> threads, long allocated) implements Serializable {}
+    record Timings(long begin, List<long[]> threads, long allocated, long processorNanos) implements Serializable {}
 
     @Override
     public Timings run(ChildState state) throws Exception {
@@ -53,6 +55,7 @@ record LoadGenerator(Workload workload, List<String> clients, String name, int s
             }
         }
         Map<Long, Long> allocated = allocatedByThread();
+        long used = processorNanos();
         long begin = System.nanoTime();
         List<Callable<long[]>> tasks = new ArrayList<>();
         for (ComparedClient client : threads) {
@@ -63,7 +66,7 @@ record LoadGenerator(Workload workload, List<String> clients, String name, int s
         for (Future<long[]> task : state.threads().invokeAll(tasks)) {
             times.add(task.get());
         }
-        return new Timings(begin, times, allocatedSince(allocated));
+        return new Timings(begin, times, allocatedSince(allocated), processorNanos() - used);
     }
 
     private static ComparedClient forThread(ChildState state, String client, int thread) throws Exception {
@@ -114,6 +117,7 @@ record LoadGenerator(Workload workload, List<String> clients, String name, int s
 
     private Timings pipeline(AsyncLocks locks) throws Exception {
         Map<Long, Long> allocated = allocatedByThread();
+        long used = processorNanos();
         long begin = System.nanoTime();
         List<Chain> chains = IntStream.range(0, workload.threads())
                 .mapToObj(i -> new Chain(locks, name + "-" + i, begin + time.toNanos()))
@@ -123,7 +127,7 @@ record LoadGenerator(Workload workload, List<String> clients, String name, int s
         for (Chain chain : chains) {
             times.add(chain.ended.get());
         }
-        return new Timings(begin, times, allocatedSince(allocated));
+        return new Timings(begin, times, allocatedSince(allocated), processorNanos() - used);
     }
 
     /** The cycles of one lock, in which each answer starts the next request. */
@@ -170,6 +174,10 @@ record LoadGenerator(Workload workload, List<String> clients, String name, int s
                 }
             };
         }
+    }
+
+    private static long processorNanos() {
+        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
     }
 
     private static Map<Long, Long> allocatedByThread() {

@@ -19,6 +19,7 @@ import java.util.stream.LongStream;
  *
  * @param allCycles the cycles by which costs are divided
  * @param allocated the bytes that the processes allocated
+ * @param processorNanos their processor time, with the compilers and the garbage collector
  * @param rate cycles per second
  * @param fairness the fewest cycles of a thread, divided by the most
  * @param acquires how long each acquire took
@@ -26,7 +27,14 @@ import java.util.stream.LongStream;
  * @param turns how holds followed each other; empty unless all threads share one lock
  */
 public record Round(
-        long allCycles, long allocated, double rate, double fairness, Samples acquires, Samples cycles, Turns turns) {
+        long allCycles,
+        long allocated,
+        long processorNanos,
+        double rate,
+        double fairness,
+        Samples acquires,
+        Samples cycles,
+        Turns turns) {
     private static final int TIMES_OF_A_CYCLE = 4;
 
     /**
@@ -80,6 +88,9 @@ public record Round(
         return new Round(
                 all.size(),
                 processes.stream().mapToLong(LoadGenerator.Timings::allocated).sum(),
+                processes.stream()
+                        .mapToLong(LoadGenerator.Timings::processorNanos)
+                        .sum(),
                 inTime.size() * 1e9 / end,
                 (double) perThread.getMin() / Math.max(1, perThread.getMax()),
                 Samples.of(inTime.stream().mapToLong(cycle -> cycle.granted - cycle.asked)),
@@ -123,11 +134,21 @@ public record Round(
                 toAnotherThread / count);
     }
 
+    double bytesPerCycle() {
+        return (double) allocated / allCycles;
+    }
+
+    double processorNanosPerCycle() {
+        return (double) processorNanos / allCycles;
+    }
+
     /** Returns the figures for a report's JSON. */
     public Map<String, Object> figures() {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("cyclesEachSecond", rate);
         all.put("fairness", fairness);
+        all.put("bytesPerCycle", bytesPerCycle());
+        all.put("processorNanosPerCycle", processorNanosPerCycle());
         all.put("acquireNanos", acquires.percentiles());
         all.put("cycleNanos", cycles.percentiles());
         if (turns.gaps.count() > 0) {

@@ -16,7 +16,9 @@ public final class RoundTable {
             "cycles/s (least to most)",
             "acquire p50 µs (least to most)",
             "acquire p99 µs",
-            "cycle p50 / p99 µs");
+            "cycle p50 / p99 µs",
+            "allocated bytes/cycle",
+            "processor µs/cycle");
 
     private static final List<String> CONTENDED = List.of(
             "who",
@@ -26,7 +28,9 @@ public final class RoundTable {
             "to another process p50 / p99 ms",
             "within a process p50 / p99 ms",
             "wait p50 / p99 / max ms",
-            "fairness");
+            "fairness",
+            "allocated bytes/hold",
+            "processor µs/hold");
 
     private final Report report;
     private final String title;
@@ -79,7 +83,9 @@ public final class RoundTable {
                 MedianAndRange.of(rounds, Round::rate).rate(),
                 MedianAndRange.of(rounds, RoundTable::acquireMicros).format("%.1f"),
                 Report.micros(Samples.pool(rounds, Round::acquires).percentile(99)),
-                Report.micros(cycles.median()) + " / " + Report.micros(cycles.percentile(99)));
+                Report.micros(cycles.median()) + " / " + Report.micros(cycles.percentile(99)),
+                bytes(rounds),
+                processorMicros(rounds));
     }
 
     private static List<String> contended(String who, List<Round> rounds) {
@@ -92,7 +98,17 @@ public final class RoundTable {
                 middleAndTail(Samples.pool(rounds, round -> round.turns().betweenClients())),
                 middleAndTail(Samples.pool(rounds, round -> round.turns().betweenThreads())),
                 middleAndTail(waits) + " / " + Report.millis(waits.max()),
-                Report.ratio(median(rounds, Round::fairness)));
+                Report.ratio(median(rounds, Round::fairness)),
+                bytes(rounds),
+                processorMicros(rounds));
+    }
+
+    private static String bytes(List<Round> rounds) {
+        return Report.format("%,.0f", median(rounds, Round::bytesPerCycle));
+    }
+
+    private static String processorMicros(List<Round> rounds) {
+        return Report.format("%,.0f", median(rounds, Round::processorNanosPerCycle) / 1e3);
     }
 
     private static double median(List<Round> rounds, ToDoubleFunction<Round> figure) {

@@ -19,7 +19,7 @@ class RoundTest {
     private static Round round(Workload.Names names, int threadsOfAClient, long[]... threads) {
         return Round.of(
                 Workload.of(names, threadsOfAClient),
-                List.of(new LoadGenerator.Timings(0, List.of(threads), 0)),
+                List.of(new LoadGenerator.Timings(0, List.of(threads), 0, 0)),
                 Duration.ofSeconds(1));
     }
 
@@ -36,6 +36,20 @@ class RoundTest {
         assertThat(round.rate()).isEqualTo(4);
         assertThat(round.fairness()).isEqualTo(1 / 3.0);
         assertThat(round.allCycles()).isEqualTo(5);
+    }
+
+    @Test
+    void theCostsOfAllProcessesAreDividedByAllCycles() {
+        Round round = Round.of(
+                Workload.of(Workload.Names.SHARED, 1),
+                List.of(
+                        new LoadGenerator.Timings(0, List.of(thread(0, 0, 2, 3, 4, 10, 12, 13)), 100, 7_000),
+                        new LoadGenerator.Timings(0, List.of(thread(900, 1_500, 1_502, 1_503)), 200, 2_000)),
+                Duration.ofSeconds(1));
+
+        assertThat(round.figures())
+                .containsEntry("bytesPerCycle", 100.0)
+                .containsEntry("processorNanosPerCycle", 3_000.0);
     }
 
     @Test
