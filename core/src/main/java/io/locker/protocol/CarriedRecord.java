@@ -5,8 +5,8 @@ import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.LockState;
 import io.locker.statemachine.StateMachineLimits;
 import io.locker.statemachine.UnreadableDataException;
+import java.util.HashSet;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,8 +72,12 @@ public record CarriedRecord(LockRecord record, Inbox inbox) {
     }
 
     private static Set<ClaimId> claimsOf(Set<String> sessions, LockState state) {
-        return state.claims().stream()
-                .filter(id -> sessions.contains(id.session()))
-                .collect(Collectors.toSet());
+        Set<ClaimId> own = new HashSet<>();
+        for (ClaimId id : state.claims()) {
+            if (sessions.contains(id.session())) {
+                own.add(id);
+            }
+        }
+        return own;
     }
 }

@@ -155,13 +155,14 @@ final class PlannedWrite {
      * release. Their clients find them missing, and send the operations again with the same ids.
      */
     private void dropExcessWork() {
-        if (state.waiting() == 0) {
+        List<Claim> work = state.waiting() == 0 ? List.of() : state.waitingWork();
+        if (work.isEmpty()) {
             return;
         }
         // A store that holds any maxDocument characters holds three times as many bytes. A sixth is left for the
         // claims.
         long room = 5L * maxDocument / 2 - unreadBytes();
-        for (Claim claim : state.waitingWork()) {
+        for (Claim claim : work) {
             room -= TextSize.escapedBytes(claim.payload());
             if (room < 0) {
                 state.withdraw(claim.id(), context);
@@ -301,14 +302,19 @@ final class PlannedWrite {
      * place in the order, or drops a value or delivers results on the assumption that no other claim is waiting.
      */
     private Taken taken() {
-        List<InboxEntry> inbox = record.inbox();
-        List<String> ids =
-                inbox.isEmpty() ? List.of() : inbox.stream().map(InboxEntry::id).toList();
         boolean mustBeAll = dropsValue();
         for (PlannedOperation step : steps) {
             mustBeAll |= (step.isNewcomer && !step.leftOut) || step.pending.settlesUnlessOthersWait();
         }
-        return new Taken(ids, mustBeAll);
+        return new Taken(record.inbox().isEmpty() ? List.of() : inboxIds(), mustBeAll);
+    }
+
+    private List<String> inboxIds() {
+        List<String> ids = new ArrayList<>(record.inbox().size());
+        for (InboxEntry entry : record.inbox()) {
+            ids.add(entry.id());
+        }
+        return ids;
     }
 
     /** Whether the write drops a value that must stay for as long as the lock has a holder or a waiter. */

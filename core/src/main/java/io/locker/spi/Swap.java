@@ -2,6 +2,7 @@ package io.locker.spi;
 
 import io.locker.api.LockName;
 import io.locker.spi.LockRecord.InboxEntry;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -75,7 +76,14 @@ public record Swap(LockName name, long expected, @Nullable String document, Take
             if (all && inbox.size() != ids.size()) {
                 return false;
             }
-            return ids.isEmpty() || inbox.stream().map(InboxEntry::id).toList().containsAll(ids);
+            if (ids.isEmpty()) {
+                return true;
+            }
+            List<String> present = new ArrayList<>(inbox.size());
+            for (InboxEntry entry : inbox) {
+                present.add(entry.id());
+            }
+            return present.containsAll(ids);
         }
     }
 }

@@ -150,7 +150,8 @@ public abstract sealed class LockView permits LockState {
      * @return true if it has one
      */
     public final boolean hasKeptGrant() {
-        return holders.size() == 1 && grants().stream().anyMatch(Grant::isKept);
+        Grant only = holders.only();
+        return only != null && only.isKept();
     }
 
     /**
@@ -177,7 +178,13 @@ public abstract sealed class LockView permits LockState {
      * @return the queued claims that carry work, in order
      */
     public final List<Claim> waitingWork() {
-        return queue().stream().filter(Claim::carriesWork).toList();
+        List<Claim> work = new ArrayList<>();
+        for (Waiter waiter : queue.all()) {
+            if (waiter.claim().carriesWork()) {
+                work.add(waiter.claim());
+            }
+        }
+        return Collections.unmodifiableList(work);
     }
 
     /**

@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +27,15 @@ import org.jspecify.annotations.Nullable;
 record LockZnode(String marker, int version, long lastZxid, LockRecord record) {
     static final LockZnode ABSENT = absent(0);
 
-    private static final Pattern MARKER = Pattern.compile("m-[0-9a-f-]{36}");
-    private static final Pattern REQUEST = Pattern.compile("r-[0-9a-f-]{36}-[0-9]{10}");
+    private static final String MARKER = "m-";
+    private static final String REQUEST = "r-";
+
+    /** Where the UUID ends in the name of a marker or a request. */
+    private static final int UUID_END = 38;
+
     private static final int SEQUENCE_DIGITS = 10;
+    private static final Comparator<String> BY_SEQUENCE =
+            Comparator.comparingLong(request -> Long.parseLong(request, UUID_END + 1, request.length(), 10));
     private static final long ZXID_LIMIT = 1L << 53;
 
     static LockZnode absent(long nowMillis) {
@@ -41,7 +46,7 @@ record LockZnode(String marker, int version, long lastZxid, LockRecord record) {
     static LockZnode parse(String path, String data, Stat stat, List<InboxEntry> inbox, long nowMillis) {
         int lineEnd = data.indexOf('\n');
         String marker = lineEnd < 0 ? data : data.substring(0, lineEnd);
-        if (!MARKER.matcher(marker).matches()) {
+        if (!isMarker(marker)) {
             throw ZooKeeperErrors.foreignZnode(path);
         }
         if (stat.getMzxid() >= ZXID_LIMIT) {
@@ -58,11 +63,11 @@ record LockZnode(String marker, int version, long lastZxid, LockRecord record) {
     }
 
     static String data(String marker, @Nullable String document) {
-        return document == null ? marker : marker + "\n" + document;
+        return document == null ? marker : String.join("\n", marker, document);
     }
 
     static String newMarker() {
-        return "m-" + UUID.randomUUID();
+        return MARKER + UUID.randomUUID();
     }
 
     /**
@@ -70,21 +75,54 @@ record LockZnode(String marker, int version, long lastZxid, LockRecord record) {
      * with each lock znode.
      */
     static String newRequestPrefix() {
-        return "r-" + UUID.randomUUID() + "-";
+        return REQUEST + UUID.randomUUID() + "-";
     }
 
     /** Returns the children that are requests, in the order of their arrival. */
     static List<String> requests(String path, List<String> children) {
-        List<String> requests = new ArrayList<>();
+        List<String> requests = new ArrayList<>(children.size());
         for (String child : children) {
-            if (REQUEST.matcher(child).matches()) {
+            if (isRequest(child)) {
                 requests.add(child);
-            } else if (!MARKER.matcher(child).matches()) {
+            } else if (!isMarker(child)) {
                 throw ZooKeeperErrors.foreignZnode(path + "/" + child);
             }
         }
-        requests.sort(Comparator.comparing(child -> child.substring(child.length() - SEQUENCE_DIGITS)));
+        requests.sort(BY_SEQUENCE);
         return requests;
+    }
+
+    private static boolean isMarker(String name) {
+        return name.length() == UUID_END && hasUuidAfter(MARKER, name);
+    }
+
+    private static boolean isRequest(String name) {
+        return name.length() == UUID_END + 1 + SEQUENCE_DIGITS
+                && hasUuidAfter(REQUEST, name)
+                && name.charAt(UUID_END) == '-'
+                && consistsOf("0123456789", name, UUID_END + 1, name.length());
+    }
+
+    private static boolean hasUuidAfter(String kind, String name) {
+        return name.startsWith(kind) && consistsOf("0123456789abcdef-", name, kind.length(), UUID_END);
+    }
+
+    /** Unlike a regular expression, this allocates nothing. Every response has several names. */
+    private static boolean consistsOf(String characters, String name, int from, int to) {
+        for (int i = from; i < to; i++) {
+            if (characters.indexOf(name.charAt(i)) < 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    LockZnode withInbox(List<InboxEntry> inbox) {
+        return new LockZnode(
+                marker,
+                version,
+                lastZxid,
+                new LockRecord(record.revision(), record.writtenAt(), record.document(), inbox, record.now()));
     }
 
     boolean exists() {
@@ -97,8 +135,8 @@ record LockZnode(String marker, int version, long lastZxid, LockRecord record) {
 
     List<InboxEntry> inboxAfter(Swap swap) {
         Set<String> taken = Set.copyOf(swap.taken().ids());
-        return record.inbox().stream()
-                .filter(entry -> !taken.contains(entry.id()))
-                .toList();
+        List<InboxEntry> left = new ArrayList<>(record.inbox());
+        left.removeIf(entry -> taken.contains(entry.id()));
+        return left;
     }
 }

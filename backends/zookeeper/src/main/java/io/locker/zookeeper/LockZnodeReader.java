@@ -5,12 +5,10 @@ import io.locker.spi.LockRecord.InboxEntry;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.zookeeper.Op;
@@ -86,24 +84,19 @@ final class LockZnodeReader {
                     || !(found.get(1) instanceof OpResult.GetChildrenResult children)) {
                 return CompletableFuture.completedFuture(LockZnode.ABSENT);
             }
-            List<String> ids = LockZnode.requests(path, children.getChildren());
-            Map<String, InboxEntry> known = known(path, List.of());
-            List<Op> unknown = unknown(path, ids, known);
-            String text = ZnodeLayout.text(data.getData());
+            PartialInbox inbox = inbox(path, children);
+            List<Op> unknown = inbox.missing();
+            LockZnode znode = LockZnode.parse(path, ZnodeLayout.text(data.getData()), data.getStat(), List.of(), 0);
             if (!unknown.isEmpty()) {
-                beforeInbox.accept(LockZnode.parse(path, text, data.getStat(), List.of(), 0)
-                        .record());
+                beforeInbox.accept(znode.record());
             }
             if (unknown.size() > ZooKeeperConnection.READS_PER_REQUEST) {
                 return CompletableFuture.completedFuture(LockZnode.ABSENT);
             }
-            return send(client, unknown).thenApply(results -> {
-                List<InboxEntry> inbox =
-                        inbox(ids, known, requests(unknown, results).getOrDefault(path, List.of()));
-                return inbox.size() == ids.size()
-                        ? remember(path, LockZnode.parse(path, text, data.getStat(), inbox, 0))
-                        : LockZnode.ABSENT;
-            });
+            return send(client, unknown)
+                    .thenApply(results -> inbox.completedBy(results)
+                            .map(entries -> remember(path, znode.withInbox(entries)))
+                            .orElse(LockZnode.ABSENT));
         });
     }
 
@@ -124,11 +117,8 @@ final class LockZnodeReader {
                 paths.stream().flatMap(path -> reads(path).stream()).toList(), deadline);
         List<Op> unknown = new ArrayList<>();
         for (int i = 0; i < paths.size(); i++) {
-            String path = paths.get(i);
             if (found.get(2 * i + 1) instanceof OpResult.GetChildrenResult children) {
-                Set<String> ids = new HashSet<>(LockZnode.requests(path, children.getChildren()));
-                lastSeen(path).record().inbox().forEach(entry -> ids.remove(entry.id()));
-                ids.forEach(id -> unknown.add(Op.getData(path + "/" + id)));
+                unknown.addAll(inbox(paths.get(i), children).missing());
             }
         }
         Map<String, List<InboxEntry>> requests = requests(unknown, connection.read(unknown, deadline));
@@ -164,45 +154,18 @@ final class LockZnodeReader {
                     || !(found.get(1) instanceof OpResult.GetChildrenResult children)) {
                 return remember(path, LockZnode.absent(nowMillis));
             }
-            List<String> ids = LockZnode.requests(path, children.getChildren());
-            List<InboxEntry> inbox = readInbox(path, ids, known, deadline);
-            if (inbox.size() == ids.size()) {
+            PartialInbox inbox = inbox(path, children).with(known);
+            Optional<List<InboxEntry>> entries = inbox.completedBy(connection.read(inbox.missing(), deadline));
+            if (entries.isPresent()) {
                 String text = ZnodeLayout.text(data.getData());
-                return remember(path, LockZnode.parse(path, text, data.getStat(), inbox, nowMillis));
+                return remember(path, LockZnode.parse(path, text, data.getStat(), entries.get(), nowMillis));
             }
             found = connection.read(reads(path), deadline);
         }
     }
 
-    /** A request never changes, so each is read once. One that a swap took meanwhile is missing from the result. */
-    private List<InboxEntry> readInbox(String path, List<String> ids, List<InboxEntry> posted, long deadline) {
-        Map<String, InboxEntry> known = known(path, posted);
-        List<Op> unknown = unknown(path, ids, known);
-        return inbox(
-                ids,
-                known,
-                requests(unknown, connection.read(unknown, deadline)).getOrDefault(path, List.of()));
-    }
-
-    private Map<String, InboxEntry> known(String path, List<InboxEntry> posted) {
-        Map<String, InboxEntry> known = new HashMap<>();
-        lastSeen(path).record().inbox().forEach(entry -> known.put(entry.id(), entry));
-        posted.forEach(entry -> known.put(entry.id(), entry));
-        return known;
-    }
-
-    private static List<Op> unknown(String path, List<String> ids, Map<String, InboxEntry> known) {
-        return ids.stream()
-                .filter(id -> !known.containsKey(id))
-                .map(id -> Op.getData(path + "/" + id))
-                .toList();
-    }
-
-    private static List<InboxEntry> inbox(List<String> ids, Map<String, InboxEntry> known, List<InboxEntry> read) {
-        read.forEach(entry -> known.put(entry.id(), entry));
-        return ids.stream()
-                .filter(known::containsKey)
-                .map(id -> Objects.requireNonNull(known.get(id)))
-                .toList();
+    private PartialInbox inbox(String path, OpResult.GetChildrenResult children) {
+        return new PartialInbox(path, children.getChildren())
+                .with(lastSeen(path).record().inbox());
     }
 }

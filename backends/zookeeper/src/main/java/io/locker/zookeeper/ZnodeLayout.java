@@ -28,11 +28,11 @@ record ZnodeLayout(String root, List<ACL> acl) {
     }
 
     String locks() {
-        return root + "/locks";
+        return root.concat("/locks");
     }
 
     String lock(LockName name) {
-        return locks() + "/" + encode(name.value());
+        return child(locks(), encode(name.value()));
     }
 
     String sessions() {
@@ -40,15 +40,15 @@ record ZnodeLayout(String root, List<ACL> acl) {
     }
 
     String session(String id) {
-        return sessions() + "/" + id;
+        return child(sessions(), id);
     }
 
     String wakeUps() {
-        return root + "/wake";
+        return root.concat("/wake");
     }
 
     String wakeUps(String session) {
-        return wakeUps() + "/" + session;
+        return child(wakeUps(), session);
     }
 
     Op create(String path, String data, CreateMode mode) {
@@ -57,6 +57,10 @@ record ZnodeLayout(String root, List<ACL> acl) {
 
     Op createEmpty(String path) {
         return create(path, "", CreateMode.PERSISTENT);
+    }
+
+    static String child(String parent, String name) {
+        return String.join("/", parent, name);
     }
 
     static String parent(String path) {

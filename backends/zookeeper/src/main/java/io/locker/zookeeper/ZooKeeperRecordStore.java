@@ -1,6 +1,7 @@
 package io.locker.zookeeper;
 
 import static io.locker.zookeeper.ZnodeLayout.ANY_VERSION;
+import static io.locker.zookeeper.ZnodeLayout.child;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.locker.api.BackendUnavailableException;
@@ -53,7 +54,7 @@ final class ZooKeeperRecordStore {
 
     LockRecord post(LockName name, List<String> requests, Set<String> wake, long deadline) {
         String path = layout.lock(name);
-        String prefix = path + "/" + LockZnode.newRequestPrefix();
+        String prefix = child(path, LockZnode.newRequestPrefix());
         // Only a wrong guess of whether the znode exists can fail a post.
         for (boolean exists = reader.lastSeen(path).exists(); ; exists = !exists) {
             List<Op> ops = new ArrayList<>();
@@ -85,7 +86,8 @@ final class ZooKeeperRecordStore {
 
     SwapResult compareAndSet(Swap swap, long deadline) {
         transactions.catchUp(deadline);
-        LockZnode znode = reader.lastSeen(layout.lock(swap.name()));
+        String path = layout.lock(swap.name());
+        LockZnode znode = reader.lastSeen(path);
         if (!znode.allows(swap)) {
             znode = read(swap.name(), deadline);
         }
@@ -93,8 +95,8 @@ final class ZooKeeperRecordStore {
             boolean removes = swap.document() == null && znode.inboxAfter(swap).isEmpty();
             Optional<LockRecord> written =
                     !znode.exists() || removes || swap.taken().all()
-                            ? replace(znode, swap, deadline)
-                            : update(znode, swap, deadline);
+                            ? replace(path, znode, swap, deadline)
+                            : update(path, znode, swap, deadline);
             if (written.isPresent()) {
                 return new SwapResult(true, written.get());
             }
@@ -107,11 +109,10 @@ final class ZooKeeperRecordStore {
      * Deletes the znode if it exists, and creates one if there is a document. ZooKeeper deletes no znode with children,
      * so this fails if the inbox has a request that the swap does not take.
      */
-    private Optional<LockRecord> replace(LockZnode old, Swap swap, long deadline) {
-        String path = layout.lock(swap.name());
+    private Optional<LockRecord> replace(String path, LockZnode old, Swap swap, long deadline) {
         List<Op> ops = takeAndWake(path, swap);
         if (old.exists()) {
-            ops.add(Op.delete(path + "/" + old.marker(), ANY_VERSION));
+            ops.add(Op.delete(child(path, old.marker()), ANY_VERSION));
             ops.add(Op.delete(path, old.version()));
         }
         if (swap.document() == null) {
@@ -140,11 +141,10 @@ final class ZooKeeperRecordStore {
     }
 
     /** Sets the data of the znode, whatever has been posted meanwhile. */
-    private Optional<LockRecord> update(LockZnode old, Swap swap, long deadline) {
-        String path = layout.lock(swap.name());
+    private Optional<LockRecord> update(String path, LockZnode old, Swap swap, long deadline) {
         String data = LockZnode.data(old.marker(), swap.document());
         List<Op> ops = takeAndWake(path, swap);
-        ops.add(Op.check(path + "/" + old.marker(), ANY_VERSION));
+        ops.add(Op.check(child(path, old.marker()), ANY_VERSION));
         ops.add(Op.setData(path, data.getBytes(UTF_8), old.version()));
         return transactions
                 .commit(ops, deadline)
@@ -164,14 +164,14 @@ final class ZooKeeperRecordStore {
 
     private List<Op> takeAndWake(String path, Swap swap) {
         List<Op> ops = new ArrayList<>(wakeUps.ofSwap(swap.name(), swap.wake()));
-        swap.taken().ids().forEach(id -> ops.add(Op.delete(path + "/" + id, ANY_VERSION)));
+        swap.taken().ids().forEach(id -> ops.add(Op.delete(child(path, id), ANY_VERSION)));
         return ops;
     }
 
     private List<Op> creation(String path, String marker, @Nullable String document) {
         return List.of(
                 layout.create(path, LockZnode.data(marker, document), CreateMode.PERSISTENT),
-                layout.createEmpty(path + "/" + marker));
+                layout.createEmpty(child(path, marker)));
     }
 
     /** Once a write is made, no failure may claim that nothing was changed. */

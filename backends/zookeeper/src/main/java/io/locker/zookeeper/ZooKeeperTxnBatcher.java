@@ -182,9 +182,11 @@ final class ZooKeeperTxnBatcher {
 
     /** Estimates the size of operations in a request, in bytes. */
     static long bytes(List<Op> ops) {
-        return ops.stream()
-                .mapToLong(op -> (long) OP_BYTES + op.getPath().length() + dataBytes(op))
-                .sum();
+        long bytes = 0;
+        for (Op op : ops) {
+            bytes += (long) OP_BYTES + op.getPath().length() + dataBytes(op);
+        }
+        return bytes;
     }
 
     private static int dataBytes(Op op) {

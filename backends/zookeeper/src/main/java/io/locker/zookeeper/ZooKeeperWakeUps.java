@@ -71,8 +71,10 @@ final class ZooKeeperWakeUps {
         long bytes = 0;
         for (String session : sessions) {
             String parent = layout.wakeUps(session);
-            String path = parent + "/" + ZnodeLayout.encode(name.value());
-            List<Op> wakeUp = new ArrayList<>(List.of(layout.createEmpty(parent), layout.createEmpty(path)));
+            String path = ZnodeLayout.child(parent, ZnodeLayout.encode(name.value()));
+            List<Op> wakeUp = new ArrayList<>();
+            wakeUp.add(layout.createEmpty(parent));
+            wakeUp.add(layout.createEmpty(path));
             if (isPost) {
                 wakeUp.add(Op.setData(path, new byte[0], ZnodeLayout.ANY_VERSION));
             }
