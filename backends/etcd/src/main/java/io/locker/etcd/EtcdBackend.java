@@ -1,5 +1,6 @@
 package io.locker.etcd;
 
+import static io.locker.etcd.EtcdRequests.bytes;
 import static io.locker.etcd.EtcdRequests.delete;
 import static io.locker.etcd.EtcdRequests.exists;
 import static io.locker.etcd.EtcdRequests.noneCreatedAfter;
@@ -7,6 +8,7 @@ import static io.locker.etcd.EtcdRequests.put;
 import static io.locker.etcd.EtcdRequests.txn;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.ByteString;
 import io.locker.api.LockName;
 import io.locker.etcd.EtcdRequests.KeyRange;
 import io.locker.etcd.EtcdTxnBatcher.Commit;
@@ -29,15 +31,14 @@ import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Locks in etcd. A post or a swap is one transaction, which also wakes sessions and reads the record. */
 final class EtcdBackend implements StoreBackend {
@@ -80,15 +81,16 @@ final class EtcdBackend implements StoreBackend {
     @Override
     public LockRecord read(LockName name) {
         return bounds.with(
-                locks + name.value(),
+                locks.concat(name.value()),
                 keys -> keys.record(client.callIdempotent(EtcdMethods.TXN, txn(keys.getRecord()), client.deadline())),
                 record -> record);
     }
 
     @Override
     public List<LockRecord> readAll(List<LockName> names) {
-        List<EtcdLockKeys> all =
-                names.stream().map(name -> bounds.keys(locks + name.value())).toList();
+        List<EtcdLockKeys> all = names.stream()
+                .map(name -> bounds.keys(locks.concat(name.value())))
+                .toList();
         List<List<KeyValue>> found =
                 client.ranges(all.stream().map(EtcdLockKeys::documentAndInbox).toList(), client.deadline());
         return IntStream.range(0, names.size())
@@ -99,7 +101,7 @@ final class EtcdBackend implements StoreBackend {
     @Override
     public LockRecord post(LockName name, List<String> requests, Set<String> wake) {
         return bounds.with(
-                locks + name.value(),
+                locks.concat(name.value()),
                 keys -> {
                     TxnRequest txn = postTxn(keys, requests, sessions.wakeUps(name.value(), wake));
                     return keys.record(batcher.commit(txn, changed(keys, wake), client.deadline())
@@ -110,9 +112,12 @@ final class EtcdBackend implements StoreBackend {
 
     /** Posts with ordered ids if {@link EtcdInboxBounds} allows it, and otherwise with unordered ones. */
     private TxnRequest postTxn(EtcdLockKeys keys, List<String> requests, List<Operation> wakeUps) {
-        List<Operation> unordered = postOperations(keys, "", requests, wakeUps);
-        if (requests.isEmpty()
-                || unordered.stream().mapToInt(Operation::getSerializedSize).sum() > MAX_ORDERED_POST_BYTES) {
+        String id = UUID.randomUUID() + "-";
+        List<ByteString> values = new ArrayList<>(requests.size());
+        requests.forEach(request -> values.add(bytes(request)));
+        List<Operation> reads = keys.getRecord();
+        List<Operation> unordered = postOperations(keys.request(id), values, wakeUps, reads);
+        if (requests.isEmpty() || size(unordered) > MAX_ORDERED_POST_BYTES) {
             return txn(unordered);
         }
         long revision = client.highestRevision();
@@ -120,28 +125,34 @@ final class EtcdBackend implements StoreBackend {
                 List.of(
                         exists(keys.document()),
                         EtcdRequests.modifiedBefore(keys.document(), revision + EtcdInboxBounds.WINDOW)),
-                postOperations(keys, EtcdInboxBounds.orderedPrefix(revision), requests, wakeUps),
+                postOperations(
+                        keys.request(EtcdInboxBounds.orderedPrefix(revision).concat(id)), values, wakeUps, reads),
                 unordered);
     }
 
     private static List<Operation> postOperations(
-            EtcdLockKeys keys, String idPrefix, List<String> requests, List<Operation> wakeUps) {
+            String keyPrefix, List<ByteString> requests, List<Operation> wakeUps, List<Operation> reads) {
         List<Operation> writes = new ArrayList<>(wakeUps);
-        String post = idPrefix + UUID.randomUUID() + "-";
         for (int i = 0; i < requests.size(); i++) {
-            writes.add(put(
-                    keys.request(post + HexFormat.of().toHexDigits(i)),
-                    requests.get(i).getBytes(UTF_8)));
+            writes.add(put(keyPrefix.concat(HexFormat.of().toHexDigits(i)), requests.get(i)));
         }
         List<Operation> operations = EtcdRequests.packed(writes);
-        operations.addAll(keys.getRecord());
+        operations.addAll(reads);
         return operations;
+    }
+
+    private static int size(List<Operation> operations) {
+        int bytes = 0;
+        for (Operation operation : operations) {
+            bytes += operation.getSerializedSize();
+        }
+        return bytes;
     }
 
     @Override
     public SwapResult compareAndSet(Swap swap) {
         return bounds.with(
-                locks + swap.name().value(),
+                locks.concat(swap.name().value()),
                 keys -> swap.taken().ids().size() <= EtcdRequests.MAX_OPERATIONS
                         ? swapIf(keys, inboxFits(keys, swap.taken()), swap, client.deadline())
                         : swapTakingMany(keys, swap, client.deadline()),
@@ -158,7 +169,7 @@ final class EtcdBackend implements StoreBackend {
             compares.add(exists(keys.request(id)));
             if (taken.all()) {
                 keys.between(from, keys.request(id)).forEach(gap -> compares.add(noneCreatedAfter(gap, 0)));
-                from = keys.request(id) + "\0";
+                from = keys.request(id).concat("\0");
             }
         }
         if (taken.all()) {
@@ -206,7 +217,7 @@ final class EtcdBackend implements StoreBackend {
         }
         List<Operation> operations = EtcdRequests.packed(writes);
         String document = swap.document();
-        operations.add(document == null ? delete(keys.document()) : put(keys.document(), document.getBytes(UTF_8)));
+        operations.add(document == null ? delete(keys.document()) : put(keys.document(), bytes(document)));
         if (!swap.taken().all()) {
             operations.addAll(keys.getInbox());
         }
@@ -236,8 +247,10 @@ final class EtcdBackend implements StoreBackend {
 
     /** Returns the keys that a transaction changes. The key of the document represents all keys of its lock. */
     private Set<String> changed(EtcdLockKeys keys, Set<String> wake) {
-        return Stream.concat(Stream.of(keys.document()), wake.stream().map(sessions::key))
-                .collect(Collectors.toSet());
+        Set<String> changed = new HashSet<>();
+        changed.add(keys.document());
+        wake.forEach(session -> changed.add(sessions.key(session)));
+        return changed;
     }
 
     @Override

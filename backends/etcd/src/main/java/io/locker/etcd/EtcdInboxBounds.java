@@ -3,7 +3,6 @@ package io.locker.etcd;
 import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;
 import io.locker.spi.TimeSource;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Set;
@@ -45,7 +44,7 @@ final class EtcdInboxBounds {
 
     /** Returns the start of the ordered ids for a revision. */
     static String orderedPrefix(long revision) {
-        return ORDERED + HexFormat.of().toHexDigits(Math.max(0, revision));
+        return ORDERED.concat(HexFormat.of().toHexDigits(Math.max(0, revision)));
     }
 
     /** Returns the keys of a lock, for a request whose result need not advance the bound. */
@@ -83,11 +82,12 @@ final class EtcdInboxBounds {
     }
 
     private static String lowerBound(LockRecord record) {
-        String future = orderedPrefix(record.revision() - WINDOW);
-        return record.inbox().stream()
-                .map(InboxEntry::id)
-                .filter(id -> id.startsWith(ORDERED) && id.compareTo(future) < 0)
-                .min(Comparator.naturalOrder())
-                .orElse(future);
+        String bound = orderedPrefix(record.revision() - WINDOW);
+        for (InboxEntry entry : record.inbox()) {
+            if (entry.id().startsWith(ORDERED) && entry.id().compareTo(bound) < 0) {
+                bound = entry.id();
+            }
+        }
+        return bound;
     }
 }

@@ -1,10 +1,12 @@
 package io.locker.etcd;
 
+import com.google.protobuf.ByteString;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
 import io.locker.etcd.EtcdRequests.KeyRange;
 import io.locker.etcd.proto.KeyValue;
 import io.locker.etcd.proto.Operation;
+import io.locker.etcd.proto.OperationResult;
 import io.locker.etcd.proto.TxnResponse;
 import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;
@@ -17,24 +19,43 @@ import org.jspecify.annotations.Nullable;
 /**
  * The keys of one lock. Each key other than the document's consists of the document's key, a control character, and a
  * suffix. No name contains such a character, so the keys of a lock form one range, and locks sort by name.
- *
- * @param document the key of the document
- * @param lowerBound no {@linkplain EtcdInboxBounds ordered} request has a lower id
  */
-record EtcdLockKeys(String document, String lowerBound) {
+final class EtcdLockKeys {
     private static final long REVISION_LIMIT = 1L << 53;
+    private static final Comparator<KeyValue> BY_CREATION = Comparator.comparingLong(KeyValue::getCreateRevision);
+
+    private final String document;
+    private final String inbox;
+    private final String inboxMarker;
+
+    // The part of the inbox that is known to be empty.
+    private final String skipFrom;
+    private final String skipEnd;
 
     EtcdLockKeys(String document) {
         this(document, EtcdInboxBounds.ORDERED);
     }
 
+    /** Takes the key of the document, and an id that no {@linkplain EtcdInboxBounds ordered} request is below. */
+    EtcdLockKeys(String document, String lowerBound) {
+        this.document = document;
+        inbox = document.concat("\1");
+        inboxMarker = document.concat("\2");
+        skipFrom = inbox.concat(EtcdInboxBounds.ORDERED);
+        skipEnd = inbox.concat(lowerBound);
+    }
+
+    String document() {
+        return document;
+    }
+
     String request(String id) {
-        return document + "\1" + id;
+        return inbox.concat(id);
     }
 
     /** A key that every swap deletes if it takes requests: while it exists, none has been taken. */
     String inboxMarker() {
-        return document + "\2";
+        return inboxMarker;
     }
 
     /** Returns a key that is greater than all keys of this lock, and less than those of the next. */
@@ -44,32 +65,30 @@ record EtcdLockKeys(String document, String lowerBound) {
 
     /** Returns the range between two keys of this lock, without the part that is known to be empty. */
     List<KeyRange> between(String from, String end) {
-        String skipFrom = request(EtcdInboxBounds.ORDERED);
-        String skipEnd = request(lowerBound);
+
         return !skipFrom.equals(skipEnd) && from.compareTo(skipFrom) < 0 && skipEnd.compareTo(end) <= 0
                 ? List.of(KeyRange.between(from, skipFrom), KeyRange.between(skipEnd, end))
                 : List.of(KeyRange.between(from, end));
     }
 
     List<Operation> getInbox() {
-        return between(request(""), inboxMarker()).stream()
-                .map(EtcdRequests::get)
-                .toList();
+        return EtcdRequests.getAll(between(inbox, inboxMarker));
     }
 
     List<Operation> getRecord() {
-        return documentAndInbox().stream().map(EtcdRequests::get).toList();
+        return EtcdRequests.getAll(documentAndInbox());
     }
 
     List<KeyRange> documentAndInbox() {
-        return between(document, inboxMarker());
+        return between(document, inboxMarker);
     }
 
     /** Returns the keys and values that all ranges of a transaction found. */
     static List<KeyValue> found(TxnResponse response) {
         List<KeyValue> found = new ArrayList<>();
-        response.getResultsList()
-                .forEach(result -> found.addAll(result.getRange().getKvsList()));
+        for (OperationResult result : response.getResultsList()) {
+            found.addAll(result.getRange().getKvsList());
+        }
         return found;
     }
 
@@ -80,8 +99,9 @@ record EtcdLockKeys(String document, String lowerBound) {
 
     /** Builds the record from the result of a range. */
     LockRecord record(List<KeyValue> found) {
+        ByteString key = ByteString.copyFromUtf8(document);
         for (KeyValue entry : found) {
-            if (entry.getKey().toStringUtf8().equals(document)) {
+            if (entry.getKey().equals(key)) {
                 return record(entry.getValue().toStringUtf8(), entry.getModRevision(), found);
             }
         }
@@ -95,16 +115,22 @@ record EtcdLockKeys(String document, String lowerBound) {
                     "The etcd revision is too large for a fencing token; use another cluster. revision=" + revision,
                     null);
         }
-        String prefix = request("");
+        return new LockRecord(text == null ? 0 : revision, 0, text, requests(found), 0);
+    }
+
+    private List<InboxEntry> requests(List<KeyValue> found) {
         // The sort is stable: the requests of one post stay in the order of their keys.
-        List<InboxEntry> inbox = found.stream()
-                .filter(entry -> entry.getKey().toStringUtf8().startsWith(prefix))
-                .sorted(Comparator.comparingLong(KeyValue::getCreateRevision))
-                .map(entry -> new InboxEntry(
-                        entry.getKey().toStringUtf8().substring(prefix.length()),
-                        entry.getValue().toStringUtf8()))
-                .toList();
-        return new LockRecord(text == null ? 0 : revision, 0, text, inbox, 0);
+        List<KeyValue> sorted = new ArrayList<>(found);
+        sorted.sort(BY_CREATION);
+        List<InboxEntry> requests = new ArrayList<>(sorted.size());
+        for (KeyValue entry : sorted) {
+            String key = entry.getKey().toStringUtf8();
+            if (key.startsWith(inbox)) {
+                requests.add(new InboxEntry(
+                        key.substring(inbox.length()), entry.getValue().toStringUtf8()));
+            }
+        }
+        return requests;
     }
 
     static boolean fitsToken(long revision) {
@@ -113,8 +139,12 @@ record EtcdLockKeys(String document, String lowerBound) {
 
     /** Returns the lock that a text names up to its first control character; empty if it names none. */
     static Optional<LockName> lockName(String text) {
+        int end = 0;
+        while (end < text.length() && text.charAt(end) != '\1' && text.charAt(end) != '\2') {
+            end++;
+        }
         try {
-            return Optional.of(new LockName(text.split("[\1\2]", 2)[0]));
+            return Optional.of(new LockName(text.substring(0, end)));
         } catch (IllegalArgumentException notOurs) {
             return Optional.empty();
         }

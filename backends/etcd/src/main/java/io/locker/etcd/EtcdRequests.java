@@ -136,22 +136,34 @@ final class EtcdRequests {
         return Operation.newBuilder().setRange(range(keys)).build();
     }
 
+    static List<Operation> getAll(List<KeyRange> ranges) {
+        List<Operation> reads = new ArrayList<>(ranges.size());
+        for (KeyRange keys : ranges) {
+            reads.add(get(keys));
+        }
+        return reads;
+    }
+
     static Operation put(String key, byte[] value) {
+        return put(key, ByteString.copyFrom(value));
+    }
+
+    static Operation put(String key, ByteString value) {
         return operation(putRequest(key, value));
     }
 
     static Operation putOnLease(String key, long lease) {
-        return operation(putRequest(key, new byte[0]).setLease(lease));
+        return operation(putRequest(key, ByteString.EMPTY).setLease(lease));
     }
 
     /** Leaves the key on its lease. Without the condition, a key that is absent would fail the whole transaction. */
-    static Operation putIfPresent(String key, byte[] value) {
+    static Operation putIfPresent(String key, ByteString value) {
         return nested(txn(
                 List.of(exists(key)), List.of(operation(putRequest(key, value).setIgnoreLease(true))), List.of()));
     }
 
-    private static PutRequest.Builder putRequest(String key, byte[] value) {
-        return PutRequest.newBuilder().setKey(bytes(key)).setValue(ByteString.copyFrom(value));
+    private static PutRequest.Builder putRequest(String key, ByteString value) {
+        return PutRequest.newBuilder().setKey(bytes(key)).setValue(value);
     }
 
     private static Operation operation(PutRequest.Builder put) {
@@ -186,7 +198,7 @@ final class EtcdRequests {
         return chunks;
     }
 
-    private static ByteString bytes(String text) {
+    static ByteString bytes(String text) {
         return ByteString.copyFromUtf8(text);
     }
 }

@@ -1,7 +1,6 @@
 package io.locker.etcd;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import com.google.protobuf.ByteString;
 import io.locker.api.BackendUnavailableException;
 import io.locker.etcd.EtcdRequests.KeyRange;
 import io.locker.etcd.proto.GrantRequest;
@@ -16,6 +15,8 @@ import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.StoreSessions;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,15 +51,17 @@ final class EtcdSessions implements StoreSessions {
     }
 
     String key(String session) {
-        return prefix + session;
+        return prefix.concat(session);
     }
 
     /** Returns the operations that wake sessions when their transaction commits. */
     List<Operation> wakeUps(String wakeUp, Set<String> sessions) {
-        return sessions.stream()
-                .limit(MAX_WAKE_UPS)
-                .map(session -> EtcdRequests.putIfPresent(key(session), wakeUp.getBytes(UTF_8)))
-                .toList();
+        ByteString value = EtcdRequests.bytes(wakeUp);
+        List<Operation> puts = new ArrayList<>();
+        for (Iterator<String> each = sessions.iterator(); each.hasNext() && puts.size() < MAX_WAKE_UPS; ) {
+            puts.add(EtcdRequests.putIfPresent(key(each.next()), value));
+        }
+        return puts;
     }
 
     @Override

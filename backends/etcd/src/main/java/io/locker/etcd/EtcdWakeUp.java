@@ -19,7 +19,7 @@ final class EtcdWakeUp {
 
     /** Returns the value for a swap that writes a document. */
     static String carrying(LockName name, String document, boolean leavesInboxEmpty) {
-        return name.value() + (leavesInboxEmpty ? INBOX_EMPTY : INBOX_UNKNOWN) + document;
+        return String.join(String.valueOf(leavesInboxEmpty ? INBOX_EMPTY : INBOX_UNKNOWN), name.value(), document);
     }
 
     /** Decodes a value and notifies the listener; does nothing if the value names no lock. */
