@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.Arguments
 import org.junit.jupiter.params.provider.MethodSource
 import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.context.support.GenericApplicationContext
+import org.springframework.core.env.MapPropertySource
 import org.springframework.jdbc.core.JdbcTemplate
 import org.springframework.jdbc.datasource.DataSourceTransactionManager
 import org.springframework.jdbc.datasource.DriverManagerDataSource
@@ -162,6 +163,8 @@ class StylesAndEndingsTest {
     }
 
     private fun start(address: String, witness: Witness) = AnnotationConfigApplicationContext().apply {
+        // Without the limit, a subscription outside of a request has only a second to commit.
+        environment.propertySources.addFirst(MapPropertySource("test", mapOf("locker.shutdown-timeout" to "10m")))
         registerBean(Locker::class.java, Supplier { Locker.open(address) })
         registerBean(Witness::class.java, Supplier { witness })
         registerBean(Counter::class.java, Supplier { Counter(source, connections, witness) })
