@@ -8,6 +8,7 @@ import io.locker.api.LockName;
 import io.locker.api.LockStatus;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.store.MeasuredClock;
 import io.locker.internal.store.ValueSwap;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
@@ -168,6 +169,11 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
 
     StoreLockSettings lockSettings() {
         return lockSettings;
+    }
+
+    /** Returns false unless the store has a {@link MeasuredClock}, and its bounds are now narrow. */
+    boolean narrowTimeBounds() {
+        return store instanceof MeasuredClock clock && client.bugs().call("ReadClock", clock::narrowTimeBounds);
     }
 
     @Override

@@ -61,6 +61,9 @@ final class StoreLockDriver implements ClaimDriver {
     private long recordReadAt;
     private volatile @Nullable RequestFailure lastFailure;
 
+    /** Whether an operation has a duration that will count from the store's time. */
+    private volatile boolean needsStoreTime;
+
     StoreLockDriver(StoreAdapter adapter, LockName name) {
         this.adapter = adapter;
         client = adapter.client();
@@ -89,6 +92,10 @@ final class StoreLockDriver implements ClaimDriver {
     private void submit(LockOperation operation) {
         ClaimHandle handle = handles.get(operation.id());
         if (handle == null || handle.admit(operation)) {
+            if ((operation instanceof LockOperation.Release release && release.lingerMicros() > 0)
+                    || (operation instanceof LockOperation.Attach attach && attach.keepMicros() > 0)) {
+                needsStoreTime = true;
+            }
             lockClient.want(operation, time.nanos());
         }
     }
@@ -229,12 +236,39 @@ final class StoreLockDriver implements ClaimDriver {
                 }
                 return;
             }
+            BackendResponse failure = null;
+            if (needsStoreTime) {
+                failure = measureStoreTime();
+                if (failure == null) {
+                    continue; // the caller may no longer have the time for a request
+                }
+            }
             BackendRequest request = nextRequest();
             if (request == null) {
                 return;
             }
-            canGrant = onResponse(adapter.send(request, NO_LISTENER)) && !canGrant;
+            canGrant = onResponse(failure != null ? failure : adapter.send(request, NO_LISTENER)) && !canGrant;
         }
+    }
+
+    /**
+     * Narrows the upper bound of the store's time, so that a duration does not end later than necessary. Returns null,
+     * or the failure that the next request gets without being sent: its caller has already waited for the store.
+     */
+    private @Nullable BackendResponse measureStoreTime() {
+        needsStoreTime = false;
+        try {
+            if (adapter.narrowTimeBounds()) {
+                mutex.with(() -> boundStoreTime(time.nanos()));
+            }
+            return null;
+        } catch (LockException e) {
+            return new BackendResponse.Failed(e);
+        }
+    }
+
+    private void boundStoreTime(long now) {
+        lockClient.boundStoreTime(adapter.lockSettings().profile().latestTime().orElse(0), now);
     }
 
     @Override
@@ -329,8 +363,7 @@ final class StoreLockDriver implements ClaimDriver {
             lockClient.answer(response, now);
             if (response instanceof BackendResponse.CurrentRecord || response instanceof BackendResponse.Written) {
                 recordReadAt = now;
-                lockClient.boundStoreTime(
-                        adapter.lockSettings().profile().latestTime().orElse(0), now);
+                boundStoreTime(now);
             }
             return lockClient.decoded().coming().hasOpenGrant();
         });

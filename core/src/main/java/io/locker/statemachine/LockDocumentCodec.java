@@ -150,6 +150,16 @@ public final class LockDocumentCodec {
     }
 
     /**
+     * Returns whether a document has an attached value, without decoding it.
+     *
+     * @param document a document that {@link #encode} wrote
+     * @return true if it has a value, even one whose time has ended
+     */
+    public static boolean hasValue(String document) {
+        return document.contains("\nvalue ");
+    }
+
+    /**
      * Rewrites the claims and ids in a document.
      *
      * @param document a document that {@link #encode} or {@link #excerpt} wrote; empty for an idle lock

@@ -3,6 +3,8 @@ package io.locker.versioned;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.LockException;
 import io.locker.internal.concurrent.DaemonThreads;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,7 @@ final class FreeLocks {
     private static final long DELAY = 10_000_000_000L;
     private static final long INTERVAL = 5_000_000_000L;
 
-    /** Bounds the memory, and the work of closing. Beyond it, each caller deletes a key itself. */
+    /** Bounds the memory, and the work of closing. Beyond it, callers delete keys themselves. */
     private static final int MAX_PENDING = 1_000;
 
     private record Pending(String key, String version, long revision, long since) {}
@@ -77,25 +79,29 @@ final class FreeLocks {
         }
     }
 
-    /** Deletes the oldest key if too many are pending. Never fails, because the caller's own request has succeeded. */
+    /** Deletes the oldest keys if too many are pending. Never fails, because the caller's own request has succeeded. */
     void deleteExcess(Deadline deadline) {
-        Pending excess = oldest(MAX_PENDING);
-        if (excess != null && forget(excess) && !tryDelete(excess, deadline)) {
-            requeue(excess);
+        List<Pending> excess = takeExcess();
+        if (!excess.isEmpty() && !tryDelete(excess, deadline)) {
+            excess.forEach(this::requeue);
         }
     }
 
     private void deleteDue() {
         long dueSince = client.time().nanos() - DELAY;
-        for (Pending next = oldest(0); next != null; next = oldest(0)) {
-            if (next.since - dueSince > 0) {
+        for (List<Pending> oldest = oldest(); !oldest.isEmpty(); oldest = oldest()) {
+            List<Pending> due = oldest.stream()
+                    .takeWhile(free -> free.since - dueSince <= 0)
+                    .toList();
+            if (due.isEmpty()) {
                 task.schedule(INTERVAL);
                 return;
             }
-            boolean failed = !tryDelete(next, client.newRenewingDeadline());
-            if (forget(next) && failed) {
+            boolean failed = !tryDelete(due, client.newRenewingDeadline());
+            List<Pending> forgotten = due.stream().filter(this::forget).toList();
+            if (failed && !forgotten.isEmpty()) {
                 // The rest waits for the next free lock or for the close, to spare a server that is in trouble.
-                requeue(next);
+                forgotten.forEach(this::requeue);
                 return;
             }
         }
@@ -121,14 +127,14 @@ final class FreeLocks {
             return;
         }
         Runnable deleteRemaining = () -> {
-            for (Pending next = remaining.poll(); next != null; next = remaining.poll()) {
+            for (List<Pending> next = take(remaining); !next.isEmpty(); next = take(remaining)) {
                 if (!tryDelete(next, client.newRenewingDeadline())) {
-                    remaining.add(next); // for a thread that has not failed yet
+                    remaining.addAll(next); // for a thread that has not failed yet
                     return;
                 }
             }
         };
-        int threads = Math.min(client.parallelism(), remaining.size());
+        int threads = Math.min(client.parallelism(), 1 + (remaining.size() - 1) / client.maxDeletes());
         List<CompletableFuture<Void>> others = IntStream.range(1, threads)
                 .mapToObj(i -> CompletableFuture.runAsync(
                         deleteRemaining, work -> DaemonThreads.start("locker-cleanup", work)))
@@ -137,14 +143,28 @@ final class FreeLocks {
         others.forEach(CompletableFuture::join);
     }
 
+    /** Takes the keys for one request. */
+    private List<Pending> take(Queue<Pending> keys) {
+        int max = client.maxDeletes();
+        List<Pending> taken = new ArrayList<>();
+        for (Pending next = keys.poll(); next != null; next = taken.size() < max ? keys.poll() : null) {
+            taken.add(next);
+        }
+        return taken;
+    }
+
     /** One write covers all keys, where parallel deletions would conflict over the floor. */
     private boolean tryRaiseFloor(Queue<Pending> keys) {
         try {
-            floor.raiseTo(keys.stream().mapToLong(Pending::revision).max().orElse(0), client.newRenewingDeadline());
+            floor.raiseTo(highestRevision(keys), client.newRenewingDeadline());
             return true;
         } catch (LockException e) {
             return false;
         }
+    }
+
+    private static long highestRevision(Collection<Pending> keys) {
+        return keys.stream().mapToLong(Pending::revision).max().orElse(0);
     }
 
     private Queue<Pending> pendingKeys() {
@@ -158,29 +178,56 @@ final class FreeLocks {
 
     /** Deletes a version of a free lock's key, and returns false if the key has changed. */
     boolean delete(String key, String version, long revision, Deadline deadline) {
-        floor.observe(revision);
-        floor.raiseTo(revision, deadline);
+        raiseFloor(revision, deadline);
         boolean deleted = client.delete(key, version, deadline);
-        if (version.equals(cache.get(key).version())) {
-            cache.put(key, KnownLock.ABSENT);
-        }
+        uncache(key, version);
         return deleted;
     }
 
-    private boolean tryDelete(Pending free, Deadline deadline) {
+    private boolean tryDelete(List<Pending> keys, Deadline deadline) {
+        Map<String, String> versions = new LinkedHashMap<>();
+        keys.forEach(free -> versions.put(free.key, free.version));
         try {
-            delete(free.key, free.version, free.revision, deadline);
+            raiseFloor(highestRevision(keys), deadline);
+            client.deleteAll(versions, deadline);
+            versions.forEach(this::uncache);
             return true;
         } catch (LockException e) {
             return false;
         }
     }
 
-    /** Returns the oldest entry if there are more than the given number. */
-    private @Nullable Pending oldest(int moreThan) {
+    private void raiseFloor(long revision, Deadline deadline) {
+        floor.observe(revision);
+        floor.raiseTo(revision, deadline);
+    }
+
+    private void uncache(String key, String version) {
+        if (version.equals(cache.get(key).version())) {
+            cache.put(key, KnownLock.ABSENT);
+        }
+    }
+
+    /** Returns the oldest entries, as many as one request can delete. */
+    private List<Pending> oldest() {
         mutex.lock();
         try {
-            return pending.size() > moreThan ? pending.values().iterator().next() : null;
+            return pending.values().stream().limit(client.maxDeletes()).toList();
+        } finally {
+            mutex.unlock();
+        }
+    }
+
+    /** Removes and returns the oldest entries if too many are pending. */
+    private List<Pending> takeExcess() {
+        mutex.lock();
+        try {
+            if (pending.size() <= MAX_PENDING) {
+                return List.of();
+            }
+            List<Pending> excess = oldest();
+            excess.forEach(this::forget);
+            return excess;
         } finally {
             mutex.unlock();
         }

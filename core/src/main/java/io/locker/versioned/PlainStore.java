@@ -1,16 +1,19 @@
 package io.locker.versioned;
 
+import io.locker.internal.store.BulkWriteStore;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.ChangeFeed;
 import io.locker.spi.ServerClock;
 import io.locker.spi.VersionedStore;
+import io.locker.versioned.StoreRunner.Kind;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Gives a {@link StoreRunner} to a store that implements only the interface. */
-final class PlainStore extends AbstractVersionedStore {
+final class PlainStore extends AbstractVersionedStore implements BulkWriteStore {
     private static final int MAX_REQUESTS = 32;
     private static final int MAX_HEARTBEATS = 8;
 
@@ -57,6 +60,25 @@ final class PlainStore extends AbstractVersionedStore {
     @Override
     protected boolean delete(String key, String expectedVersion, Attempt attempt) {
         return store.delete(key, expectedVersion, attempt.remaining());
+    }
+
+    @Override
+    public boolean acceptsBulkWrites() {
+        return BulkWriteStore.isOfferedBy(store);
+    }
+
+    @Override
+    public List<Result> writeAll(List<Write> writes, Duration timeout) {
+        return runner.run(
+                Kind.WRITE, timeout, attempt -> ((BulkWriteStore) store).writeAll(writes, attempt.remaining()));
+    }
+
+    @Override
+    public void deleteAll(Map<String, String> versions, Duration timeout) {
+        boolean unused = runner.run(Kind.WRITE, timeout, attempt -> {
+            ((BulkWriteStore) store).deleteAll(versions, attempt.remaining());
+            return true;
+        });
     }
 
     @Override

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>For a key's first document, a client reads the floor after it has seen the key exist, and writes on the
  *       condition that the key still has that version. No deletion of the key can then have followed the read.
  * </ol>
+ *
+ * <p>A {@link io.locker.internal.store.BulkWriteStore} follows the second rule within one request. The client chooses
+ * the revision first, and the server stops if the floor has reached it. Other clients see the same states as otherwise.
  */
 final class RevisionFloor {
     private record Known(long revision, @Nullable String version) {}
@@ -46,10 +49,10 @@ final class RevisionFloor {
     }
 
     /**
-     * Returns the revision for the next document of a key that exists. In case the store was restored from a back-up,
-     * it also exceeds the time of day and every revision that this client has seen.
+     * Returns the revision for the next document of a key. In case the store was restored from a back-up, it also
+     * exceeds the time of day and every revision that this client has seen.
      *
-     * @param previous the key's revision; 0 if it has had no document, which requires a {@link #refresh} by rule 2
+     * @param previous the key's revision; 0 if it has had no document, so that rule 2 applies
      */
     long next(long previous) {
         return Math.max(previous, Math.max(highestSeen.get(), time.timeOfDay())) + 1;

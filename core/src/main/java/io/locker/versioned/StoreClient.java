@@ -2,6 +2,9 @@ package io.locker.versioned;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.store.BulkWriteStore;
+import io.locker.internal.store.BulkWriteStore.Result;
+import io.locker.internal.store.BulkWriteStore.Write;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore;
@@ -11,6 +14,7 @@ import io.locker.spi.VersionedStore.ScanPage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -22,6 +26,7 @@ final class StoreClient {
     private final VersionedStore store;
     private final OpenRequest request;
     private final Latency latency;
+    private final @Nullable SharedWrites shared;
     private volatile boolean verified;
     private volatile boolean failing;
 
@@ -29,6 +34,7 @@ final class StoreClient {
         this.store = store;
         this.request = request;
         latency = new Latency(request.requestTimeout());
+        shared = store instanceof BulkWriteStore bulk ? new SharedWrites(bulk, request) : null;
     }
 
     Latency latency() {
@@ -42,6 +48,15 @@ final class StoreClient {
     /** Returns how many requests the store sends at the same time; one if it runs on its caller's thread. */
     int parallelism() {
         return store instanceof AbstractVersionedStore limited ? limited.maxRequests() : 1;
+    }
+
+    boolean acceptsBulkWrites() {
+        return BulkWriteStore.isOfferedBy(store);
+    }
+
+    /** Returns how many keys one request can delete. */
+    int maxDeletes() {
+        return acceptsBulkWrites() ? BulkWriteStore.MAX_KEYS : 1;
     }
 
     TimeSource time() {
@@ -94,11 +109,20 @@ final class StoreClient {
 
     /** Sends a write whose outcome the caller must know. */
     Optional<String> put(Put put, Deadline deadline) {
+        return write(deadline, timeout -> store.put(put, timeout));
+    }
+
+    /** Sends a write that may share its request, to a store that {@linkplain #acceptsBulkWrites accepts that}. */
+    Result writeShared(Write write, Deadline deadline) {
+        return write(deadline, timeout -> Objects.requireNonNull(shared).write(write, timeout));
+    }
+
+    private <T> T write(Deadline deadline, Function<Duration, T> call) {
         verifyConditions(deadline);
         long sentAt = time().nanos();
-        Optional<String> version = send(deadline, timeout -> store.put(put, timeout));
+        T result = send(deadline, call);
         latency.writeTook(time().nanos() - sentAt);
-        return version;
+        return result;
     }
 
     /** Sends a write that changes no lock, and so is safe to retry whatever its outcome. */
@@ -110,6 +134,19 @@ final class StoreClient {
     boolean delete(String key, String version, Deadline deadline) {
         verifyConditions(deadline);
         return retryable(() -> send(deadline, timeout -> store.delete(key, version, timeout)));
+    }
+
+    /** Deletes up to {@link #maxDeletes} keys, each only in the given version. A retry is safe. */
+    void deleteAll(Map<String, String> versions, Deadline deadline) {
+        if (!(store instanceof BulkWriteStore bulk && bulk.acceptsBulkWrites())) {
+            versions.forEach((key, version) -> delete(key, version, deadline));
+            return;
+        }
+        verifyConditions(deadline);
+        boolean unused = retryable(() -> send(deadline, timeout -> {
+            bulk.deleteAll(versions, timeout);
+            return true;
+        }));
     }
 
     /** A tool completes its opening before its first write, which does not count towards the time of that write. */

@@ -65,11 +65,14 @@ final class StoreTime {
         refreshSince(time.nanos() - MAX_READING_AGE, deadline);
     }
 
+    /** Returns whether the clock's resolution matters less than the drift since a reading. */
+    boolean isFine() {
+        return clock != null && clock.resolution().toNanos() < MAX_READING_AGE / DRIFT;
+    }
+
     /** Returns whether a new reading would narrow the bounds noticeably. That of a coarse clock does not. */
     boolean canNarrowBounds() {
-        return clock != null
-                && clock.resolution().toNanos() < MAX_READING_AGE / DRIFT
-                && time.nanos() - lastReading(clock).receivedAtNanos() > PRECISE_READING_AGE;
+        return clock != null && isFine() && time.nanos() - lastReading(clock).receivedAtNanos() > PRECISE_READING_AGE;
     }
 
     /** Asks for the time if the bounds {@linkplain #canNarrowBounds can be narrowed}. */

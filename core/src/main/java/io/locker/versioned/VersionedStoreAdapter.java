@@ -1,6 +1,7 @@
 package io.locker.versioned;
 
 import io.locker.api.LockName;
+import io.locker.internal.store.MeasuredClock;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
@@ -20,7 +21,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A {@link StoreBackend} on a {@link VersionedStore}. It assembles the parts that do the work. */
-final class VersionedStoreAdapter implements StoreBackend {
+final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
     private static final int MIN_VALUE_BYTES = 16_384;
     private static final Duration POLL_WITH_FEED = Duration.ofMillis(500);
     private static final Duration POLL_WITHOUT_FEED = Duration.ofMillis(100);
@@ -100,6 +101,15 @@ final class VersionedStoreAdapter implements StoreBackend {
                 .withQuietPollInterval(QUIET_POLL)
                 .withMaxRecordBytes(client.store().maxValueBytes());
         return time.exists() ? profile.withLatestTime(time::latest) : profile;
+    }
+
+    @Override
+    public boolean narrowTimeBounds() {
+        if (!time.isFine() || client.latency().hasSlowReads()) {
+            return false;
+        }
+        time.narrowBounds(client.newDeadline());
+        return true;
     }
 
     @Override

@@ -78,6 +78,19 @@ final class CountingVersionedStore extends ForwardingVersionedStore {
     }
 
     @Override
+    public List<Result> writeAll(List<Write> writes, Duration timeout) {
+        return count("writeAll", writes.get(0).put().key(), () -> super.writeAll(writes, Await.EVENTUALLY));
+    }
+
+    @Override
+    public void deleteAll(Map<String, String> versions, Duration timeout) {
+        boolean unused = count("deleteAll", versions.keySet().iterator().next(), () -> {
+            super.deleteAll(versions, Await.EVENTUALLY);
+            return true;
+        });
+    }
+
+    @Override
     public List<Item> list(String prefix, String after, int limit, Duration timeout) {
         return count("list", prefix, () -> target.list(prefix, after, limit, Await.EVENTUALLY));
     }

@@ -1,5 +1,6 @@
 package io.locker.testkit;
 
+import io.locker.internal.store.BulkWriteStore;
 import io.locker.spi.ChangeFeed;
 import io.locker.spi.ServerClock;
 import io.locker.spi.VersionedStore;
@@ -10,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Forwards every call to another store. Tests override the calls that they delay, count or break. */
-public class ForwardingVersionedStore implements VersionedStore {
+public class ForwardingVersionedStore implements BulkWriteStore {
     private final VersionedStore target;
 
     /**
@@ -48,6 +49,21 @@ public class ForwardingVersionedStore implements VersionedStore {
     }
 
     @Override
+    public boolean acceptsBulkWrites() {
+        return BulkWriteStore.isOfferedBy(target);
+    }
+
+    @Override
+    public List<Result> writeAll(List<Write> writes, Duration timeout) {
+        return ((BulkWriteStore) target).writeAll(writes, timeout);
+    }
+
+    @Override
+    public void deleteAll(Map<String, String> versions, Duration timeout) {
+        ((BulkWriteStore) target).deleteAll(versions, timeout);
+    }
+
+    @Override
     public List<Item> list(String prefix, String after, int limit, Duration timeout) {
         return target.list(prefix, after, limit, timeout);
     }
@@ -56,7 +72,7 @@ public class ForwardingVersionedStore implements VersionedStore {
     @Override
     public ScanPage scan(String prefix, String cursor, int limit, Duration timeout) {
         return target.hasKeyOrder()
-                ? VersionedStore.super.scan(prefix, cursor, limit, timeout)
+                ? BulkWriteStore.super.scan(prefix, cursor, limit, timeout)
                 : target.scan(prefix, cursor, limit, timeout);
     }
 

@@ -11,6 +11,7 @@ import io.locker.spi.VersionedStore;
 import io.locker.versioned.VersionedBackend;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,10 +32,20 @@ abstract class VersionedBackendTests extends VersionedStoreContractPart {
         VersionedStore delayed = new ForwardingVersionedStore(anotherClient()) {
             @Override
             public Optional<String> put(Put put, Duration timeout) {
+                delay(put);
+                return super.put(put, timeout);
+            }
+
+            @Override
+            public List<Result> writeAll(List<Write> writes, Duration timeout) {
+                delay(writes.get(0).put());
+                return super.writeAll(writes, timeout);
+            }
+
+            private void delay(Put put) {
                 if (put.key().startsWith("l") && overtaking.get() == 0) {
                     overtaking.set(createAndDeleteLock());
                 }
-                return super.put(put, timeout);
             }
         };
 

@@ -44,7 +44,7 @@ abstract class VersionedRequestTests extends VersionedStoreContractPart {
     }
 
     @Test
-    void aCycleOnANewNameTakesFiveRequestsWithItsDelete() throws InterruptedException {
+    void aCycleOnANewNameTakesFourRequestsOrTwoWithBulkWrites() throws InterruptedException {
         Locker locker = open();
         stores.get(0).drain();
 
@@ -55,9 +55,13 @@ abstract class VersionedRequestTests extends VersionedStoreContractPart {
         await("all keys are deleted", () -> isEmpty("l"));
 
         List<String> requests = stores.get(0).drain();
+        boolean inBulk = stores.get(0).acceptsBulkWrites();
         assertThat(requests)
-                .filteredOn(request -> request.matches("(get|put|delete) l|get f"))
-                .hasSize(5 * CYCLES);
+                .filteredOn(request -> request.matches("(get|put|writeAll) l|get f"))
+                .hasSize((inBulk ? 2 : 4) * CYCLES);
+        assertThat(requests)
+                .filteredOn(request -> request.matches("delete(All)? l"))
+                .hasSize(inBulk ? 1 : CYCLES);
         assertThat(frequency(requests, "put f"))
                 .as("the write that all deletes share")
                 .isOne();

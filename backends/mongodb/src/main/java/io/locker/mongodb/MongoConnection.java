@@ -35,12 +35,20 @@ final class MongoConnection implements AutoCloseable {
     /** The maximum number of commands in progress. */
     static final int THREADS = REQUEST_THREADS + HEARTBEAT_THREADS;
 
+    /** A client with its view of the locks' database. Each new view would have to look up its codecs again. */
+    private record Client(MongoClient driver, MongoDatabase locks) {
+        MongoDatabase database(String name, Duration timeout) {
+            return (name.equals(locks.getName()) ? locks : view(driver, name))
+                    .withTimeout(timeout.toMillis(), MILLISECONDS);
+        }
+    }
+
     private final MongoClientSource source;
     private final MongoNamespace namespace;
     private final TimeSource time;
     private final StoreRunner runner;
     private final ReentrantLock loginLock = new ReentrantLock();
-    private volatile @Nullable MongoClient latest;
+    private volatile @Nullable Client latest;
     private volatile boolean loggedIn;
     private volatile boolean closed;
 
@@ -74,21 +82,22 @@ final class MongoConnection implements AutoCloseable {
 
     /** Returns what the driver knows of the servers. No I/O. */
     List<ServerDescription> servers() {
-        MongoClient client = latest;
-        return client == null ? List.of() : client.getClusterDescription().getServerDescriptions();
+        Client client = latest;
+        return client == null
+                ? List.of()
+                : client.driver.getClusterDescription().getServerDescriptions();
     }
 
     /** Returns the database with the given timeout, without logging in; empty until a command has done so. */
     Optional<MongoDatabase> database(Duration timeout) {
         return Optional.ofNullable(loggedIn ? latest : null)
-                .map(client -> database(client, namespace.getDatabaseName(), timeout));
+                .map(client -> client.database(namespace.getDatabaseName(), timeout));
     }
 
-    private static MongoDatabase database(MongoClient client, String name, Duration timeout) {
+    private static MongoDatabase view(MongoClient client, String name) {
         return client.getDatabase(name)
                 .withCodecRegistry(MongoClientSettings.getDefaultCodecRegistry())
-                .withReadPreference(ReadPreference.primary())
-                .withTimeout(timeout.toMillis(), MILLISECONDS);
+                .withReadPreference(ReadPreference.primary());
     }
 
     /** Runs a command that changes nothing in the database {@code admin}, through the runner. */
@@ -104,10 +113,10 @@ final class MongoConnection implements AutoCloseable {
     BsonDocument send(String database, Document command, Attempt attempt) {
         attempt.notSent();
         attempt.describeTimeout(() -> errors().noResponse(null));
-        MongoClient client = readyClient(attempt);
+        Client client = readyClient(attempt);
         attempt.sending();
         try {
-            return database(client, database, attempt.remaining()).runCommand(command, BsonDocument.class);
+            return client.database(database, attempt.remaining()).runCommand(command, BsonDocument.class);
         } catch (RuntimeException e) {
             LockException failure = errors().translate(e, attempt);
             if (MongoErrors.needsNewConnection(e)) {
@@ -119,8 +128,8 @@ final class MongoConnection implements AutoCloseable {
     }
 
     /** Returns a client that is logged in and knows a server, so that a write is not lost in search of one. */
-    private MongoClient readyClient(Attempt attempt) {
-        MongoClient client = clientIfReady();
+    private Client readyClient(Attempt attempt) {
+        Client client = clientIfReady();
         if (client != null) {
             return client;
         }
@@ -135,19 +144,20 @@ final class MongoConnection implements AutoCloseable {
         }
     }
 
-    private @Nullable MongoClient clientIfReady() {
-        MongoClient client = loggedIn ? latest : null;
-        return client != null && client.getClusterDescription().hasWritableServer() ? client : null;
+    private @Nullable Client clientIfReady() {
+        Client client = loggedIn ? latest : null;
+        return client != null && client.driver.getClusterDescription().hasWritableServer() ? client : null;
     }
 
-    private MongoClient logIn(Attempt attempt) {
+    private Client logIn(Attempt attempt) {
         loggedIn = false;
         String password = source.password();
         attempt.loggingIn(password);
         try {
-            MongoClient client = source.client(password);
+            MongoClient driver = source.client(password);
+            Client client = new Client(driver, view(driver, namespace.getDatabaseName()));
             latest = client;
-            database(client, namespace.getDatabaseName(), attempt.remaining()).runCommand(new Document("ping", 1));
+            client.database(namespace.getDatabaseName(), attempt.remaining()).runCommand(new Document("ping", 1));
             loggedIn = true;
             return client;
         } catch (RuntimeException e) {

@@ -2,13 +2,14 @@ package io.locker.mongodb;
 
 import com.mongodb.connection.ServerDescription;
 import io.locker.api.BackendUnavailableException;
-import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.store.BulkWriteStore;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.ChangeFeed;
 import io.locker.spi.ServerClock;
 import io.locker.spi.TimeSource;
 import io.locker.versioned.AbstractVersionedStore;
 import io.locker.versioned.Attempt;
+import io.locker.versioned.StoreRunner.Kind;
 import io.locker.versioned.VersionedBackend;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,39 +29,29 @@ import org.bson.Document;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Items as the documents of one collection. Each write is a {@code findAndModify} that a majority has journaled, and
- * each version is random. The server adds its time to each document that it returns.
+ * Items as the documents of one collection. A single write is a {@code findAndModify}, and each version is random. The
+ * server adds its time to each document that it returns.
  *
  * <p>MongoDB's manual promises {@code linearizable} only for a single document, since a range is not read from one
  * snapshot. A list needs no snapshot, only each earlier write and none that can be undone. The server's
  * {@code waitForLinearizableReadConcern} ensures that whatever the filter is: after the read, it confirms that it is
  * still the primary, and waits until a majority has a new entry of its oplog. A list follows the index of {@code _id},
  * in which no document moves. {@code MongoReplicaSetTest} checks that a primary without a majority answers no list.
- *
- * <p>For {@code w: "majority"}, a standalone server only starts a flush of its journal, and responds at once
- * ({@code write_concern.cpp}). So the store writes there with {@code w: 1} and {@code j: true}. If the response comes
- * from a replica set after all, the outcome is unknown. {@code MongoDocumentGuard} sees no responses, and so follows
- * each change with such a write that matches nothing.
  */
-final class MongoStore extends AbstractVersionedStore {
+final class MongoStore extends AbstractVersionedStore implements BulkWriteStore {
+    static final String ID = "_id";
+    static final String VALUE = "value";
+    static final String VERSION = "version";
     static final String SUBSCRIBERS = "subscribers";
 
-    private static final String ID = "_id";
-    private static final String VALUE = "value";
-    private static final String VERSION = "version";
+    /** The key of the revision floor, which exists once a client has opened the store. */
+    static final String FLOOR = "f";
+
     private static final String NOW = "now";
     private static final Map<String, Object> ITEM = Map.of(VALUE, 1, VERSION, 1, NOW, "$$NOW");
     private static final Map<String, Object> VERSION_ONLY = Map.of(VERSION, 1, NOW, "$$NOW");
-    private static final Map<String, Object> DURABLY = Map.of("w", "majority", "j", true);
-
-    /** A standalone server confirms a write for a majority without waiting for its journal. */
-    private static final Map<String, Object> DURABLY_ALONE = Map.of("w", 1, "j", true);
-
     private static final String LINEARIZABLE = "linearizable";
     private static final int MAX_VALUE_BYTES = 1 << 20;
-
-    /** The key that exists once a client has opened the store. */
-    private static final String FLOOR = "f";
 
     /** The id of the document that a read marks if its key is absent. It sorts after every key. */
     private static final String STAND_IN = "~";
@@ -71,6 +62,7 @@ final class MongoStore extends AbstractVersionedStore {
     private static final int WHOLE_RESPONSE_CHARACTERS = 4 << 20;
 
     private final MongoConnection connection;
+    private final MongoWriter writer;
     private final String collection;
     private final ServerClock clock;
     private final Optional<MongoChangeFeed> feed;
@@ -88,6 +80,7 @@ final class MongoStore extends AbstractVersionedStore {
         // their logical time to the result of a query.
         boolean replicated =
                 Stream.of("setName", "isreplicaset", "msg", "operationTime").anyMatch(response::containsKey);
+        writer = new MongoWriter(connection, replicated);
         feed = replicated
                 ? Optional.of(new MongoChangeFeed(connection, request.requestTimeout(), time))
                 : Optional.empty();
@@ -156,14 +149,9 @@ final class MongoStore extends AbstractVersionedStore {
         return connection.runner().read(attempt -> query(filter, VERSION_ONLY, 1, "local", attempt));
     }
 
-    /** An operator can turn a standalone server into a replica set while the client runs. */
-    private boolean isStandalone() {
-        return feed.isEmpty() && connection.servers().stream().noneMatch(ServerDescription::isReplicaSetMember);
-    }
-
     @Override
     protected Optional<Item> get(String key, Attempt attempt) {
-        if (isStandalone()) {
+        if (writer.isStandalone()) {
             return readAndAwaitJournal(key, attempt).map(this::item);
         }
         if (mayWrite && majorityNeedsPrimary()) {
@@ -247,8 +235,26 @@ final class MongoStore extends AbstractVersionedStore {
     }
 
     @Override
+    public boolean acceptsBulkWrites() {
+        return writer.hasOnePrimary();
+    }
+
+    @Override
+    public List<Result> writeAll(List<Write> writes, Duration timeout) {
+        return connection.runner().run(Kind.WRITE, timeout, attempt -> writer.writeAll(writes, attempt));
+    }
+
+    @Override
+    public void deleteAll(Map<String, String> versions, Duration timeout) {
+        boolean unused = connection.runner().run(Kind.WRITE, timeout, attempt -> {
+            writer.deleteAll(versions, attempt);
+            return true;
+        });
+    }
+
+    @Override
     protected List<Item> list(String prefix, String after, int limit, Attempt attempt) {
-        boolean standalone = isStandalone();
+        boolean standalone = writer.isStandalone();
         List<Item> page = new ArrayList<>();
         String last = after;
         while (true) {
@@ -275,7 +281,7 @@ final class MongoStore extends AbstractVersionedStore {
     /** A large response may have been cut short, and then shows no key to be absent. */
     @Override
     protected Map<String, Optional<Item>> getAll(Set<String> keys, Attempt attempt) {
-        boolean standalone = isStandalone();
+        boolean standalone = writer.isStandalone();
         List<Item> found = find(Map.of("$in", keys), keys.size(), standalone ? "local" : LINEARIZABLE, attempt);
         if (standalone) {
             Optional<BsonDocument> unused = readAndAwaitJournal(FLOOR, attempt);
@@ -325,22 +331,7 @@ final class MongoStore extends AbstractVersionedStore {
     /** Runs a {@code findAndModify}, and returns its document; empty if none matched. */
     private Optional<BsonDocument> modify(Document command, Attempt attempt) {
         long sentAt = clock.nanos();
-        boolean standalone = isStandalone();
-        BsonDocument response =
-                connection.send(command.append("writeConcern", standalone ? DURABLY_ALONE : DURABLY), attempt);
-        if (standalone && response.containsKey("operationTime")) {
-            throw new OutcomeUnknownException(
-                    "The MongoDB server has joined a replica set, and confirmed a request without a majority."
-                            + " collection=" + connection.namespace(),
-                    null);
-        }
-        if (response.get("writeConcernError") instanceof BsonDocument error) {
-            throw new OutcomeUnknownException(
-                    "A majority of MongoDB's members did not confirm a request. collection=" + connection.namespace()
-                            + " detail=" + error.toJson(),
-                    null);
-        }
-        if (response.get("value") instanceof BsonDocument document) {
+        if (writer.send(command, attempt).get("value") instanceof BsonDocument document) {
             observe(document.get(NOW), sentAt);
             return Optional.of(document);
         }

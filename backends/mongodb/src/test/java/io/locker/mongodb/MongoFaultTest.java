@@ -9,6 +9,10 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.store.BulkWriteStore;
+import io.locker.internal.store.BulkWriteStore.Outcome;
+import io.locker.internal.store.BulkWriteStore.Result;
+import io.locker.internal.store.BulkWriteStore.Write;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.VersionedStore;
 import io.locker.spi.VersionedStore.Item;
@@ -75,6 +79,25 @@ final class MongoFaultTest {
         place.failNext(place.name(), "findAndModify", Map.of("errorCode", 10_107));
 
         assertThat(store.put(CREATE, TIMEOUT)).isPresent();
+    }
+
+    @Test
+    void aSingleCreationThatASecondaryRefusesGoesToThePrimary() {
+        place.failNext(place.name(), "update", Map.of("errorCode", 10_107));
+
+        assertThat(((BulkWriteStore) store).writeAll(List.of(MongoBulkWriteTest.creation("l1", 1)), TIMEOUT))
+                .extracting(Result::outcome)
+                .containsExactly(Outcome.WRITTEN);
+    }
+
+    /** The primary may have stepped down after some of the statements. */
+    @Test
+    void aBatchThatASecondaryRefusesHasAnUnknownOutcome() {
+        List<Write> writes = List.of(MongoBulkWriteTest.creation("l1", 1), MongoBulkWriteTest.creation("l2", 1));
+        place.failNext(place.name(), "update", Map.of("errorCode", 10_107));
+
+        assertThatThrownBy(() -> ((BulkWriteStore) store).writeAll(writes, TIMEOUT))
+                .isInstanceOf(OutcomeUnknownException.class);
     }
 
     @Test

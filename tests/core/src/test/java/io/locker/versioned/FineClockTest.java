@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
 import io.locker.api.AcquireOptions;
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.Hold;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.ServerClock;
 import io.locker.spi.VersionedStore;
+import io.locker.testkit.Await;
 import io.locker.testkit.ForwardingVersionedStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +30,7 @@ final class FineClockTest {
 
     private final VersionedScene scene = new VersionedScene();
     private final AtomicInteger readings = new AtomicInteger();
+    private final AtomicBoolean clockFailsOnce = new AtomicBoolean();
 
     /** Connects a client whose requests for the time take so long to reach the server, and to come back. */
     private VersionedStore connect(int outMillis, int backMillis) {
@@ -37,6 +44,9 @@ final class FineClockTest {
             @Override
             public void readClock(Duration timeout) {
                 readings.incrementAndGet();
+                if (clockFailsOnce.getAndSet(false)) {
+                    throw new BackendUnavailableException("The server did not report its time.", null);
+                }
                 Instant now = Instant.ofEpochSecond(1_800_000_000, clock.nanos());
                 clock.observe(
                         now.minusMillis(backMillis).truncatedTo(ChronoUnit.MILLIS),
@@ -77,6 +87,87 @@ final class FineClockTest {
 
             assertThat(locker.lock("job").inspect().isFree()).isFalse();
             assertThat(readings).hasValue(before);
+        }
+    }
+
+    @Test
+    void anOccasionalCallerDoesNotQueryTheClock() throws InterruptedException {
+        try (Locker locker = scene.locker(connect(0, 0))) {
+            locker.lock("first").acquire().close();
+            int before = readings.get();
+
+            scene.time.advance(Duration.ofSeconds(2));
+            Hold hold = locker.lock("second").acquire();
+            scene.time.advance(Duration.ofSeconds(2));
+            hold.close();
+
+            assertThat(readings).hasValue(before);
+        }
+    }
+
+    @Test
+    void aMinimumHoldTimeFromAnExtensionIsAsPrecise() throws InterruptedException {
+        try (Locker holder = scene.locker(connect(0, 0));
+                Locker next = scene.locker(connect(0, 0))) {
+            scene.time.advance(Duration.ofSeconds(4));
+            try (Hold hold = holder.lock("job").acquire()) {
+                hold.extend(Duration.ofMinutes(1), MINIMUM);
+            }
+
+            scene.time.advance(MINIMUM.minusMillis(1));
+            assertThat(next.lock("job").tryAcquire()).as("before the end").isEmpty();
+            scene.time.advance(ofMillis(25));
+            assertThat(next.lock("job").tryAcquire()).as("after the end").isPresent();
+        }
+    }
+
+    @Test
+    void aFirstTrySeesThatAMinimumHoldTimeHasJustEnded() throws InterruptedException {
+        try (Locker holder = scene.locker(connect(0, 0));
+                Locker next = scene.locker(connect(0, 0))) {
+            holder.lock("job").acquire(AT_LEAST).close();
+
+            scene.time.advance(MINIMUM.plusMillis(25));
+
+            assertThat(next.lock("job").tryAcquire()).isPresent();
+        }
+    }
+
+    @Test
+    void theNextHolderSeesTheAgeOfAValuePrecisely() throws InterruptedException {
+        try (Locker locker = scene.locker(connect(0, 0))) {
+            scene.time.advance(Duration.ofSeconds(4));
+            try (Hold hold = locker.lock("job").acquire()) {
+                hold.attach("done", Duration.ofHours(1));
+            }
+
+            scene.time.advance(Duration.ofSeconds(4));
+
+            try (Hold hold = locker.lock("job").acquire()) {
+                assertThat(hold.attached().orElseThrow().age()).isBetween(ofMillis(3_975), Duration.ofSeconds(4));
+            }
+        }
+    }
+
+    @Test
+    void aReleaseWhoseQueryOfTheClockFailsIsRepeated() throws InterruptedException {
+        try (Locker holder = scene.locker(connect(0, 0));
+                Locker next = scene.locker(connect(0, 0))) {
+            Hold hold = holder.lock("job").acquire(AcquireOptions.defaults().holdAtLeast(Duration.ofMinutes(10)));
+            scene.time.advance(Duration.ofSeconds(1));
+            clockFailsOnce.set(true);
+
+            CompletableFuture<Void> release =
+                    CompletableFuture.runAsync(hold::close, task -> DaemonThreads.start("holder", task));
+            Await.until("the query has failed", () -> !clockFailsOnce.get());
+            Await.until("the release has ended", () -> {
+                scene.time.advance(ofMillis(5));
+                return release.isDone();
+            });
+
+            assertThat(next.lock("job").tryAcquire()).as("before the end").isEmpty();
+            scene.time.advance(Duration.ofMinutes(10));
+            assertThat(next.lock("job").inspect().isFree()).as("after the end").isTrue();
         }
     }
 }

@@ -38,6 +38,9 @@ final class FloorSimulationTest {
     @ParameterizedTest
     @CsvSource({
         "FLOOR_READ_BEFORE_KEY_EXISTS, A revision did not rise.",
+        "FLOOR_CHECKED_BEFORE_PLACEHOLDER, A revision did not rise.",
+        "DOCUMENT_WRITTEN_BEFORE_FLOOR_CHECK, A revision did not rise.",
+        "DOCUMENT_IGNORES_PLACEHOLDER_VERSION, A swap replaced a document that it did not expect.",
         "KEY_DELETED_BEFORE_FLOOR_RISES, A revision did not rise.",
         "FLOOR_READ_FROM_REPLICA, A revision did not rise.",
         "DELETE_IGNORES_VERSION, A lock in use was deleted.",

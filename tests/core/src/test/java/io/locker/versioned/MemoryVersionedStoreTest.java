@@ -25,18 +25,18 @@ final class MemoryVersionedStoreTest {
     }
 
     @Nested
-    class OperationsWithClockOnRequest extends VersionedStoreContract {
+    class OperationsWithClockOnRequestAndBulkWrites extends VersionedStoreContract {
         @Override
         protected VersionedStoreSubject createSubject() {
-            return new MemoryVersionedServer(TimeSource.system(), Feature.CLOCK_ON_REQUEST);
+            return new MemoryVersionedServer(TimeSource.system(), Feature.CLOCK_ON_REQUEST, Feature.BULK_WRITES);
         }
     }
 
     @Nested
-    class WithClockAndFeed extends StoreContract {
+    class WithClockFeedAndBulkWrites extends StoreContract {
         @Override
         protected StoreSubject newSubject() {
-            return subject(Feature.CLOCK, Feature.FEED);
+            return subject(Feature.CLOCK, Feature.FEED, Feature.BULK_WRITES);
         }
     }
 

@@ -9,7 +9,7 @@ import io.locker.testsupport.versioned.MemoryVersionedServer;
 import io.locker.testsupport.versioned.MemoryVersionedServer.Feature;
 import org.junit.jupiter.api.Tag;
 
-/** Runs the lock contract on a versioned store with a clock in whole seconds and a change feed. */
+/** Runs the lock contract on a versioned store with a clock in whole seconds, a change feed and bulk writes. */
 @Tag("ci")
 final class VersionedLockContractTest extends LockContract {
     private final SkippingTime time = new SkippingTime();
@@ -21,6 +21,7 @@ final class VersionedLockContractTest extends LockContract {
 
     @Override
     protected LockSubject newSubject() {
-        return new VersionedLockSubject(new MemoryVersionedServer(clock(), Feature.CLOCK, Feature.FEED));
+        return new VersionedLockSubject(
+                new MemoryVersionedServer(clock(), Feature.CLOCK, Feature.FEED, Feature.BULK_WRITES));
     }
 }

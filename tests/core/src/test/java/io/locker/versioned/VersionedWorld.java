@@ -4,6 +4,9 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.store.BulkWriteStore.Outcome;
+import io.locker.internal.store.BulkWriteStore.Result;
+import io.locker.internal.store.BulkWriteStore.Write;
 import io.locker.memory.VirtualTime;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
@@ -12,6 +15,8 @@ import io.locker.spi.LockRecord.InboxEntry;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.Swap;
 import io.locker.spi.VersionedStore;
+import io.locker.spi.VersionedStore.Item;
+import io.locker.spi.VersionedStore.Put;
 import io.locker.testkit.ForwardingVersionedStore;
 import io.locker.testsupport.sim.world.SeededRandom;
 import io.locker.testsupport.versioned.MemoryVersionedServer;
@@ -20,20 +25,28 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Clients that create, change and delete locks through the real adapter, and are paused between any two requests.
  * Requests and responses are lost, writes arrive late, reads of locks lag, and clients crash. The server's clock stands
- * still, so only the floor keeps revisions rising.
+ * still, so only the floor keeps revisions rising. Half of the clients have bulk writes, which can be paused or cut
+ * short between any two steps. The others send the requests of every release that has none.
  */
 final class VersionedWorld {
     /** A mistake of the adapter or of a store, planted between the two. */
     enum Bug {
         NONE,
         FLOOR_READ_BEFORE_KEY_EXISTS,
+        FLOOR_CHECKED_BEFORE_PLACEHOLDER,
+        DOCUMENT_WRITTEN_BEFORE_FLOOR_CHECK,
+        DOCUMENT_IGNORES_PLACEHOLDER_VERSION,
         KEY_DELETED_BEFORE_FLOOR_RISES,
         FLOOR_READ_FROM_REPLICA,
         DELETE_IGNORES_VERSION,
@@ -118,6 +131,7 @@ final class VersionedWorld {
     /** The network of one client. The test of conditions, whose keys are of the kind "s", passes undisturbed. */
     private final class Connection extends ForwardingVersionedStore {
         private final VersionedStore direct = server.connect(time);
+        private final boolean hasBulkWrites = random.chance(500);
         private Optional<Item> earlyFloor = Optional.empty();
 
         Connection(VersionedStore target) {
@@ -164,6 +178,37 @@ final class VersionedWorld {
             return write(key, () -> direct.delete(key, expected, timeout));
         }
 
+        @Override
+        public boolean acceptsBulkWrites() {
+            return hasBulkWrites;
+        }
+
+        /** A client has one thread, so the only write is a creation. */
+        @Override
+        public List<Result> writeAll(List<Write> writes, Duration timeout) {
+            Creation creation = new Creation(writes.get(0));
+            beforeRequest("create", creation.key);
+            if (random.chance(faultPermille)) {
+                return List.of(Result.of(Outcome.SKIPPED));
+            }
+            while (creation.result == null) {
+                if (random.chance(faultPermille)) {
+                    if (random.chance(700)) {
+                        delayed.add(creation::continueUnawaited);
+                    }
+                    throw new OutcomeUnknownException("The request is delayed, or was cut short.", null);
+                }
+                creation.step();
+                turns.step();
+            }
+            return List.of(random.chance(faultPermille) ? Result.of(Outcome.UNKNOWN) : creation.result);
+        }
+
+        @Override
+        public void deleteAll(Map<String, String> versions, Duration timeout) {
+            new TreeMap<>(versions).forEach((key, version) -> delete(key, version, timeout));
+        }
+
         private void beforeRequest(String operation, String key) {
             turns.step();
             replica.follow();
@@ -190,6 +235,65 @@ final class VersionedWorld {
                 return checked.get();
             }
             throw new OutcomeUnknownException("The response was lost.", null);
+        }
+    }
+
+    /** The server's three steps for the first document of a key. */
+    private final class Creation {
+        private final VersionedStore direct = server.connect(time);
+        private final Write write;
+        private final String key;
+        private @Nullable String placeholderVersion;
+        private @Nullable Result result;
+        private final long earlyFloor;
+        private int steps;
+
+        Creation(Write write) {
+            this.write = write;
+            key = write.put().key();
+            earlyFloor = server.floor();
+        }
+
+        void step() {
+            switch (++steps) {
+                case 1 -> createPlaceholder();
+                case 2 -> checkFloor();
+                default -> writeDocument();
+            }
+        }
+
+        /** Takes one step, and leaves the next for later. */
+        boolean continueUnawaited() {
+            step();
+            return result == null && delayed.add(this::continueUnawaited);
+        }
+
+        private void createPlaceholder() {
+            String value = bug == Bug.DOCUMENT_WRITTEN_BEFORE_FLOOR_CHECK
+                    ? write.put().value()
+                    : Objects.requireNonNull(write.placeholder());
+            placeholderVersion = put(null, value).orElse(null);
+            result = placeholderVersion == null ? Result.of(Outcome.REFUSED) : null;
+        }
+
+        private void checkFloor() {
+            long floor = bug == Bug.FLOOR_CHECKED_BEFORE_PLACEHOLDER ? earlyFloor : server.floor();
+            if (floor >= write.revision()) {
+                result = new Result(Outcome.PLACEHOLDER, Objects.requireNonNull(placeholderVersion));
+            }
+        }
+
+        private void writeDocument() {
+            String expected = bug == Bug.DOCUMENT_IGNORES_PLACEHOLDER_VERSION
+                    ? direct.get(key, TIMEOUT).map(Item::version).orElse(null)
+                    : placeholderVersion;
+            result = put(expected, write.put().value())
+                    .map(version -> new Result(Outcome.WRITTEN, version))
+                    .orElse(Result.of(Outcome.REFUSED));
+        }
+
+        private Optional<String> put(@Nullable String version, String value) {
+            return check.around(key, () -> direct.put(new Put(key, version, value, Set.of()), TIMEOUT));
         }
     }
 }

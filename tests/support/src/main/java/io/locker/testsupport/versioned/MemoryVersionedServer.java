@@ -3,6 +3,7 @@ package io.locker.testsupport.versioned;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.store.BulkWriteStore;
 import io.locker.spi.ChangeFeed;
 import io.locker.spi.ServerClock;
 import io.locker.spi.TimeSource;
@@ -39,6 +40,8 @@ public final class MemoryVersionedServer implements VersionedStoreSubject {
         FEED,
         /** Several keys in one read. */
         BATCHES,
+        /** Several keys in one write. */
+        BULK_WRITES,
         /** Scans in another order than that of the keys. */
         UNORDERED
     }
@@ -69,6 +72,14 @@ public final class MemoryVersionedServer implements VersionedStoreSubject {
         }
     }
 
+    /** Returns the revision floor; 0 if there is none. */
+    public long floor() {
+        synchronized (items) {
+            Item floor = items.get("f");
+            return floor == null ? 0 : Long.parseLong(floor.value().split(" ", -1)[3]);
+        }
+    }
+
     /** Replaces all items. */
     public void restore(Map<String, Item> backUp) {
         synchronized (items) {
@@ -87,7 +98,7 @@ public final class MemoryVersionedServer implements VersionedStoreSubject {
         return new Connection(new ServerClock(clientTime, Duration.ofSeconds(1)));
     }
 
-    private final class Connection implements VersionedStore {
+    private final class Connection implements BulkWriteStore {
         private final ServerClock clock;
         private volatile boolean closed;
 
@@ -144,6 +155,40 @@ public final class MemoryVersionedServer implements VersionedStoreSubject {
         }
 
         @Override
+        public boolean acceptsBulkWrites() {
+            return features.contains(Feature.BULK_WRITES);
+        }
+
+        @Override
+        public List<Result> writeAll(List<Write> writes, Duration timeout) {
+            return writes.stream().map(write -> write(write, timeout)).toList();
+        }
+
+        private Result write(Write write, Duration timeout) {
+            Put put = write.put();
+            String placeholder = write.placeholder();
+            if (placeholder != null) {
+                String version = put(new Put(put.key(), null, placeholder, Set.of()), timeout)
+                        .orElse(null);
+                if (version == null) {
+                    return Result.of(Outcome.REFUSED);
+                }
+                if (floor() >= write.revision()) {
+                    return new Result(Outcome.PLACEHOLDER, version);
+                }
+                put = new Put(put.key(), version, put.value(), put.subscribers());
+            }
+            return put(put, timeout)
+                    .map(version -> new Result(Outcome.WRITTEN, version))
+                    .orElse(Result.of(Outcome.REFUSED));
+        }
+
+        @Override
+        public void deleteAll(Map<String, String> versions, Duration timeout) {
+            versions.forEach((key, version) -> delete(key, version, timeout));
+        }
+
+        @Override
         public List<Item> list(String prefix, String after, int limit, Duration timeout) {
             boolean fromPrefix = after.compareTo(prefix) < 0;
             return request(() -> items.tailMap(fromPrefix ? prefix : after, fromPrefix).values().stream()
@@ -160,7 +205,7 @@ public final class MemoryVersionedServer implements VersionedStoreSubject {
         @Override
         public ScanPage scan(String prefix, String cursor, int limit, Duration timeout) {
             if (hasKeyOrder()) {
-                return VersionedStore.super.scan(prefix, cursor, limit, timeout);
+                return BulkWriteStore.super.scan(prefix, cursor, limit, timeout);
             }
             List<Item> page =
                     request(() -> items

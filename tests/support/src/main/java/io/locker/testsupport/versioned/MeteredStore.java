@@ -84,6 +84,18 @@ public final class MeteredStore extends ForwardingVersionedStore {
         return target.delete(key, expectedVersion, timeout);
     }
 
+    @Override
+    public List<Result> writeAll(List<Write> writes, Duration timeout) {
+        count("", Stream.empty());
+        return super.writeAll(writes, timeout);
+    }
+
+    @Override
+    public void deleteAll(Map<String, String> versions, Duration timeout) {
+        count("", Stream.empty());
+        super.deleteAll(versions, timeout);
+    }
+
     private void count(String read, Stream<Item> items) {
         traffic.accumulateAndGet(
                 read.startsWith("l") ? new Traffic(1, 1, items.count()) : new Traffic(1, 0, 0), Traffic::plus);

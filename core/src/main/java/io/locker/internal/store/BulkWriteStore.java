@@ -1,0 +1,107 @@
+package io.locker.internal.store;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.OutcomeUnknownException;
+import io.locker.spi.VersionedStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A versioned store that can change several keys of locks in one request. The request need not be atomic: other clients
+ * may write between any two of its steps. A wrapper of stores implements this interface too, or it would hide it.
+ */
+public interface BulkWriteStore extends VersionedStore {
+    /** The maximum number of keys in a call. */
+    int MAX_KEYS = 100;
+
+    /** Returns whether a store implements this interface, and {@linkplain #acceptsBulkWrites accepts its calls}. */
+    static boolean isOfferedBy(VersionedStore store) {
+        return store instanceof BulkWriteStore bulk && bulk.acceptsBulkWrites();
+    }
+
+    /** Returns whether the other methods may be called. The result can change with the servers. No I/O. */
+    boolean acceptsBulkWrites();
+
+    /**
+     * Performs writes to different keys.
+     *
+     * @param writes 1 to {@value #MAX_KEYS} writes, whose values together are at most twice as large as one may be
+     * @param timeout the maximum time for the call
+     * @return the result of each write, in the same order
+     * @throws BackendUnavailableException if nothing but a placeholder was written; a retry is safe
+     * @throws OutcomeUnknownException if any value may have been written, or may be written later
+     */
+    List<Result> writeAll(List<Write> writes, Duration timeout);
+
+    /**
+     * Deletes each key that has its expected version. After a failure, any of them may have been deleted.
+     *
+     * @param versions 1 to {@value #MAX_KEYS} keys with their expected versions
+     * @param timeout the maximum time for the call
+     */
+    void deleteAll(Map<String, String> versions, Duration timeout);
+
+    /**
+     * A {@linkplain #creation creation} or a {@linkplain #replacement replacement}.
+     *
+     * @param put the value and its condition
+     * @param placeholder the value with which a creation begins; null for a replacement
+     * @param revision the number that must exceed the revision floor; 0 for a replacement
+     */
+    record Write(Put put, @Nullable String placeholder, long revision) {
+        /**
+         * Returns a write that gives an absent key its first document. The server takes three steps <b>in this
+         * order</b>, and stops at the first that fails:
+         *
+         * <ol>
+         *   <li>It creates the key with the placeholder.
+         *   <li>It checks that the revision floor is absent, or readable and below the revision. It must see every
+         *       write that had returned when the first step took effect.
+         *   <li>It writes the value if the key still has the version of the placeholder.
+         * </ol>
+         */
+        public static Write creation(Put put, String placeholder, long revision) {
+            return new Write(put, placeholder, revision);
+        }
+
+        /** Returns a write that acts as a {@link VersionedStore#put} without subscribers. */
+        public static Write replacement(String key, String expectedVersion, String value) {
+            return new Write(new Put(key, expectedVersion, value, Set.of()), null, 0);
+        }
+
+        /** Returns whether this write creates its key. */
+        public boolean isCreation() {
+            return placeholder != null;
+        }
+    }
+
+    /** What became of a write. */
+    enum Outcome {
+        /** The value was written. */
+        WRITTEN,
+        /** The key was created, but has only the placeholder. */
+        PLACEHOLDER,
+        /** The key did not meet the condition, and the value was not written. */
+        REFUSED,
+        /** The value was not written, although the key may meet the condition. */
+        SKIPPED,
+        /** The value may have been written. */
+        UNKNOWN
+    }
+
+    /**
+     * The result of a write.
+     *
+     * @param outcome what became of it
+     * @param version the version of the value or of the placeholder; empty for the other outcomes
+     */
+    record Result(Outcome outcome, String version) {
+        /** Returns a result without a version. */
+        public static Result of(Outcome outcome) {
+            return new Result(outcome, "");
+        }
+    }
+}

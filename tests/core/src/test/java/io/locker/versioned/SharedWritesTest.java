@@ -1,0 +1,135 @@
+package io.locker.versioned;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.store.BulkWriteStore.Outcome;
+import io.locker.internal.store.BulkWriteStore.Write;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.BackendUri;
+import io.locker.spi.TimeSource;
+import io.locker.spi.VersionedStore.Put;
+import io.locker.testkit.Await;
+import io.locker.testkit.ForwardingVersionedStore;
+import io.locker.testsupport.versioned.MemoryVersionedServer;
+import io.locker.testsupport.versioned.MemoryVersionedServer.Feature;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/** What the callers of a batch get. The threads decide which writes meet, so each test repeats until some have. */
+final class SharedWritesTest {
+    private static final Duration TIMEOUT = Duration.ofHours(1);
+    private static final int CALLERS = 12;
+
+    private final MemoryVersionedServer server = new MemoryVersionedServer(TimeSource.system(), Feature.BULK_WRITES);
+    private final SharedWrites shared = new SharedWrites(
+            new SlowStore(), new OpenRequest(BackendUri.parse("test:store"), TIMEOUT, TimeSource.system()));
+    private final AtomicInteger keys = new AtomicInteger();
+
+    /** The batches of several writes. */
+    private final Queue<List<Write>> batches = new ConcurrentLinkedQueue<>();
+
+    /** The keys of the batches' last writes, which the store does not apply. */
+    private final Set<String> leftOut = ConcurrentHashMap.newKeySet();
+
+    private volatile Outcome outcomeOfLast = Outcome.SKIPPED;
+
+    @Test
+    void aSkippedWriteIsSentAgain() {
+        Map<String, Outcome> outcomes = writeUntilSomeShare("value");
+
+        assertThat(outcomes.values()).containsOnly(Outcome.WRITTEN);
+        assertThat(server.items()).containsOnlyKeys(outcomes.keySet());
+    }
+
+    @Test
+    void anUnknownOutcomeConcernsOnlyItsOwnCallerAndIsNotSentAgain() {
+        outcomeOfLast = Outcome.UNKNOWN;
+
+        Map<String, Outcome> outcomes = writeUntilSomeShare("value");
+
+        outcomes.forEach((key, outcome) -> {
+            assertThat(outcome).isEqualTo(leftOut.contains(key) ? Outcome.UNKNOWN : Outcome.WRITTEN);
+            assertThat(server.items().containsKey(key)).isEqualTo(outcome == Outcome.WRITTEN);
+        });
+    }
+
+    @Test
+    void largeValuesMakeSmallBatches() {
+        Map<String, Outcome> outcomes = writeUntilSomeShare("x".repeat(MemoryVersionedServer.MAX_VALUE_BYTES / 8));
+
+        assertThat(outcomes.values()).containsOnly(Outcome.WRITTEN);
+        assertThat(batches).allMatch(batch -> batch.size() == 2);
+    }
+
+    @Test
+    void aCallerThatIsShortOfTimeJoinsNoBatch() {
+        assertThat(writeAtOnce("value", TIMEOUT.dividedBy(2)).values()).containsOnly(Outcome.WRITTEN);
+
+        assertThat(batches).isEmpty();
+    }
+
+    private Map<String, Outcome> writeUntilSomeShare(String value) {
+        Map<String, Outcome> outcomes = new HashMap<>();
+        Await.until(Await.EVENTUALLY, "writes have shared a request", () -> {
+            outcomes.putAll(writeAtOnce(value, TIMEOUT));
+            return !batches.isEmpty();
+        });
+        return outcomes;
+    }
+
+    private Map<String, Outcome> writeAtOnce(String value, Duration timeout) {
+        Map<String, Outcome> outcomes = new ConcurrentHashMap<>();
+        List<CompletableFuture<?>> callers = new ArrayList<>();
+        for (int i = 0; i < CALLERS; i++) {
+            String key = "l" + keys.incrementAndGet();
+            Write write = Write.creation(new Put(key, null, value, Set.of()), "empty", 1);
+            callers.add(CompletableFuture.runAsync(
+                    () -> outcomes.put(key, outcomeOf(write, timeout)), task -> DaemonThreads.start("caller", task)));
+        }
+        callers.forEach(CompletableFuture::join);
+        return outcomes;
+    }
+
+    private Outcome outcomeOf(Write write, Duration timeout) {
+        try {
+            Outcome outcome = shared.write(write, timeout).outcome();
+            assertThat(outcome).as("the outcome of a call that returns").isNotEqualTo(Outcome.UNKNOWN);
+            return outcome;
+        } catch (OutcomeUnknownException e) {
+            return Outcome.UNKNOWN;
+        }
+    }
+
+    /** Takes long enough for callers to queue, and leaves out the last write of each batch. */
+    private final class SlowStore extends ForwardingVersionedStore {
+        SlowStore() {
+            super(server.connect(TimeSource.system()));
+        }
+
+        @Override
+        public List<Result> writeAll(List<Write> writes, Duration timeout) {
+            Await.letPass(Duration.ofMillis(20));
+            int last = writes.size() - 1;
+            if (last == 0) {
+                return super.writeAll(writes, timeout);
+            }
+            batches.add(writes);
+            leftOut.add(writes.get(last).put().key());
+            List<Result> results = new ArrayList<>(super.writeAll(writes.subList(0, last), timeout));
+            results.add(Result.of(outcomeOfLast));
+            return results;
+        }
+    }
+}
