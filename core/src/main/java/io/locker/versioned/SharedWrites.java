@@ -43,7 +43,8 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
 
     private final BulkWriteStore store;
     private final TimeSource time;
-    private final GroupCommit<Queued, Result> group;
+    private final GroupCommit<Queued, Result> replacements;
+    private final GroupCommit<Queued, Result> creations;
 
     /** A batch has its sender's deadline, which a caller with less time than this would overrun by too much. */
     private final long minTimeToShare;
@@ -56,8 +57,9 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
         time = request.time();
         minTimeToShare = request.requestTimeout().toNanos() / 10 * 9;
         int maxCharacters = store.maxValueBytes() / BYTES_PER_CHARACTER;
-        group = new GroupCommit<>(
-                this, new GroupCommit.Limits(PARALLELISM, MAX_WRITES, maxCharacters, LONGEST_WAIT), time);
+        GroupCommit.Limits limits = new GroupCommit.Limits(PARALLELISM, MAX_WRITES, maxCharacters, LONGEST_WAIT);
+        replacements = new GroupCommit<>(this, limits, time);
+        creations = store.sendsMixedBatchAtOnce() ? replacements : new GroupCommit<>(this, limits, time);
     }
 
     /**
@@ -67,6 +69,7 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
     Result write(Write write, Duration timeout) {
         Queued queued = new Queued(write, time.nanos() + timeout.toNanos());
         boolean shares = time.followsRealTime() && timeout.toNanos() >= minTimeToShare;
+        GroupCommit<Queued, Result> group = write.isCreation() ? creations : replacements;
         Result result = shares ? group.submit(queued) : sendAlone(queued);
         if (result.outcome() == Outcome.UNKNOWN) {
             throw new OutcomeUnknownException("The store did not report whether it applied a write.", null);

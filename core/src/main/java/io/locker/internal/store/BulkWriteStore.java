@@ -25,6 +25,11 @@ public interface BulkWriteStore extends VersionedStore {
     /** Returns whether the other methods may be called. The result can change with the servers. No I/O. */
     boolean acceptsBulkWrites();
 
+    /** Returns whether creations and replacements can share a round trip. If not, they queue separately. No I/O. */
+    default boolean sendsMixedBatchAtOnce() {
+        return true;
+    }
+
     /**
      * Performs writes to different keys.
      *
@@ -62,6 +67,8 @@ public interface BulkWriteStore extends VersionedStore {
          *       write that had returned when the first step took effect.
          *   <li>It writes the value if the key still has the version of the placeholder.
          * </ol>
+         *
+         * <p>A store that cannot check the floor always stops after the first step.
          */
         public static Write creation(Put put, String placeholder, long revision) {
             return new Write(put, placeholder, revision);

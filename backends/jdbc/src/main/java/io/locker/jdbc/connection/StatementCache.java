@@ -15,8 +15,8 @@ import java.util.Map;
  * again. The statements end with their connection.
  */
 public final class StatementCache {
-    /** A store has seven statements, and one more for each size of a batch of reads. */
-    private static final int CAPACITY = 16;
+    /** A store has seven statements, and one more for each kind and size of a batch. */
+    private static final int CAPACITY = 32;
 
     /** HSQLDB's state for a statement that it has not run, because its table is gone. A new one tells the reason. */
     private static final String INVALID_STATEMENT = "07502";

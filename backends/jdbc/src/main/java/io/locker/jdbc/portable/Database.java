@@ -82,6 +82,11 @@ record Database(
                 && (commits == Commits.BEFORE_RESPONSE || (commits == Commits.UNKNOWN && product == SqlProduct.ORACLE));
     }
 
+    /** Returns whether {@link H2Batches} apply, whose statements are not tested on version 1. */
+    boolean isH2Server() {
+        return product == SqlProduct.H2 && !embedded && !version.startsWith("1.");
+    }
+
     boolean hasClock() {
         return embedded || !product.timeQuery().isEmpty();
     }

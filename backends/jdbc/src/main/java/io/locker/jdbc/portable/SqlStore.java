@@ -2,6 +2,7 @@ package io.locker.jdbc.portable;
 
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
+import io.locker.internal.store.BulkWriteStore;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.SchemaRepair;
@@ -13,6 +14,7 @@ import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
 import io.locker.versioned.AbstractVersionedStore;
 import io.locker.versioned.Attempt;
+import io.locker.versioned.StoreRunner.Kind;
 import io.locker.versioned.VersionedBackend;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -25,7 +27,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /** Items in the rows of one table. Each operation is one statement in autocommit mode, and each version is random. */
-final class SqlStore extends AbstractVersionedStore {
+final class SqlStore extends AbstractVersionedStore implements BulkWriteStore {
     /** Covers the tick of a server's system clock. */
     private static final Duration CLOCK_RESOLUTION = Duration.ofMillis(20);
 
@@ -36,6 +38,7 @@ final class SqlStore extends AbstractVersionedStore {
     private final String table;
     private final SchemaRepair repair;
     private final ServerClock clock;
+    private final H2Batches batches;
 
     SqlStore(ItemTable table, Policy policy, TimeSource time) {
         super(table.requests().runner());
@@ -46,6 +49,7 @@ final class SqlStore extends AbstractVersionedStore {
         this.table = table.name();
         repair = new SchemaRepair(table.withinAttempt(), policy, Duration.ZERO);
         clock = new ServerClock(time, CLOCK_RESOLUTION);
+        batches = new H2Batches(this, this.table);
     }
 
     /**
@@ -166,21 +170,52 @@ final class SqlStore extends AbstractVersionedStore {
         return change(sql, attempt, key, expectedVersion);
     }
 
+    @Override
+    public boolean acceptsBulkWrites() {
+        return database.isH2Server();
+    }
+
+    @Override
+    public boolean sendsMixedBatchAtOnce() {
+        return false;
+    }
+
+    @Override
+    public List<Result> writeAll(List<Write> writes, Duration timeout) {
+        return batches.writeAll(writes, timeout);
+    }
+
+    @Override
+    public void deleteAll(Map<String, String> versions, Duration timeout) {
+        batches.deleteAll(versions, timeout);
+    }
+
+    /** Runs a write of several rows, and returns how many it has changed; none if it has met a duplicate key. */
+    int changeRows(String sql, List<String> parameters, Duration timeout) {
+        SqlRequests.Work<Integer> write = (statements, seconds) ->
+                changeRows(statements, statement(sql, seconds, 0, parameters.toArray(String[]::new)));
+        return requests.runner().run(Kind.WRITE, timeout, attempt -> send(attempt, write));
+    }
+
     private boolean change(String sql, Attempt attempt, String... parameters) {
         return send(attempt, (statements, seconds) -> change(statements, statement(sql, seconds, 0, parameters)));
     }
 
     private boolean change(StatementCache statements, SqlStatement write) throws SQLException {
+        int rows = changeRows(statements, write);
+        if (rows < 0 || rows > 1) {
+            throw new SQLException("The database reports a wrong number of changed rows; turn NOCOUNT off, and"
+                    + " remove triggers from Locker's table. rows=" + rows);
+        }
+        return rows == 1;
+    }
+
+    private int changeRows(StatementCache statements, SqlStatement write) throws SQLException {
         try {
-            int rows = safeguards.change(statements, write);
-            if (rows < 0 || rows > 1) {
-                throw new SQLException("The database reports a wrong number of changed rows; turn NOCOUNT off, and"
-                        + " remove triggers from Locker's table. rows=" + rows);
-            }
-            return rows == 1;
+            return safeguards.change(statements, write);
         } catch (SQLException e) {
             if (SqlFailure.of(e) == SqlFailure.DUPLICATE_KEY) {
-                return false;
+                return 0;
             }
             throw e;
         }

@@ -63,7 +63,7 @@ final class StatementCacheTest {
         }
 
         for (int i = 0; i < rare.size(); i++) {
-            assertThat(rare.get(i).isClosed()).isEqualTo(i < 25);
+            assertThat(rare.get(i).isClosed()).isEqualTo(i < 9);
         }
     }
 }
