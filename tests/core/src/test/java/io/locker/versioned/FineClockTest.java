@@ -55,6 +55,11 @@ final class FineClockTest {
         };
     }
 
+    /** A new session reads the clock, which would hide the age of the last reading. */
+    private static void openSession(Locker locker) throws InterruptedException {
+        locker.lock("first").acquire().close();
+    }
+
     @ParameterizedTest
     @CsvSource({"0, 0, 0", "0, 0, 450", "0, 0, 2900", "0, 0, 4900", "5, 5, 0", "400, 0, 0", "0, 400, 0", "0, 900, 3000"
     })
@@ -62,6 +67,7 @@ final class FineClockTest {
             throws InterruptedException {
         try (Locker holder = scene.locker(connect(out, back));
                 Locker next = scene.locker(connect(0, 0))) {
+            openSession(holder);
             scene.time.advance(ofMillis(idleMillis));
             holder.lock("job").acquire(AT_LEAST).close();
             assertThat(next.lock("job").tryAcquire()).isEmpty();
@@ -93,7 +99,7 @@ final class FineClockTest {
     @Test
     void anOccasionalCallerDoesNotQueryTheClock() throws InterruptedException {
         try (Locker locker = scene.locker(connect(0, 0))) {
-            locker.lock("first").acquire().close();
+            openSession(locker);
             int before = readings.get();
 
             scene.time.advance(Duration.ofSeconds(2));
@@ -109,6 +115,7 @@ final class FineClockTest {
     void aMinimumHoldTimeFromAnExtensionIsAsPrecise() throws InterruptedException {
         try (Locker holder = scene.locker(connect(0, 0));
                 Locker next = scene.locker(connect(0, 0))) {
+            openSession(holder);
             scene.time.advance(Duration.ofSeconds(4));
             try (Hold hold = holder.lock("job").acquire()) {
                 hold.extend(Duration.ofMinutes(1), MINIMUM);
@@ -136,6 +143,7 @@ final class FineClockTest {
     @Test
     void theNextHolderSeesTheAgeOfAValuePrecisely() throws InterruptedException {
         try (Locker locker = scene.locker(connect(0, 0))) {
+            openSession(locker);
             scene.time.advance(Duration.ofSeconds(4));
             try (Hold hold = locker.lock("job").acquire()) {
                 hold.attach("done", Duration.ofHours(1));
