@@ -46,7 +46,6 @@ class BenchmarksTest {
                         "--mysql=mysql://root@127.0.0.1:" + TestServers.freePort() + "/absent",
                         "--rounds=1",
                         "--millis=100",
-                        "--cold-cycles=20",
                         "--warmup=1",
                         "--warmup-of-several=1",
                         "--patience=200"))

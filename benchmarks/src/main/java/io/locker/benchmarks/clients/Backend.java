@@ -39,13 +39,8 @@ public enum Backend {
         return this == ETCD || this == ZOOKEEPER || this == LOCKER;
     }
 
-    /** Returns whether Locker uses the server as a versioned store, which the baseline cannot do. */
+    /** Returns whether Locker uses the server as a versioned store. */
     public boolean isVersionedStore() {
         return this == H2 || this == KUBERNETES || this == MONGODB || this == DYNAMODB;
-    }
-
-    /** Returns whether the server runs on a JVM, and so needs a warm-up itself. */
-    public boolean runsOnJvm() {
-        return this == ZOOKEEPER || this == LOCKER || this == KAFKA || this == H2;
     }
 }

@@ -64,10 +64,6 @@ record Comparison(Entrant ours, Entrant peer) {
         return results.hasFailed(ours) || results.hasFailed(peer);
     }
 
-    boolean hitCap(EverydayResults results) {
-        return results.hitCap(ours) || results.hitCap(peer);
-    }
-
     boolean isOfOneRun(EverydayResults results) {
         return results.run(ours).equals(results.run(peer));
     }

@@ -7,7 +7,6 @@ import io.locker.benchmarks.lab.WireProtocol;
 import io.locker.benchmarks.workload.ClientProcesses;
 import io.locker.benchmarks.workload.ClientSpec;
 import io.locker.benchmarks.workload.Round;
-import io.locker.benchmarks.workload.WarmUp;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,6 +24,7 @@ final class EverydayClient implements AutoCloseable {
 
     private static final Pattern HOST_AND_PORT = Pattern.compile("([\\w.-]+|\\[[^]]+]):([0-9]+)(?=[/?&]|$)");
     private static final int WAITS_FOR_SILENCE = 10;
+    private static final int WARM_UP_PASSES = 5;
 
     private final Entrant entrant;
     private final Servers servers;
@@ -65,22 +65,23 @@ final class EverydayClient implements AutoCloseable {
         return direct.replace(server.group(), InetAddress.getLoopbackAddress().getHostAddress() + ":" + proxy.port());
     }
 
-    /** Runs the workloads of all warm scenarios until the compilers rest, or the cap is hit. */
-    WarmUp warmUp(Duration cap) throws IOException {
-        WarmUp warmUp = process.warmUp(
-                Scenario.WARM.stream().map(Scenario::hurried).toList(), servers.pids(entrant.backend()), cap);
-        add(Scenario.COLD, Figure.WARM_UP_SECONDS, warmUp.seconds());
-        add(Scenario.COLD, Figure.CAP_HIT, warmUp.atRest() ? 0 : 1);
-        return warmUp;
+    /** Runs the workloads of all scenarios in turn, so that the compilers see each of them early. */
+    void warmUp() throws IOException {
+        Duration slice = schedule.warmup().dividedBy((long) WARM_UP_PASSES * Scenario.WARM.size());
+        for (int pass = 0; pass < WARM_UP_PASSES; pass++) {
+            for (Scenario scenario : Scenario.WARM) {
+                process.run(scenario.hurried(), slice);
+            }
+        }
     }
 
-    /** Runs a timed round. The cold scenario must be the first that this process runs. */
+    /** Runs a timed round. */
     void measure(Scenario scenario) throws IOException, InterruptedException {
         process.open(scenario.workload().clients());
         ProcessorTime serverBefore = ProcessorTime.of(servers.pids(entrant.backend()));
         ProcessorTime clientBefore = ProcessorTime.of(process.pids());
         long begin = System.nanoTime();
-        Round round = scenario == Scenario.COLD ? runCold() : process.run(scenario.workload(), schedule.round());
+        Round round = process.run(scenario.workload(), schedule.round());
         settle();
         long nanos = System.nanoTime() - begin;
         ProcessorTime client = ProcessorTime.of(process.pids());
@@ -99,14 +100,6 @@ final class EverydayClient implements AutoCloseable {
             add(scenario, Figure.FAIRNESS, round.fairness());
             add(scenario, Figure.HAND_OVER_PERCENT, 100 * round.turns().toAnotherClient());
         }
-    }
-
-    private Round runCold() throws IOException {
-        Round round = process.run(Scenario.COLD.workload(), schedule.patience(), schedule.coldCycles());
-        if (round.allCycles() < schedule.coldCycles()) {
-            throw new IOException("The cold cycles took too long; increase --patience. cycles=" + round.allCycles());
-        }
-        return round;
     }
 
     /** Counts requests and bytes with new clients behind a proxy. No timed round may follow. */

@@ -79,10 +79,6 @@ final class EverydayResults {
         return entries.containsKey(entrant) && server(entrant).equals(FAILED);
     }
 
-    boolean hitCap(Entrant entrant) {
-        return get(entrant, Scenario.COLD, Figure.CAP_HIT).most() > 0;
-    }
-
     List<String> toLines() {
         List<String> lines = new ArrayList<>(List.of(HEAD));
         entries.forEach((entrant, entry) -> {

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 final class EverydayTables {
     static final String NOT_MEASURED = "Not measured yet.";
 
-    private static final String CAP_HIT = " †";
     private static final String TWO_RUNS = " ‡";
 
     private final EverydayResults results;
@@ -34,7 +33,6 @@ final class EverydayTables {
         tables.put("speedups", speedups("Locker / peer", Comparison.WITH_PEERS));
         tables.put("baseline", speedups("Locker / baseline", Comparison.WITH_BASELINE));
         tables.put("warm", warm());
-        tables.put("cold", cold());
         tables.put("costs", costs());
         tables.put("runs", runs());
         return tables;
@@ -104,16 +102,14 @@ final class EverydayTables {
 
     private String speedups(String title, List<Comparison> comparisons) {
         List<String> head = new ArrayList<>(List.of(title));
-        Stream.of(Scenario.values()).map(Scenario::title).forEach(head::add);
+        Scenario.WARM.stream().map(Scenario::title).forEach(head::add);
         List<List<String>> rows = new ArrayList<>();
         for (Comparison comparison : Comparison.measured(comparisons, results)) {
-            String label = comparison.label()
-                    + (comparison.hitCap(results) ? CAP_HIT : "")
-                    + (comparison.isOfOneRun(results) ? "" : TWO_RUNS);
+            String label = comparison.label() + (comparison.isOfOneRun(results) ? "" : TWO_RUNS);
             rows.add(row(
                     label,
                     comparison.hasFailed(results),
-                    Stream.of(Scenario.values()).map(scenario -> speedup(comparison, scenario))));
+                    Scenario.WARM.stream().map(scenario -> speedup(comparison, scenario))));
         }
         return table(head, rows);
     }
@@ -150,18 +146,6 @@ final class EverydayTables {
                         median(entrant, Scenario.TURNS, Figure.FAIRNESS, "%.2f")));
     }
 
-    private String cold() {
-        return tableOfEntrants(
-                List.of("Lock", "Cycles/s", "Client, µs", "Compiler, µs", "Warm-up, s", "Compilers after it, %"),
-                entrant -> Stream.of(
-                        results.get(entrant, Scenario.COLD, Figure.RATE).rate(),
-                        median(entrant, Scenario.COLD, Figure.CLIENT_MICROS, "%,.0f"),
-                        median(entrant, Scenario.COLD, Figure.COMPILER_MICROS, "%,.0f"),
-                        median(entrant, Scenario.COLD, Figure.WARM_UP_SECONDS, "%.0f")
-                                + (results.hitCap(entrant) ? CAP_HIT : ""),
-                        ofWarmScenarios(entrant, Figure.COMPILER_PERCENT, "%.0f")));
-    }
-
     private String costs() {
         return Scenario.WARM.stream().map(this::costs).distinct().collect(Collectors.joining("\n\n"));
     }
@@ -174,19 +158,15 @@ final class EverydayTables {
                         "Bytes",
                         "Allocated bytes",
                         "Client, µs",
-                        "Server, µs"),
+                        "Server, µs",
+                        "Compilers, %"),
                 entrant -> Stream.of(
                         median(entrant, scenario, Figure.REQUESTS, "%.2f"),
                         median(entrant, scenario, Figure.BYTES, "%,.0f"),
                         median(entrant, scenario, Figure.ALLOCATED_BYTES, "%,.0f"),
                         median(entrant, scenario, Figure.CLIENT_MICROS, "%,.0f"),
-                        median(entrant, scenario, Figure.SERVER_MICROS, "%,.0f")));
-    }
-
-    private String ofWarmScenarios(Entrant entrant, Figure figure, String pattern) {
-        return Scenario.WARM.stream()
-                .map(scenario -> median(entrant, scenario, figure, pattern))
-                .collect(Collectors.joining(" / "));
+                        median(entrant, scenario, Figure.SERVER_MICROS, "%,.0f"),
+                        median(entrant, scenario, Figure.COMPILER_PERCENT, "%.0f")));
     }
 
     private String median(Entrant entrant, Scenario scenario, Figure figure, String pattern) {

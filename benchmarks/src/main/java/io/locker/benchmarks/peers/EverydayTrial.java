@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Measures new names and turns, cold and warm, one {@link EverydayGroup} after another. */
+/** Measures new names and turns, one {@link EverydayGroup} after another. */
 final class EverydayTrial implements Trial {
     private final List<Entrant> entrants = new ArrayList<>();
     private final EverydaySchedule schedule;
@@ -40,9 +40,7 @@ final class EverydayTrial implements Trial {
         page = settings.optional("page").map(file -> PerformancePage.open(Path.of(file), schedule.delay()));
         for (Competitor competitor : competitors) {
             entrants.add(Entrant.of(competitor));
-            if (baseline.isPresent()
-                    && !competitor.backend().isVersionedStore()
-                    && competitor == Competitor.lockerOn(competitor.backend())) {
+            if (baseline.isPresent() && competitor == Competitor.lockerOn(competitor.backend())) {
                 entrants.add(new Entrant(competitor, true));
             }
         }
@@ -52,26 +50,21 @@ final class EverydayTrial implements Trial {
     public void run(Report report) throws IOException, InterruptedException {
         long begin = System.nanoTime();
         EverydayResults results = page.map(PerformancePage::earlierResults).orElseGet(EverydayResults::new);
-        List<Entrant> unmeasured = new ArrayList<>(entrants);
         List<Entrant> toRepeat = new ArrayList<>();
         try (ScratchDirectory scratch = ScratchDirectory.in(directory)) {
             EverydayGroup.Run run = new EverydayGroup.Run(
                     schedule,
                     conditions(),
-                    begin + schedule.limit().toNanos(),
                     baseline.isPresent() ? baseline.get().clientOptions(scratch.path()) : List.of(),
                     results,
                     report,
                     () -> save(results));
             for (List<Entrant> group : groups(entrants)) {
-                long now = System.nanoTime();
-                Duration share = schedule.share(Duration.ofNanos(now - begin), group, unmeasured);
                 Servers baselineServers = new Servers(
                         settings, baseline.map(Baseline::serverOptions).orElse(List.of()));
                 try (EverydayGroup running = new EverydayGroup(run, new Servers(settings), baselineServers)) {
-                    running.measure(group, now + share.toNanos());
+                    running.measure(group);
                 }
-                unmeasured.removeAll(group);
                 if (group.stream().anyMatch(results::hasFailed)) {
                     toRepeat.addAll(group);
                 }

@@ -19,10 +19,6 @@ enum Figure {
     COMPILER_MICROS,
     /** The time of the client's and the server's compilers, in per cent of one processor. */
     COMPILER_PERCENT,
-    /** The length of the warm-up, which is recorded with the cold cycles that precede it. */
-    WARM_UP_SECONDS,
-    /** 1 if the warm-up was ended by its cap, and 0 if the compilers came to rest. */
-    CAP_HIT,
     /** The processor time of all threads, from the start of a JVM until it holds its first lock. */
     FIRST_LOCK_MILLIS
 }

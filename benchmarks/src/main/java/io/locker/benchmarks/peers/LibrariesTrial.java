@@ -88,12 +88,10 @@ public final class LibrariesTrial implements Trial {
         return new EverydaySchedule(
                 settings.number("rounds", 3),
                 settings.hasAny("seconds") && !settings.hasAny("millis") ? seconds : millis,
-                settings.number("cold-cycles", 2_000),
-                settings.seconds("warmup", 60),
+                settings.seconds("warmup", 20),
                 settings.seconds("lease", 0),
                 Duration.ofMillis(settings.number("delay", 0)),
-                settings.seconds("patience", 40),
-                Duration.ofMinutes(settings.number("minutes", 16)));
+                settings.seconds("patience", 40));
     }
 
     @Override

@@ -10,7 +10,7 @@ enum Scenario {
     NEW_NAMES_16("new names, 16 threads"),
     /** The four clients are in one process, so that their code is compiled once. */
     TURNS("turns"),
-    /** The first cycles of a new process. */
+    /** The start of a new process, which only {@link FirstLockTrial} measures. */
     COLD("cold");
 
     static final List<Scenario> WARM = List.of(NEW_NAMES_1, NEW_NAMES_16, TURNS);

@@ -62,7 +62,6 @@ class PerformancePageTest {
             Scenario.WARM.forEach(scenario -> results.add(entrant, scenario, Figure.RATE, rate * factor));
             results.add(entrant, Scenario.TURNS, Figure.GAP_MILLIS, gap * factor);
         }
-        results.add(entrant, Scenario.COLD, Figure.RATE, rate / 10);
     }
 
     private static void putEtcd(EverydayResults results) {
@@ -79,7 +78,7 @@ class PerformancePageTest {
         String text = run(PerformancePageTest::putEtcd);
 
         assertThat(text)
-                .contains("| `etcd:` / jetcd | 2.00 | 2.00 | **0.25** | (2.00) |")
+                .contains("| `etcd:` / jetcd | 2.00 | 2.00 | **0.25** |\n")
                 .contains("| new names, 1 thread | jetcd | - | - |", "| turns | - | jetcd | - |")
                 .contains("| `etcd:` |" + " 3,000 (2,700 to 3,300) |".repeat(3) + " 4.00 (3.60 to 4.40) | - |");
         assertThat(prose(text)).isEqualTo(prose(PAGE));
@@ -127,18 +126,17 @@ class PerformancePageTest {
     }
 
     @Test
-    void aWarmUpThatHitItsCapIsMarkedInEachOfItsRows() throws IOException {
+    void theBaselineHasATableOfItsOwn() throws IOException {
         String text = run(results -> {
             putEtcd(results);
             put(results, new Entrant(Competitor.LOCKER_ETCD, true), "a run", 1_000, 8);
-            results.add(LOCKER_ETCD, Scenario.COLD, Figure.CAP_HIT, 1);
         });
 
-        assertThat(text).contains("| `etcd:` / jetcd † | 2.00 |");
+        assertThat(text).contains("| `etcd:` / jetcd | 2.00 |").doesNotContain("baseline");
         assertThat(new EverydayTables(PerformancePage.open(page(), delay).earlierResults())
                         .all()
                         .get("baseline"))
-                .contains("| `etcd:` / baseline † | 3.00 | 3.00 | 2.00 |");
+                .contains("| `etcd:` / baseline | 3.00 | 3.00 | 2.00 |");
     }
 
     @Test
@@ -185,10 +183,9 @@ class PerformancePageTest {
             }
         }
 
-        assertThat(run(results -> {})).isEqualTo(Files.readString(REAL_PAGE));
         delay = Duration.ofMillis(1);
         assertThat(run(results -> {})).isEqualTo(Files.readString(REAL_PAGE));
-        assertThat(temp.resolve("performance.svg")).exists();
+        assertThat(temp.resolve("performance-network.svg")).exists();
         assertThat(run(PerformancePage.openForFirstLock(page()), results -> {})).isEqualTo(Files.readString(REAL_PAGE));
     }
 
