@@ -16,6 +16,7 @@ import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -74,9 +75,17 @@ final class PgpoolTest {
                 assertThat(run(pgpool, "select inet_server_port()")).isEqualTo(Integer.toString(standby.port()));
                 test.accept(pgpool);
             } finally {
-                pgpool.terminate(); // A killed Pgpool-II leaves its shared memory behind.
+                askToEnd(pgpool);
             }
         }
+    }
+
+    /** A killed Pgpool-II leaves its shared memory behind, but its manual says that a gentle stop can last for ever. */
+    private static void askToEnd(TestServer pgpool) {
+        ProcessHandle.of(pgpool.pids().get(0)).ifPresent(main -> {
+            main.destroy();
+            main.onExit().completeOnTimeout(main, 20, TimeUnit.SECONDS).join();
+        });
     }
 
     private void assertExclusion(TestServer pgpool, String store) {
