@@ -45,13 +45,11 @@ class LockedJobReactiveTest {
     }
 
     static class WithMono extends Exporter {
-        // region reactive-job
         @Scheduled(cron = "@hourly")
         @LockedJob("export")
         Mono<String> export() {
             return export.run();
         }
-        // endregion
     }
 
     static class WithFlux extends Exporter {
