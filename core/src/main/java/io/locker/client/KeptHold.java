@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A hold that borrows the grant of a {@link KeptLock}, with a token of its own. It either gives the grant back, or
  * becomes an ordinary hold and forwards everything to that. Both happen under the mutex of the kept lock.
+ *
+ * <p>Losses, attached values and changes of mode are thus implemented only once, in the ordinary hold.
  */
 final class KeptHold implements AcquiredHold {
 

@@ -84,6 +84,7 @@ public final class RunAttempt {
     /** Takes the job's lock and claims the run. Keeps neither unless it returns {@link Outcome#CLAIMED}. */
     public Outcome claim(BooleanSupplier hasExpired) throws InterruptedException {
         job.requireSupport();
+        // Before the lock, or an instance that only checks an old tick could make another skip a new one.
         if (!condition.isDue()) {
             return Outcome.NOT_DUE;
         }

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Admits the claims and values of one planned write while they fill at most half of the store's largest record. The
  * other half is for what cannot be refused: releases, withdrawals, tokens and results.
+ *
+ * <p>The store cannot enforce this, because only the client can tell a new claim from a release that adds tokens.
  */
 final class RecordSizeLimit {
     static final Reply.Refused FULL = new Reply.Refused(

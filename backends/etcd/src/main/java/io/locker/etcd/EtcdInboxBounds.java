@@ -20,6 +20,8 @@ import java.util.function.Function;
  *
  * <p>Once a minute, a client reads all keys of a busy lock, because a restore that it has not noticed may have put
  * requests before the bound.
+ *
+ * <p>If a request's id were used again, a late swap could remove the wrong request.
  */
 final class EtcdInboxBounds {
     static final String ORDERED = "~";

@@ -32,7 +32,7 @@ final class MongoConnection implements AutoCloseable {
     private static final int REQUEST_THREADS = 6;
     private static final int HEARTBEAT_THREADS = 2;
 
-    /** The maximum number of commands in progress. */
+    /** The maximum number of commands in progress, which also limits what they take from an application's pool. */
     static final int THREADS = REQUEST_THREADS + HEARTBEAT_THREADS;
 
     /** A client with its view of the locks' database. Each new view would have to look up its codecs again. */

@@ -26,6 +26,8 @@ import picocli.CommandLine.Parameters;
 /**
  * What the launcher runs once for each kind of backend so that later starts are fast. Which classes they need shows in
  * a command under a lock, and in a look at the locks there: on a file, or in a server as far as one gets without one.
+ *
+ * <p>The training has no real server, because that would hardly shorten later starts.
  */
 @Command(name = "train", hidden = true)
 final class ClassCacheTrainingCommand implements Callable<Integer> {

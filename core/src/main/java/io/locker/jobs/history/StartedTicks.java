@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The last entry may name the latest claim, as {@code 2^63-1,2^62+TICK,TOKEN}. Version 5 takes it for an empty range
  * after all ticks, and keeps it.
+ *
+ * <p>Joining two ranges closes the gap between them, so a tick in that gap is skipped.
  */
 public final class StartedTicks {
     static final int MAX_RANGES = 32;

@@ -13,6 +13,8 @@ import java.util.function.LongConsumer;
 /**
  * Measures at the leader how long claims stand in queues, however the wait ends. The replicated table does not keep
  * that, so a wait that began under another leader is not measured.
+ *
+ * <p>Keeping it in the table would change the format of entries and snapshots.
  */
 final class QueueWaitRecorder {
     /** Bounds the memory; further claims are not measured while this many are being timed. */
