@@ -88,18 +88,13 @@ public final class ClientProcesses implements AutoCloseable {
 
     /** Runs a workload in all processes at once. */
     public Round run(Workload workload, Duration time) throws IOException {
-        return run(workload, time, Integer.MAX_VALUE);
-    }
-
-    /** Runs a workload until the time is over, or each thread has made so many cycles. */
-    public Round run(Workload workload, Duration time, int cycles) throws IOException {
         open(workload.clients());
         List<CompletableFuture<Answer<LoadGenerator.Timings>>> answers = new ArrayList<>();
         clients.forEach((process, ids) -> {
             batches++;
             String name = workload.names() == Workload.Names.SHARED ? prefix : prefix + "-" + batches;
             List<String> used = List.copyOf(ids.subList(0, workload.clients()));
-            answers.add(process.send(new LoadGenerator(workload, used, name, batches, time, cycles)));
+            answers.add(process.send(new LoadGenerator(workload, used, name, batches, time, Integer.MAX_VALUE)));
         });
         List<LoadGenerator.Timings> timings = new ArrayList<>();
         for (CompletableFuture<Answer<LoadGenerator.Timings>> answer : answers) {
