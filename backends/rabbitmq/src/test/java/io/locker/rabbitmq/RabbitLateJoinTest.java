@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("slow")
 final class RabbitLateJoinTest {
     private static final int BATCH = 10_000;
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     /** The entries between two snapshots, plus those appended while the next one is saved. */
     private static final int BETWEEN_SNAPSHOTS = 15_000;
@@ -101,9 +102,9 @@ final class RabbitLateJoinTest {
             testStream.operate(channel -> fill(channel, testStream.stream(), log.madeAt(), records));
             long filled = System.nanoTime();
             // The running client must apply all these entries before it can get a lock, and fails until then.
-            Await.until(Duration.ofMinutes(5), "all is applied", () -> getsOne(stays));
+            Await.until(PATIENCE, "all is applied", () -> getsOne(stays));
             long applied = System.nanoTime();
-            Await.until("a snapshot near the end is saved", () -> newest(log) > records - BETWEEN_SNAPSHOTS);
+            Await.until(PATIENCE, "a late snapshot is saved", () -> hasSnapshotAfter(log, records - BETWEEN_SNAPSHOTS));
 
             long before = usedMemory();
             long start = System.nanoTime();
@@ -132,8 +133,13 @@ final class RabbitLateJoinTest {
         }
     }
 
-    private static long newest(LogBackend log) {
-        return log.newest().map(Snapshot::index).orElse(0L);
+    /** A search of a long stream can outlast one request. The next call then continues it. */
+    private static boolean hasSnapshotAfter(LogBackend log, long index) {
+        try {
+            return log.newest().filter(newest -> newest.index() > index).isPresent();
+        } catch (BackendUnavailableException | OutcomeUnknownException e) {
+            return false;
+        }
     }
 
     private static long usedMemory() {
