@@ -18,13 +18,11 @@ import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests a client that joins a long log. */
@@ -37,9 +35,9 @@ final class RabbitLateJoinTest {
     private static final int BETWEEN_SNAPSHOTS = 15_000;
 
     @Test
-    void aNewcomerJoinsFromTheSnapshot(TestReporter reporter) throws Exception {
+    void aNewcomerJoinsFromTheSnapshot() throws Exception {
         try (RabbitTestStream testStream = RabbitTestStream.shared()) {
-            joins(testStream, 25_000, reporter);
+            joins(testStream, 25_000);
         }
     }
 
@@ -87,23 +85,20 @@ final class RabbitLateJoinTest {
 
     @Test
     @Timeout(600)
-    void aNewcomerToAMillionEntriesJoinsFromTheSnapshot(TestReporter reporter) throws Exception {
+    void aNewcomerToAMillionEntriesJoinsFromTheSnapshot() throws Exception {
         try (TestServer server = TestServers.own(RabbitLaunchConfig.PLAIN);
                 RabbitTestStream testStream = RabbitTestStream.on(server)) {
-            joins(testStream, 1_000_000, reporter);
+            joins(testStream, 1_000_000);
         }
     }
 
-    private static void joins(RabbitTestStream testStream, int records, TestReporter reporter) throws Exception {
+    private static void joins(RabbitTestStream testStream, int records) throws Exception {
         try (Locker stays = Locker.open(testStream.uri());
                 LogBackend log = testStream.open()) {
             Hold held = stays.lock("held").acquire(within(Await.SOON).lease(Duration.ofMinutes(10)));
-            long filling = System.nanoTime();
             testStream.operate(channel -> fill(channel, testStream.stream(), log.madeAt(), records));
-            long filled = System.nanoTime();
             // The running client must apply all these entries before it can get a lock, and fails until then.
             Await.until(PATIENCE, "all is applied", () -> getsOne(stays));
-            long applied = System.nanoTime();
             Await.until(PATIENCE, "a late snapshot is saved", () -> hasSnapshotAfter(log, records - BETWEEN_SNAPSHOTS));
 
             long before = usedMemory();
@@ -111,12 +106,9 @@ final class RabbitLateJoinTest {
             try (Locker newcomer = Locker.open(testStream.uri())) {
                 assertThat(newcomer.lock("held").inspect().isFree()).isFalse();
                 Duration joined = Await.inTime(start, Duration.ofSeconds(20), "a newcomer joins");
-                reporter.publishEntry(Map.of(
-                        "records", Integer.toString(records),
-                        "filledMillis", Long.toString((filled - filling) / 1_000_000),
-                        "appliedMillis", Long.toString((applied - filled) / 1_000_000),
-                        "joinedMillis", Long.toString(joined.toMillis()),
-                        "memoryKilobytes", Long.toString((usedMemory() - before) / 1_024)));
+                System.out.printf(
+                        "newcomer after %d entries: %d ms, heap %+d KB%n",
+                        records, joined.toMillis(), (usedMemory() - before) / 1_024);
 
                 assertThat(held.isValid()).isTrue();
             }
