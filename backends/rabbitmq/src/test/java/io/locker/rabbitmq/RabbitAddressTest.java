@@ -94,4 +94,10 @@ final class RabbitAddressTest {
                 .isThrownBy(() -> of(address))
                 .satisfies(e -> assertThat(e.getMessage()).doesNotContain("secret"));
     }
+
+    @Test
+    void onlyTheSchemeTurnsTlsOn() {
+        assertThat(of("rabbitmq://one?ca=ca.pem").tls()).isNull();
+        assertThat(of("rabbitmqs://one?ca=ca.pem").tls()).isNotNull();
+    }
 }

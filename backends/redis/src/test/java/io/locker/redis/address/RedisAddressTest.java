@@ -183,4 +183,10 @@ final class RedisAddressTest {
     void aLoginDoesNotPrintItsPassword() {
         assertThat(of("redis://app:geheim@one").toString()).doesNotContain("geheim");
     }
+
+    @Test
+    void onlyTheSchemeTurnsTlsOn() {
+        assertThat(of("redis://one?ca=ca.pem").tls()).isNull();
+        assertThat(of("rediss://one?ca=ca.pem").tls()).isNotNull();
+    }
 }
