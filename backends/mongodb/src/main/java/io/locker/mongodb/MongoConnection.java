@@ -47,6 +47,7 @@ final class MongoConnection implements AutoCloseable {
     private final MongoNamespace namespace;
     private final TimeSource time;
     private final StoreRunner runner;
+    private final MongoPoolProbe probe;
     private final ReentrantLock loginLock = new ReentrantLock();
     private volatile @Nullable Client latest;
     private volatile boolean loggedIn;
@@ -57,6 +58,7 @@ final class MongoConnection implements AutoCloseable {
         this.namespace = namespace;
         time = request.time();
         runner = new StoreRunner("mongodb", request, REQUEST_THREADS, HEARTBEAT_THREADS);
+        probe = new MongoPoolProbe(time);
     }
 
     /** Returns a connection with a client of its own, which connects at the first command. */
@@ -114,9 +116,11 @@ final class MongoConnection implements AutoCloseable {
         attempt.notSent();
         attempt.describeTimeout(() -> errors().noResponse(null));
         Client client = readyClient(attempt);
-        attempt.sending();
         try {
-            return client.database(database, attempt.remaining()).runCommand(command, BsonDocument.class);
+            return probe.run(attempt, () -> ping(client, attempt), () -> {
+                attempt.sending();
+                return client.database(database, attempt.remaining()).runCommand(command, BsonDocument.class);
+            });
         } catch (RuntimeException e) {
             LockException failure = errors().translate(e, attempt);
             if (MongoErrors.needsNewConnection(e)) {
@@ -157,7 +161,7 @@ final class MongoConnection implements AutoCloseable {
             MongoClient driver = source.client(password);
             Client client = new Client(driver, view(driver, namespace.getDatabaseName()));
             latest = client;
-            client.database(namespace.getDatabaseName(), attempt.remaining()).runCommand(new Document("ping", 1));
+            ping(client, attempt);
             loggedIn = true;
             return client;
         } catch (RuntimeException e) {
@@ -172,6 +176,10 @@ final class MongoConnection implements AutoCloseable {
                 source.disconnect();
             }
         }
+    }
+
+    private void ping(Client client, Attempt attempt) {
+        client.database(namespace.getDatabaseName(), attempt.remaining()).runCommand(new Document("ping", 1));
     }
 
     MongoErrors errors() {

@@ -59,7 +59,8 @@ public final class MongoOptions {
      * <p>The backend neither changes nor closes the client. The client's concerns, read preference, retries and
      * timeouts do not apply to the backend's requests, and these join no transaction.
      *
-     * @param client the client, from whose pool the backend takes up to ten connections at a time
+     * @param client the client, from whose pool the backend takes up to ten connections at a time, and more only for
+     *     the pings that follow a heartbeat's timeout
      * @param requestTimeout the timeout of each request; at least 1 ms
      * @return the backend, to be closed before the client
      * @throws IllegalArgumentException if the timeout is too short
