@@ -7,6 +7,7 @@ import io.locker.Locker;
 import io.locker.api.AcquireOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.Candidate;
+import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.Leadership;
 import io.locker.api.LockInfo;
@@ -35,6 +36,8 @@ import java.util.stream.Stream;
  */
 final class OutageClients implements AutoCloseable {
     private static final AcquireOptions LIMITED = within(Duration.ofMinutes(10));
+    private static final int CALLERS = 6;
+    private static final int CALLS = 5;
 
     private record ContendedLock(Hold hold, Future<Hold> waiter) {}
 
@@ -137,6 +140,26 @@ final class OutageClients implements AutoCloseable {
             });
         } catch (Await.OutOfTime e) {
             throw new Await.OutOfTime(String.valueOf(e.getMessage()), failures.peek());
+        }
+    }
+
+    /** Makes both clients open more connections than they need afterwards, by calls from several threads. */
+    void fillPools() throws ExecutionException {
+        List<Future<?>> callers = new ArrayList<>();
+        for (Locker client : List.of(first, second)) {
+            for (int caller = 0; caller < CALLERS; caller++) {
+                DistributedLock lock = client.lock(prefix + caller);
+                callers.add(threads.submit(() -> inspectRepeatedly(lock)));
+            }
+        }
+        for (Future<?> caller : callers) {
+            Await.get(caller);
+        }
+    }
+
+    private static void inspectRepeatedly(DistributedLock lock) {
+        for (int call = 0; call < CALLS; call++) {
+            awaitAnswer("an unused lock is free", () -> lock.inspect().isFree());
         }
     }
 

@@ -55,6 +55,9 @@ public abstract class OutageContract {
     /** Restarts and a cluster's own elections do not get faster with a shorter lease. */
     private static final Duration FULL_LEASE = Duration.ofSeconds(30);
 
+    /** A round trip that is long enough for the calls of several threads to overlap. */
+    private static final Duration OVERLAP = Duration.ofMillis(40);
+
     private static final Duration BLOCKED_TIMEOUT = Duration.ofSeconds(2);
     private static final int BLOCKED_TIMEOUTS = 5;
 
@@ -253,10 +256,18 @@ public abstract class OutageContract {
         assertSurvived(lease(), FaultProxy::reset);
     }
 
+    /** The clients have been busy, and a lease is too short to try each of their idle connections in turn. */
     @Test
     final void clientsSurviveASilentDrop() throws ExecutionException {
         // By default no longer than the request timeout, so a heartbeat that waits that long is too late.
-        assertSurvived(lease().multipliedBy(5).dividedBy(8), FaultProxy::dropSilently);
+        Duration lease = lease().multipliedBy(5).dividedBy(8);
+        run(serverUse.readLock(), lease, (server, proxy, clients) -> {
+            proxy.delay(OVERLAP);
+            clients.fillPools();
+            proxy.delay(Duration.ZERO);
+            proxy.dropSilently();
+            assertSurvived(lease, proxy, clients);
+        });
     }
 
     @Test
@@ -550,15 +561,20 @@ public abstract class OutageContract {
         proxy.block(Direction.REPLIES);
     }
 
-    /** Watches for more than a lease, so that a hold survives only if it is renewed after the fault began. */
     private void assertSurvived(Duration lease, Consumer<FaultProxy> fault) throws ExecutionException {
         run(serverUse.readLock(), lease, (server, proxy, clients) -> {
             fault.accept(proxy);
-            clients.assertUndisturbedAfter(lease.dividedBy(2));
-            proxy.thaw();
-            clients.assertUndisturbedAfter(lease.multipliedBy(3).dividedBy(4));
-            clients.assertHandOver();
+            assertSurvived(lease, proxy, clients);
         });
+    }
+
+    /** Watches for more than a lease, so that a hold survives only if it is renewed after the fault began. */
+    private static void assertSurvived(Duration lease, FaultProxy proxy, OutageClients clients)
+            throws ExecutionException {
+        clients.assertUndisturbedAfter(lease.dividedBy(2));
+        proxy.thaw();
+        clients.assertUndisturbedAfter(lease.multipliedBy(3).dividedBy(4));
+        clients.assertHandOver();
     }
 
     private void run(Lock use, Duration lease, Scenario scenario) throws ExecutionException {
