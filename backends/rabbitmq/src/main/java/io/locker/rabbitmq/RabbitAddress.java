@@ -49,15 +49,13 @@ record RabbitAddress(
         boolean tls = uri.scheme().equals("rabbitmqs");
         String vhost = authority.pathName();
         Map<String, String> parameters = uri.parameters();
-        // Without TLS, a lone ca is accepted and has no effect.
-        boolean usesFiles = tls || parameters.containsKey("cert") || parameters.containsKey("key");
         return new RabbitAddress(
                 authority.hosts(tls ? TLS_PORT : PORT),
                 authority.userAndPassword(password).orElse(new Credentials("guest", "guest")),
                 vhost.isEmpty() ? "/" : vhost,
                 stream(parameters.getOrDefault("stream", "locker")),
                 maxBytes(parameters.get("maxBytes")),
-                usesFiles ? TlsOptions.of(uri, tls, "rabbitmqs") : null);
+                TlsOptions.toleratingCa(uri, tls, "rabbitmqs"));
     }
 
     private static String stream(String name) {

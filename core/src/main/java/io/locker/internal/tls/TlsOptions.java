@@ -31,6 +31,8 @@ public final class TlsOptions {
     /** The names of the address parameters. */
     public static final Set<String> PARAMETERS = Set.of("ca", "cert", "key");
 
+    private static final String LOGGER = "io.locker.internal.TlsOptions";
+
     private final @Nullable Path ca;
     private final @Nullable Path cert;
     private final @Nullable Path key;
@@ -91,6 +93,24 @@ public final class TlsOptions {
     }
 
     /**
+     * Returns the options of an address as {@link #of} does, but only logs a warning if it has a lone {@code ca}
+     * without TLS. This is for the schemes on which programs rely on such an address being accepted.
+     */
+    public static @Nullable TlsOptions toleratingCa(BackendUri uri, boolean enabled, String tlsScheme) {
+        if (enabled || uri.parameters().containsKey("cert") || uri.parameters().containsKey("key")) {
+            return of(uri, enabled, tlsScheme);
+        }
+        if (uri.parameters().containsKey("ca")) {
+            System.getLogger(LOGGER)
+                    .log(
+                            Level.WARNING,
+                            "The client connects without TLS, and ignores the parameter ca; use " + tlsScheme
+                                    + "://, or remove it. address=" + uri);
+        }
+        return null;
+    }
+
+    /**
      * Reads the files. While they are unusable, as in the middle of a renewal, this method returns the last result and
      * logs one warning.
      *
@@ -111,7 +131,7 @@ public final class TlsOptions {
                 throw e;
             }
             if (warned.compareAndSet(false, true)) {
-                System.getLogger("io.locker.internal.TlsOptions")
+                System.getLogger(LOGGER)
                         .log(Level.WARNING, "The client will keep using its previous certificates. " + e.getMessage());
             }
         }

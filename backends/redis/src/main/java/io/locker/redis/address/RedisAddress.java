@@ -117,14 +117,9 @@ public record RedisAddress(
                                 new BackendUri(uri.scheme(), uri.rest(), Map.of(PasswordSource.PARAMETER, file))));
     }
 
-    /** Without TLS, {@code ca} is ignored, but a client certificate is an error. */
     private static @Nullable TlsOptions tls(BackendUri uri) {
         boolean enabled = Set.of("rediss", "rediss-sentinel", "valkeys").contains(uri.scheme());
-        boolean hasIdentity =
-                uri.parameters().containsKey("cert") || uri.parameters().containsKey("key");
-        return enabled || hasIdentity
-                ? TlsOptions.of(uri, enabled, uri.scheme().replaceFirst("redis|valkey", "$0s"))
-                : null;
+        return TlsOptions.toleratingCa(uri, enabled, uri.scheme().replaceFirst("redis|valkey", "$0s"));
     }
 
     private static @Nullable String primary(BackendUri uri, String fragment, boolean sentinels) {
