@@ -146,6 +146,18 @@ final class JobInstances implements AutoCloseable {
             schedule(interval.isPresent() ? job.offerInterval(this) : job.offerTick(hour(number), this), Duration.ZERO);
         }
 
+        /**
+         * Offers a tick, and slows time until the fault has begun or the call has ended. Otherwise a late thread would
+         * time out, or lose to a rival, before it has sent the request that is to fail.
+         */
+        void tickUpToFault(int number) {
+            tick(number);
+            Await.until("the fault has begun, or the call has ended", () -> {
+                time.advance(Duration.ofMillis(10));
+                return downUntil >= 0 || openCalls.get() == 0;
+            });
+        }
+
         @Override
         public void schedule(RunOffer offer, Duration delay) {
             call(delay, () -> offer.run(hold -> started.add(offer.tick().orElse(now().truncatedTo(ChronoUnit.HOURS)))));

@@ -81,7 +81,7 @@ class JobOutageTest {
                 struck = trial.victim.disarm();
             }
         }
-        assertThat(request).isGreaterThan(10);
+        assertThat(request).as("the number of trials").isGreaterThan(10);
     }
 
     private record Trial(JobInstances all, Instance victim, Fault fault) {
@@ -101,7 +101,7 @@ class JobOutageTest {
                 case TICK, INTERVAL, SHARED_THREADS -> victim.tick(1);
                 case RIVAL, HAND_OVER -> {
                     victim.cancelled = scenario == Scenario.HAND_OVER;
-                    victim.tick(1);
+                    victim.tickUpToFault(1);
                     Instance rival = all.new Instance(LEASE);
                     rival.schedule(rival.job.offerTick(hour(1), rival), Duration.ofSeconds(4));
                 }
@@ -169,7 +169,7 @@ class JobOutageTest {
             all.skipTo(hour(1));
             victim.plant(fault);
             victim.cancelled = true;
-            victim.tick(1);
+            victim.tickUpToFault(1);
             all.await("the attempt has ended", () -> true);
             all.skipTo(hour(2).plusSeconds(900));
             if (all.started.isEmpty()) {
