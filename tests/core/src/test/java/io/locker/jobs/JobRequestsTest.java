@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class JobRequestsTest {
     private static final Duration BETWEEN_TICKS = Duration.ofSeconds(20);
     private static final Set<String> REQUESTS = Set.of("get", "getAll", "put", "delete", "list", "scan");
-    private static final int ROUNDS = 5;
+    private static final int ROUNDS = 15;
 
     private final VirtualTime time = new VirtualTime();
     private final List<Instance> instances = new ArrayList<>();
@@ -109,16 +109,19 @@ final class JobRequestsTest {
         return new Cost(atWork.get() - start, end - start, loser.requests.getAsLong() - losersStart);
     }
 
-    /** Returns the median cost once the records exist, because background work can add a request or take one over. */
+    /**
+     * Returns the median cost, because background work can add a request or take one over. The first ticks do not
+     * count, because they create the records and the sessions.
+     */
     private Cost steadyCost(boolean winnerChanges, Runnable pause) throws InterruptedException {
         List<Cost> costs = new ArrayList<>();
-        for (int number = 0; number <= ROUNDS; number++) {
+        for (int number = 0; number < instances.size() + ROUNDS; number++) {
             int winner = winnerChanges ? number % 2 : 0;
             costs.add(tick(number, instances.get(winner), instances.get(1 - winner)));
             pause.run();
         }
         return costs.stream()
-                .skip(1)
+                .skip(instances.size())
                 .sorted(Comparator.comparingLong(cost -> cost.beforeWork + cost.winner + cost.loser))
                 .toList()
                 .get(ROUNDS / 2);
