@@ -20,8 +20,8 @@ import java.util.function.Supplier;
  * discovered, and an application's client cannot be replaced.
  */
 final class MongoPoolProbe {
-    /** The most pings before one heartbeat; enough for all other connections of Locker's own pool to be dead. */
-    static final int PINGS = MongoConnection.THREADS + MongoChangeFeed.STREAMS;
+    /** The size of Locker's own pool, so that one heartbeat gets past all of its dead connections. */
+    private static final int MAX_PINGS = MongoConnection.THREADS + MongoChangeFeed.STREAMS;
 
     private final TimeSource time;
     private volatile boolean suspect;
@@ -60,9 +60,9 @@ final class MongoPoolProbe {
         long begin = time.nanos();
         long nanos = attempt.remaining().toNanos();
         CompletableFuture<Void> response = new CompletableFuture<>();
-        for (int sent = 1; sent <= PINGS && !response.isDone(); sent++) {
+        for (int sent = 1; sent <= MAX_PINGS && !response.isDone(); sent++) {
             MongoConnection.startThread("locker-mongodb-ping", () -> send(ping, response));
-            boolean unused = time.await(begin + sent * (nanos / 4 / PINGS), response);
+            boolean unused = time.await(begin + sent * (nanos / 4 / MAX_PINGS), response);
         }
         if (!time.await(begin + nanos, response)) {
             throw new MongoTimeoutException("No connection responded to a ping.");
