@@ -78,6 +78,21 @@ final class JobsCommandTest extends CommandTest {
     }
 
     @Test
+    void aJavaRunIsListedWithExitCodeZeroOrItsException() throws InterruptedException {
+        try (Locker locker = Locker.open(at(), LockerOptions.defaults().withRequestTimeout(Await.SOON))) {
+            DistributedJob job = locker.job("job");
+            assertThat(job.runOnceFor(Instant.EPOCH, Hold::check)).isTrue();
+            assertThatThrownBy(() -> job.runOnceFor(Instant.EPOCH.plusSeconds(60), hold -> {
+                        throw new ArithmeticException();
+                    }))
+                    .isInstanceOf(ArithmeticException.class);
+        }
+
+        assertThat(output(0, "jobs", "job"))
+                .containsSubsequence("  java.lang.ArithmeticException after ", "  exit code 0 after ");
+    }
+
+    @Test
     void aPausedJobIsSkippedAndShownUntilItIsResumed() {
         assertThat(output(0, "run", "--history", "other", "--", "true")).isEmpty();
         TestProcess pause = locker("jobs", "--pause", "job");
