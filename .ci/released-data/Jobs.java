@@ -5,8 +5,9 @@ import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.internal.holding.RunningCalls;
 import io.locker.jobs.LockJob;
-import io.locker.jobs.ScheduledJob;
-import io.locker.jobs.Timetable;
+import io.locker.jobs.history.Timetable;
+import io.locker.jobs.scheduling.JobHost;
+import io.locker.jobs.scheduling.ScheduledJob;
 import io.locker.memory.VirtualTime;
 import io.locker.testkit.Await;
 import java.nio.file.Files;
@@ -21,11 +22,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Leaves jobs with runs, announced and missed ticks, intervals and a pause. Writes their records to
+ * Leaves jobs with runs, announced and missed ticks, intervals and pauses. Writes their records to
  * {@code records.txt}, and what the release reads from those to {@code jobs.txt}.
  */
 final class Jobs {
-    private static final List<String> NAMES = List.of("delay", "failed", "missed", "once-per", "paused", "rate");
+    private static final List<String> NAMES =
+            List.of("delay", "exempt", "failed", "missed", "once-per", "paused", "rate");
 
     private final VirtualTime time = new VirtualTime();
     private final long origin = time.nanos();
@@ -56,9 +58,12 @@ final class Jobs {
     private Map<String, String> run() throws Exception {
         try (Locker locker = open()) {
             announce(locker, "missed", null);
+            announce(locker, "exempt", null);
+            locker.job("exempt").pause();
         }
         time.advance(Duration.ofDays(3).plusHours(2));
         try (Locker locker = open()) {
+            locker.job("exempt").resume();
             // A pause writes down the ticks that were missed until then.
             locker.job("missed").pause();
             locker.job("missed").resume();
@@ -112,8 +117,8 @@ final class Jobs {
                 return interval().map(unused -> Duration.ofMinutes(25));
             }
         };
-        new ScheduledJob(LockJob.of(locker.job(name)), timetable, new RunningCalls(time))
-                .announce((offer, delay) -> {}, Duration.ZERO);
+        JobHost host = new JobHost(Optional.of("shop, 100% ~ über"), "threads", new RunningCalls(time));
+        new ScheduledJob(LockJob.of(locker.job(name)), timetable, host).announce((offer, delay) -> {}, Duration.ZERO);
         Await.until("the schedule is announced", () -> {
             var lock = locker.lock(name + "~schedule").inspect();
             return lock.value().isPresent() && lock.holders().isEmpty();
