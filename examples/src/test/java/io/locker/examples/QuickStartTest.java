@@ -11,6 +11,16 @@ import org.junit.jupiter.api.io.TempDir;
 class QuickStartTest {
 
     @Test
+    void theFirstLockPrintsItsToken(@TempDir Path state) {
+        String output = TestProcess.java(List.of(), FirstLock.class)
+                .environment("XDG_STATE_HOME", state.toString())
+                .run()
+                .requireSuccess();
+
+        assertThat(output).containsPattern("I hold orders/42 with token \\d+");
+    }
+
+    @Test
     void itShipsTheOrderAndLeavesNoLock(@TempDir Path state) {
         String output = TestProcess.java(List.of(), QuickStart.class)
                 .environment("XDG_STATE_HOME", state.toString())

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What README and the page of the server tell a reader to type works: each block marked {@code sh} is run from the top
+ * What README and two pages of the manual tell a reader to type works: each block marked {@code sh} is run from the top
  * of the repository, with ports that nobody uses in place of those that the server has unless it is told otherwise.
  *
  * <p>Left out are the lines that a running build has behind it: {@code git clone} and the {@code cd} after it, and the
@@ -41,7 +41,7 @@ class ReadmeCommandsTest {
     private Path state;
 
     static Stream<Markdown.Fence> shellBlocks() {
-        return blocksOf("README.md");
+        return Stream.concat(blocksOf("README.md"), blocksOf("docs/guide/who-holds-what.md"));
     }
 
     static Stream<Markdown.Fence> serverBlocks() {
@@ -60,7 +60,7 @@ class ReadmeCommandsTest {
     void theCommandsWork(Markdown.Fence block) {
         TestProcess.Result result = run(REPOSITORY.root(), commands(block.body()));
         assertThat(result.exitCode())
-                .as("README.md:%d printed%n%s", block.line(), result.output())
+                .as("The block at line %d printed%n%s", block.line(), result.output())
                 .isZero();
     }
 

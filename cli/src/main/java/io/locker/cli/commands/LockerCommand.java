@@ -140,6 +140,9 @@ public final class LockerCommand implements Callable<Integer> {
 
     /** The version and the commit from the jar's manifest. */
     static final class Version implements IVersionProvider {
+        /** The number that the list of changes gives this code, whatever the number of its artifacts. */
+        private static final int IN_CHANGES = 8;
+
         @Override
         public String[] getVersion() {
             String version = LockerCommand.class.getPackage().getImplementationVersion();
@@ -148,8 +151,10 @@ public final class LockerCommand implements Callable<Integer> {
                     .filter(jar -> !jar.commit().isEmpty())
                     .map(jar -> " commit " + jar.commit())
                     .orElse("");
+            // Scripts read the second and the last word of this one line.
             return new String[] {
-                "locker " + (version == null ? "development" : version) + " (Java " + Runtime.version() + ")" + commit
+                "locker " + (version == null ? "development" : version) + " (Java " + Runtime.version()
+                        + ", Locker version " + IN_CHANGES + ")" + commit
             };
         }
     }

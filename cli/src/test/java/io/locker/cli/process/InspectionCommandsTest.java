@@ -7,6 +7,7 @@ import io.locker.testkit.TestProcess;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Nested;
@@ -238,10 +239,15 @@ final class InspectionCommandsTest extends CommandTest {
     class Helping {
 
         @Test
-        void printsTheVersion() {
+        void printsTheVersion() throws IOException {
+            // Each version but the first has an entry.
+            long entries = Files.readAllLines(Path.of("../CHANGELOG.md")).stream()
+                            .filter(line -> line.startsWith("## "))
+                            .count()
+                    + 1;
             TestProcess version = locker("--version");
             assertThat(version.exitCode()).isZero();
-            assertThat(version.out()).startsWith("locker ").contains("(Java ");
+            assertThat(version.out()).startsWith("locker ").contains("(Java ", "Locker version " + entries + ")").hasLineCount(1);
         }
 
         @Test
