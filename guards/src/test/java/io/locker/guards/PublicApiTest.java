@@ -1,5 +1,7 @@
 package io.locker.guards;
 
+import io.locker.guards.jdbc.GuardTable;
+import io.locker.guards.jdbc.Statements;
 import io.locker.testsupport.compatibility.ApiContract;
 import java.util.List;
 
@@ -8,11 +10,13 @@ class PublicApiTest extends ApiContract {
 
     @Override
     protected List<Class<?>> types() throws Exception {
-        return typesIn(
+        List<Class<?>> types = typesIn(
                 "io.locker.guards",
                 "io.locker.guards.file",
                 "io.locker.guards.http",
                 "io.locker.guards.jdbc",
                 "io.locker.guards.redis");
+        types.removeAll(List.of(GuardTable.class, Statements.class));
+        return types;
     }
 }

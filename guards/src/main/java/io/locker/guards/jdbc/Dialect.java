@@ -6,7 +6,6 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The SQL of the guard for one kind of database. {@code $t} stands for the guard's table.
@@ -19,14 +18,13 @@ record Dialect(SqlProduct product) {
     static final String FLOOR = " floor";
 
     static Dialect of(Connection connection) throws SQLException {
-        SqlProduct product = SqlProduct.of(connection);
-        if (!supports(product)) {
-            throw new SQLException("The guard does not support this database, and nothing was done. known="
-                    + Stream.of(SqlProduct.values()).filter(Dialect::supports).toList() + " product="
-                    + connection.getMetaData().getDatabaseProductName());
-        }
+        return of(Statements.of(connection));
+    }
+
+    static Dialect of(Statements statements) throws SQLException {
+        SqlProduct product = statements.product();
         if (product == SqlProduct.MYSQL) {
-            String version = connection.getMetaData().getDatabaseProductVersion();
+            String version = statements.version();
             if (SqlProduct.Lookalike.of(version).equals(Optional.of(SqlProduct.Lookalike.TIDB))) {
                 throw new SQLException("The guard does not support TiDB, which has no shared row locks, and nothing was"
                         + " done. version=" + version);
@@ -35,7 +33,7 @@ record Dialect(SqlProduct product) {
         return new Dialect(product);
     }
 
-    private static boolean supports(SqlProduct product) {
+    static boolean supports(SqlProduct product) {
         return !product.nameType().isEmpty();
     }
 

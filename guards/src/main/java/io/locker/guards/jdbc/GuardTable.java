@@ -5,19 +5,14 @@ import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations on the guard's table, within the transaction of one connection.
+ * The operations on the guard's table, within the transaction of one connection. Not public API.
  *
  * <p>The row of a resource is changed, and so locked, by every check until its transaction ends. A row that is missing
  * is added, and then the floor is read. The clean-up removes rows first and raises the floor then, in one transaction.
@@ -31,35 +26,38 @@ import org.jspecify.annotations.Nullable;
  * write or under a row lock, with a locking read on PostgreSQL and MySQL. Any read may show that a token is stale,
  * because tokens only rise. If reads and writes keep disagreeing, a locking read decides on PostgreSQL.
  */
-final class GuardTable {
+@SuppressWarnings("doclint:missing")
+public final class GuardTable {
     /**
      * Other transactions can add or remove the row between two attempts, but each such change takes a whole
      * transaction.
      */
     private static final int TRIES = 10;
 
-    private final Connection connection;
+    private final Statements statements;
     private final Dialect dialect;
     private final String table;
-    private final int timeoutSeconds;
 
-    GuardTable(Connection connection, String table, int timeoutSeconds) throws SQLException {
-        this.connection = connection;
-        this.dialect = Dialect.of(connection);
-        this.table = table;
-        this.timeoutSeconds = timeoutSeconds;
+    public GuardTable(JdbcGuard guard, Statements statements) throws SQLException {
+        this.statements = statements;
+        dialect = Dialect.of(statements);
+        table = guard.table();
     }
 
-    void create() throws SQLException {
+    public String script() {
+        return String.join(";\n", dialect.schema(table)) + ";\n";
+    }
+
+    public void create() throws SQLException {
         for (String sql : dialect.schema(table)) {
-            create(connection, sql);
+            create(statements, sql);
         }
     }
 
     /** Runs a statement that creates a table, which may exist. */
-    static void create(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
+    static void create(Statements statements, String sql) throws SQLException {
+        try {
+            statements.execute(sql);
         } catch (SQLException e) {
             if (!SqlFailure.isExistingTable(e)) {
                 throw e;
@@ -83,7 +81,7 @@ final class GuardTable {
     }
 
     /** Accepts offers only if the transaction's snapshot contains the last check of each resource. */
-    void admitWithSnapshot(List<Offer> offers) throws SQLException {
+    public void admitWithSnapshot(List<Offer> offers) throws SQLException {
         if (dialect.product() != SqlProduct.MYSQL) {
             // These databases refuse to update or add a row that has changed since the snapshot.
             forEach(offers, this::admitByRaising);
@@ -92,7 +90,7 @@ final class GuardTable {
         // The comparison may start the snapshot, so it follows the wait for all earlier transactions.
         forEach(
                 offers,
-                offer -> run(
+                offer -> statements.update(
                         dialect.addOrLock(table),
                         offer.resource(),
                         offer.token().value()));
@@ -135,7 +133,7 @@ final class GuardTable {
         if (!row.equals(rows(offer.resource(), false).resource())) {
             throw new StaleSnapshotException(offer.resource(), null);
         }
-        run(dialect.advance(table), token, token, offer.resource());
+        statements.update(dialect.advance(table), token, token, offer.resource());
     }
 
     private record Row(long token, long seenAt) {}
@@ -143,17 +141,12 @@ final class GuardTable {
     private record Rows(@Nullable Row resource, @Nullable Row floor) {}
 
     private Rows rows(String resource, boolean committedNow) throws SQLException {
-        try (PreparedStatement query = prepare(dialect.rows(table, committedNow), resource);
-                ResultSet result = query.executeQuery()) {
-            Rows rows = new Rows(null, null);
-            while (result.next()) {
-                Row row = new Row(result.getLong(2), result.getLong(3));
-                rows = Dialect.FLOOR.equals(result.getString(1))
-                        ? new Rows(rows.resource(), row)
-                        : new Rows(row, rows.floor());
-            }
-            return rows;
+        Rows rows = new Rows(null, null);
+        for (List<String> columns : statements.query(3, dialect.rows(table, committedNow), resource)) {
+            Row row = new Row(Long.parseLong(columns.get(1)), Long.parseLong(columns.get(2)));
+            rows = Dialect.FLOOR.equals(columns.get(0)) ? new Rows(rows.resource(), row) : new Rows(row, rows.floor());
         }
+        return rows;
     }
 
     private void admitByRaising(Offer offer) throws SQLException {
@@ -214,7 +207,7 @@ final class GuardTable {
      */
     private void admitByAdding(Offer offer) throws SQLException {
         long token = offer.token().value();
-        run(dialect.addOrRaise(table), offer.resource(), token, token);
+        statements.update(dialect.addOrRaise(table), offer.resource(), token, token);
         List<Long> seen = all(dialect.read(table), offer.resource());
         if (seen.size() < 2) {
             throw incomplete();
@@ -238,39 +231,29 @@ final class GuardTable {
     int clean(long seconds, int limit) throws SQLException {
         if (dialect.product() == SqlProduct.SQLITE) {
             // The first statement must write, because a read-only transaction cannot start to write later.
-            run(dialect.raiseFloor(table), 0L, 0L);
+            statements.update(dialect.raiseFloor(table), 0L, 0L);
         }
-        List<String> old = new ArrayList<>();
-        try (PreparedStatement query = prepare(dialect.old(table), seconds, limit);
-                ResultSet rows = query.executeQuery()) {
-            while (rows.next()) {
-                old.add(rows.getString(1));
-            }
-        }
+        List<String> old = statements.query(1, dialect.old(table), seconds, limit).stream()
+                .map(row -> row.get(0))
+                .toList();
         long greatest = 0;
         for (String resource : old) {
             if (!dialect.locksByReading()) {
-                run(dialect.touch(table), resource);
+                statements.update(dialect.touch(table), resource);
             }
             OptionalLong token = find(dialect.lock(table), resource);
             // With SQL Server's NOCOUNT the count is -1, and the row may be gone.
-            if (token.isPresent() && run(dialect.remove(table), resource, seconds) != 0) {
+            if (token.isPresent() && statements.update(dialect.remove(table), resource, seconds) != 0) {
                 greatest = Math.max(greatest, token.getAsLong());
             }
         }
-        run(dialect.raiseFloor(table), greatest, greatest);
+        statements.update(dialect.raiseFloor(table), greatest, greatest);
         return old.size();
     }
 
     /** Runs an update, and returns whether it matched a row. */
     private boolean change(String sql, Object... parameters) throws SQLException {
-        return dialect.answersWithRows() ? !all(sql, parameters).isEmpty() : run(sql, parameters) > 0;
-    }
-
-    private int run(String sql, Object... parameters) throws SQLException {
-        try (PreparedStatement statement = prepare(sql, parameters)) {
-            return statement.executeUpdate();
-        }
+        return dialect.answersWithRows() ? !all(sql, parameters).isEmpty() : statements.update(sql, parameters) > 0;
     }
 
     private OptionalLong find(String sql, Object... parameters) throws SQLException {
@@ -279,29 +262,8 @@ final class GuardTable {
     }
 
     private List<Long> all(String sql, Object... parameters) throws SQLException {
-        try (PreparedStatement query = prepare(sql, parameters);
-                ResultSet rows = query.executeQuery()) {
-            List<Long> all = new ArrayList<>();
-            while (rows.next()) {
-                all.add(rows.getLong(1));
-            }
-            return all;
-        }
-    }
-
-    private PreparedStatement prepare(String sql, Object... parameters) throws SQLException {
-        PreparedStatement statement = connection.prepareStatement(sql);
-        try {
-            if (timeoutSeconds > 0) {
-                statement.setQueryTimeout(timeoutSeconds);
-            }
-            for (int at = 0; at < parameters.length; at++) {
-                dialect.bind(statement, at + 1, parameters[at]);
-            }
-            return statement;
-        } catch (SQLException | RuntimeException | Error e) {
-            statement.close();
-            throw e;
-        }
+        return statements.query(1, sql, parameters).stream()
+                .map(row -> Long.valueOf(row.get(0)))
+                .toList();
     }
 }

@@ -82,6 +82,14 @@ public final class JdbcGuard {
         this.table = checkName(table);
     }
 
+    String table() {
+        return table;
+    }
+
+    private GuardTable tableOn(Connection connection) throws SQLException {
+        return new GuardTable(this, Statements.of(connection));
+    }
+
     /** Validates a table name, because it becomes part of SQL statements. */
     static String checkName(String table) {
         if (!NAME.matcher(table).matches()) {
@@ -100,7 +108,7 @@ public final class JdbcGuard {
      * @throws SQLException if the table cannot be created
      */
     public void createTable(Connection connection) throws SQLException {
-        new GuardTable(connection, table, 0).create();
+        tableOn(connection).create();
     }
 
     /**
@@ -112,7 +120,7 @@ public final class JdbcGuard {
      * @throws SQLException if the database is not supported
      */
     public String script(Connection connection) throws SQLException {
-        return String.join(";\n", Dialect.of(connection).schema(table)) + ";\n";
+        return tableOn(connection).script();
     }
 
     /**
@@ -150,7 +158,7 @@ public final class JdbcGuard {
 
     void check(Connection connection, Offer offer, int timeoutSeconds) throws SQLException {
         requireTransaction(connection, offer);
-        new GuardTable(connection, table, timeoutSeconds).admit(offer);
+        new GuardTable(this, new JdbcStatements(connection, timeoutSeconds)).admit(offer);
     }
 
     /**
@@ -173,7 +181,7 @@ public final class JdbcGuard {
         for (Offer offer : offers) {
             requireTransaction(connection, offer);
         }
-        new GuardTable(connection, table, 0).admitWithSnapshot(offers);
+        tableOn(connection).admitWithSnapshot(offers);
     }
 
     private static void requireTransaction(Connection connection, Offer offer) throws SQLException {
@@ -193,7 +201,7 @@ public final class JdbcGuard {
      * @throws SQLException if a database error occurs
      */
     public Optional<FencingToken> seen(Connection connection, String resource) throws SQLException {
-        OptionalLong seen = new GuardTable(connection, table, 0).seen(resource);
+        OptionalLong seen = tableOn(connection).seen(resource);
         return seen.isPresent() ? Optional.of(new FencingToken(seen.getAsLong())) : Optional.empty();
     }
 
@@ -275,6 +283,6 @@ public final class JdbcGuard {
     }
 
     int clean(Connection connection, long seconds, int limit) throws SQLException {
-        return new GuardTable(connection, table, 0).clean(seconds, limit);
+        return tableOn(connection).clean(seconds, limit);
     }
 }

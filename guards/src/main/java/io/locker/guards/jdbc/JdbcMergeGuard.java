@@ -104,7 +104,7 @@ public final class JdbcMergeGuard {
      */
     public void createTables(Connection connection) throws SQLException {
         guard.createTable(connection);
-        GuardTable.create(connection, Dialect.of(connection).outcomesSchema(table));
+        GuardTable.create(Statements.of(connection), Dialect.of(connection).outcomesSchema(table));
     }
 
     /**

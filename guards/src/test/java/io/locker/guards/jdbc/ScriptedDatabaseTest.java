@@ -62,7 +62,9 @@ final class ScriptedDatabaseTest {
         }
         if (response instanceof List<?> list) {
             Iterator<?> rows = list.iterator();
-            return fake(ResultSet.class, (name, arguments) -> name.startsWith("get") ? rows.next() : rows.hasNext());
+            return fake(
+                    ResultSet.class,
+                    (name, arguments) -> name.startsWith("get") ? rows.next().toString() : rows.hasNext());
         }
         return response;
     }

@@ -1,5 +1,6 @@
 package io.locker.spring.transaction;
 
+import io.locker.guards.jdbc.Statements;
 import io.locker.spring.Locked;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -41,7 +42,7 @@ public final class GuardTableCreator {
 
     /** Works with a connection that it does not close. */
     interface Use {
-        void accept(Connection connection) throws SQLException;
+        void accept(Statements connection) throws SQLException;
     }
 
     public GuardTableCreator(ConfigurableListableBeanFactory beans, TransactionGuard guard) {
@@ -80,7 +81,7 @@ public final class GuardTableCreator {
 
     private static void withConnection(DataSource source, Use use) throws SQLException {
         try (Connection connection = source.getConnection()) {
-            use.accept(connection);
+            use.accept(Statements.of(connection));
             if (!connection.getAutoCommit()) {
                 connection.commit();
             }

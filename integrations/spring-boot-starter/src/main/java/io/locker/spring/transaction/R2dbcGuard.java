@@ -2,10 +2,11 @@ package io.locker.spring.transaction;
 
 import io.locker.api.Hold;
 import io.locker.guards.jdbc.StaleSnapshotException;
+import io.locker.guards.jdbc.Statements;
+import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.ConnectionFactory;
 import io.r2dbc.spi.IsolationLevel;
 import io.r2dbc.spi.R2dbcException;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,25 +35,25 @@ public final class R2dbcGuard {
      */
     public static Mono<Void> check(TransactionGuard guard, List<Hold> holds, Executor threads) {
         return Mono.deferContextual(context -> {
-            List<R2dbcView> views = new ArrayList<>();
+            List<R2dbcStatements> connections = new ArrayList<>();
             context.<TransactionContext>getOrEmpty(TransactionContext.class)
                     .filter(TransactionContext::isActualTransactionActive)
                     .ifPresent(transaction -> transaction.getResources().forEach((key, resource) -> {
                         if (key instanceof ConnectionFactory factory && resource instanceof ConnectionHolder holder) {
-                            views.add(new R2dbcView(factory, holder.getConnection()));
+                            connections.add(new R2dbcStatements(factory, holder.getConnection()));
                         }
                     }));
-            if (views.isEmpty() && !guard.isTestWithoutTransactions()) {
+            if (connections.isEmpty() && !guard.isTestWithoutTransactions()) {
                 throw new IllegalStateException("@Locked(guard = true) needs an R2DBC transaction; add @Transactional."
                         + TransactionGuard.names(holds));
             }
             return Mono.fromFuture(CompletableFuture.runAsync(
-                            () -> views.forEach(view -> check(guard, view.asJdbc(), holds)), threads))
-                    .doOnCancel(() -> views.forEach(R2dbcView::cancel));
+                            () -> connections.forEach(each -> check(guard, each, holds)), threads))
+                    .doOnCancel(() -> connections.forEach(R2dbcStatements::cancel));
         });
     }
 
-    private static void check(TransactionGuard guard, Connection connection, List<Hold> holds) {
+    private static void check(TransactionGuard guard, Statements connection, List<Hold> holds) {
         try {
             guard.check(connection, holds);
         } catch (StaleSnapshotException e) {
@@ -83,11 +84,10 @@ public final class R2dbcGuard {
     /** Lends a connection of a factory, in auto-commit mode, and blocks meanwhile. */
     static void withConnection(Object source, GuardTableCreator.Use use) throws SQLException {
         ConnectionFactory factory = (ConnectionFactory) source;
-        io.r2dbc.spi.Connection connection =
-                Mono.from(factory.create()).toFuture().join();
+        Connection connection = Mono.from(factory.create()).toFuture().join();
         try {
             Mono.from(connection.setAutoCommit(true)).toFuture().join();
-            use.accept(new R2dbcView(factory, connection).asJdbc());
+            use.accept(new R2dbcStatements(factory, connection));
         } finally {
             Mono.from(connection.close()).toFuture().join();
         }

@@ -2,8 +2,10 @@ package io.locker.spring.transaction;
 
 import io.locker.api.Hold;
 import io.locker.guards.Offer;
+import io.locker.guards.jdbc.GuardTable;
 import io.locker.guards.jdbc.JdbcGuard;
 import io.locker.guards.jdbc.StaleSnapshotException;
+import io.locker.guards.jdbc.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -44,15 +46,18 @@ public final class TransactionGuard {
                 () -> beans.getBeanProvider(JdbcGuard.class).getIfUnique(JdbcGuard::new));
     }
 
-    void createTable(Connection connection) throws SQLException {
-        guard.obtain().createTable(connection);
+    void createTable(Statements connection) throws SQLException {
+        new GuardTable(guard.obtain(), connection).create();
     }
 
     /** Returns the SQL that creates the table as a field of a message, or nothing for an unsupported database. */
-    String scriptField(Connection connection) {
+    String scriptField(Statements connection) {
         try {
             return " script=\""
-                    + guard.obtain().script(connection).replace('\n', ' ').strip() + '"';
+                    + new GuardTable(guard.obtain(), connection)
+                            .script()
+                            .replace('\n', ' ')
+                            .strip() + '"';
         } catch (SQLException unsupported) {
             return "";
         }
@@ -63,10 +68,10 @@ public final class TransactionGuard {
     }
 
     /** Checks the tokens in the transaction of a connection. */
-    void check(Connection connection, List<Hold> holds) throws SQLException {
+    void check(Statements connection, List<Hold> holds) throws SQLException {
         List<Offer> offers =
                 holds.stream().map(hold -> Offer.of(hold.name().value(), hold)).toList();
-        guard.obtain().checkWithSnapshot(connection, offers);
+        new GuardTable(guard.obtain(), connection).admitWithSnapshot(offers);
     }
 
     /** Spring ignores {@code @Transactional} in a slice such as {@code @WebMvcTest}, so nothing needs a guard. */
@@ -76,7 +81,7 @@ public final class TransactionGuard {
     }
 
     /** A missing table or privilege has SQLSTATE class 42. SQLite and the guard itself report no state. */
-    String describe(SQLException failure, Connection connection, List<Hold> holds) {
+    String describe(SQLException failure, Statements connection, List<Hold> holds) {
         String state = failure.getSQLState();
         String why = " why=" + failure.getMessage();
         if (state != null && !state.matches("(42|3F).*")) {
@@ -112,12 +117,12 @@ public final class TransactionGuard {
                 if (connection.getAutoCommit()) {
                     return false;
                 }
-                owner.check(connection, holds);
+                owner.check(Statements.of(connection), holds);
                 return true;
             } catch (StaleSnapshotException e) {
                 throw new OptimisticLockingFailureException(STALE_SNAPSHOT + names(holds), e);
             } catch (SQLException e) {
-                String task = owner.describe(e, connection, holds);
+                String task = owner.describe(e, Statements.of(connection), holds);
                 DataAccessException translated = new SQLExceptionSubclassTranslator().translate(task, null, e);
                 throw translated == null ? new UncategorizedSQLException(task, null, e) : translated;
             }
