@@ -38,7 +38,7 @@ final class ArchitectureRules {
         rooms.put("internal", List.of("api", "spi"));
         rooms.put("queue", List.of());
         rooms.put("statemachine", List.of("api", "queue"));
-        rooms.put("memory", List.of("api", "spi"));
+        rooms.put("memory", List.of("api", "spi", "internal"));
         rooms.put("service", List.of("api", "spi", "statemachine"));
         rooms.put("protocol", List.of("api", "spi", "internal", "statemachine", "service"));
         rooms.put("replica", List.of("api", "spi", "internal", "statemachine", "protocol"));

@@ -11,6 +11,7 @@ import io.locker.api.Release;
 import io.locker.hold.AcquiredHold;
 import io.locker.hold.ClientHold;
 import io.locker.hold.LeakDetectingHold;
+import io.locker.internal.holding.HoldOrigin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Losses, attached values and changes of mode are thus implemented only once, in the ordinary hold.
  */
-final class KeptHold implements AcquiredHold {
+final class KeptHold implements AcquiredHold, HoldOrigin.Known {
 
     private final KeptLock lock;
     private final ClientHold grant;
@@ -108,6 +109,11 @@ final class KeptHold implements AcquiredHold {
     public boolean wasReleased() {
         LeakDetectingHold own = ordinary;
         return own == null ? released : own.wasReleased();
+    }
+
+    @Override
+    public HoldOrigin origin() {
+        return grant.origin();
     }
 
     @Override

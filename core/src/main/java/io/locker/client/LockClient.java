@@ -29,6 +29,7 @@ import io.locker.hold.HoldContext;
 import io.locker.hold.LocalDeadlockDetector;
 import io.locker.hold.LockFailureTranslator;
 import io.locker.hold.UnicodeValidation;
+import io.locker.internal.holding.HoldOrigin;
 import io.locker.jobs.LockJob;
 import io.locker.jobs.history.JobBacklog;
 import io.locker.merging.MergePointRegistry;
@@ -110,6 +111,7 @@ public final class LockClient implements AutoCloseable {
         holds = new HoldContext(
                 context,
                 sessions,
+                new HoldOrigin(opened, backend::inspect),
                 new LocalDeadlockDetector(),
                 (name, grant) -> keptLocks.contended(name, grant.isKept()));
         reporter = new ClaimReporter(context);

@@ -17,6 +17,7 @@ import io.locker.driver.ClaimHandle;
 import io.locker.driver.ClientContext;
 import io.locker.driver.LockInfoFactory;
 import io.locker.driver.SessionDriver;
+import io.locker.internal.holding.HoldOrigin;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.HoldLifecycle;
 import io.locker.protocol.HoldLifecycle.Phase;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * Runs one {@link HoldLifecycle} on real threads, and owns the claim from its grant to its end. The program gets a
  * {@link LeakDetectingHold}, which forwards to this class.
  */
-public final class ClientHold implements Hold {
+public final class ClientHold implements Hold, HoldOrigin.Known {
     private final HoldContext context;
     private final ClientContext client;
     private final TimeSource time;
@@ -178,6 +179,11 @@ public final class ClientHold implements Hold {
     @Override
     public Optional<LockInfo.AttachedValue> attached() {
         return attached;
+    }
+
+    @Override
+    public HoldOrigin origin() {
+        return context.origin();
     }
 
     Claim claim() {

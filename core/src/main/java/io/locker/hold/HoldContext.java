@@ -4,6 +4,7 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.LockName;
 import io.locker.driver.ClientContext;
 import io.locker.driver.SessionPool;
+import io.locker.internal.holding.HoldOrigin;
 import io.locker.spi.Capability;
 import io.locker.statemachine.Grant;
 
@@ -12,11 +13,12 @@ import io.locker.statemachine.Grant;
  *
  * @param client the client's settings and threads
  * @param sessions the sessions of the client, which {@link ClaimWaits} finds for as long as a hold refers to them
+ * @param origin the backend, for guards
  * @param deadlocks tracks which actors hold and wait in the client
  * @param listener learns of contention and losses before the holder does
  */
 public record HoldContext(
-        ClientContext client, SessionPool sessions, LocalDeadlockDetector deadlocks, GrantListener listener) {
+        ClientContext client, SessionPool sessions, HoldOrigin origin, LocalDeadlockDetector deadlocks, GrantListener listener) {
 
     /** Returns the actor for local deadlock detection; empty if there is none, or the backend detects deadlocks. */
     public String localActor(AcquireOptions options) {
@@ -26,7 +28,7 @@ public record HoldContext(
 
     /** Returns a copy with another listener. */
     public HoldContext with(GrantListener other) {
-        return new HoldContext(client, sessions, deadlocks, other);
+        return new HoldContext(client, sessions, origin, deadlocks, other);
     }
 
     /** Learns what happens to a grant before its holder does. The methods must not block. */

@@ -2,6 +2,7 @@ package io.locker.memory;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
+import io.locker.internal.holding.InMemory;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
 import io.locker.spi.LockRecord;
@@ -85,8 +86,13 @@ final class MemoryBackend implements StoreBackend {
     }
 
     /** The sessions that this client opened, and its view of all others. */
-    private final class Sessions implements StoreSessions {
+    private final class Sessions implements StoreSessions, InMemory {
         private final Set<String> mine = ConcurrentHashMap.newKeySet();
+
+        @Override
+        public String id() {
+            return store.id();
+        }
 
         @Override
         public void open(NewSession session, WakeListener listener) {

@@ -2,6 +2,7 @@ package io.locker.memory;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.holding.InMemory;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
 import io.locker.spi.LogBackend;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryLog {
     private static final Capabilities CAPABILITIES = Capabilities.ofMachine(Set.of(Capability.STORE_TIME));
 
+    private final String id = Long.toHexString(ThreadLocalRandom.current().nextLong());
     private final TimeSource time;
     private final Capabilities capabilities;
     private final ReentrantLock guard = new ReentrantLock();
@@ -77,8 +80,13 @@ public final class MemoryLog {
     }
 
     /** One client's view of the log. */
-    private final class Client implements LogBackend {
+    private final class Client implements LogBackend, InMemory {
         private boolean closed;
+
+        @Override
+        public String id() {
+            return id;
+        }
 
         @Override
         public Capabilities capabilities() {

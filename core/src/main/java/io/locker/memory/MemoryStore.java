@@ -14,11 +14,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** Locks and sessions in memory. Times are microseconds of the callers' common clock. */
 final class MemoryStore {
+    private final String id = Long.toHexString(ThreadLocalRandom.current().nextLong());
     private final ReentrantLock guard = new ReentrantLock();
 
     @GuardedBy("guard")
@@ -32,6 +34,10 @@ final class MemoryStore {
 
     @GuardedBy("guard")
     private long lastEntry;
+
+    String id() {
+        return id;
+    }
 
     /** The stored data of one lock. */
     private static final class Slot {

@@ -8,6 +8,9 @@ import io.locker.api.FencingToken;
  *
  * <p>A retry with the same token is rejected again. The caller has lost its lock and must stop. If the work is still
  * needed, it should acquire the lock again and start by reading what the later holder has written.
+ *
+ * <p>A guard also rejects valid holds while it has the greater tokens of another store. A database guard that is given
+ * the hold then says so in the message, and names the remedy.
  */
 public final class StaleTokenException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -22,8 +25,18 @@ public final class StaleTokenException extends RuntimeException {
      * @param seen the greatest token that the guard has seen, which is greater than the offered one
      */
     public StaleTokenException(Offer offer, FencingToken seen) {
-        super("A later holder of the lock has accessed the resource, and nothing was changed. resource="
-                + offer.resource() + " offered=" + offer.token() + " seen=" + seen);
+        this("A later holder of the lock has accessed the resource, and nothing was changed.", offer, seen);
+    }
+
+    /**
+     * Creates the exception with another explanation.
+     *
+     * @param explanation the beginning of the message, which goes on with the resource and the tokens
+     * @param offer the rejected offer
+     * @param seen the greatest token that the guard has seen, which is greater than the offered one
+     */
+    public StaleTokenException(String explanation, Offer offer, FencingToken seen) {
+        super(explanation + " resource=" + offer.resource() + " offered=" + offer.token() + " seen=" + seen);
         this.offer = offer;
         this.seen = seen;
     }

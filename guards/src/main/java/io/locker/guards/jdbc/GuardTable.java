@@ -1,14 +1,18 @@
 package io.locker.guards.jdbc;
 
 import io.locker.api.FencingToken;
+import io.locker.api.Hold;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
+import io.locker.internal.holding.HoldOrigin;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,14 +38,25 @@ public final class GuardTable {
      */
     private static final int TRIES = 10;
 
+    /** The beginning of the rows of stores in memory. No resource begins with a space. */
+    private static final String IN_MEMORY = " memory ";
+
     private final Statements statements;
     private final Dialect dialect;
     private final String table;
 
+    /** The store in memory whose rows this instance uses; null for the ordinary rows. */
+    private final @Nullable String memoryId;
+
     public GuardTable(JdbcGuard guard, Statements statements) throws SQLException {
+        this(guard.table(), statements, null);
+    }
+
+    private GuardTable(String table, Statements statements, @Nullable String memoryId) throws SQLException {
         this.statements = statements;
         dialect = Dialect.of(statements);
-        table = guard.table();
+        this.table = table;
+        this.memoryId = memoryId;
     }
 
     public String script() {
@@ -80,8 +95,54 @@ public final class GuardTable {
         }
     }
 
+    /**
+     * Accepts holds of one client for the resources that are named after their locks. Each store in memory has rows of
+     * its own, which neither obey nor raise the floor, so that a test can share the table with an application.
+     */
+    public void admitHolds(List<Hold> holds) throws SQLException {
+        String id = holds.stream()
+                .findFirst()
+                .flatMap(HoldOrigin::of)
+                .flatMap(HoldOrigin::memoryId)
+                .orElse(null);
+        try {
+            new GuardTable(table, statements, id)
+                    .admitWithSnapshot(holds.stream().map(Offer::of).toList());
+        } catch (StaleTokenException e) {
+            throw holds.stream()
+                    .filter(hold -> hold.name().value().equals(e.resource()))
+                    .findFirst()
+                    .map(hold -> explain(e, hold, table))
+                    .orElse(e);
+        }
+    }
+
+    /** Returns a refusal unchanged, unless the hold's backend confirms that there has been no later holder. */
+    static StaleTokenException explain(StaleTokenException refusal, Hold hold, String table) {
+        if (HoldOrigin.of(hold).filter(origin -> origin.confirms(hold)).isEmpty()) {
+            return refusal;
+        }
+        return new StaleTokenException(
+                "The hold is valid, but the guard has a greater token that the backend never issued for this lock, so"
+                        + " nothing was changed; if the locks have moved to another backend or namespace, stop all"
+                        + " instances that use the old one, and then run the reset once. table=" + table
+                        + " reset=\"update " + table + " set token = 0\"",
+                new Offer(refusal.resource(), refusal.offered()),
+                refusal.seen());
+    }
+
+    /** A long name is hashed, because a resource may already fill the column. */
+    private String rowOf(Offer offer) {
+        String name = offer.resource();
+        if (memoryId == null) {
+            return name;
+        }
+        return IN_MEMORY + memoryId + " "
+                + (name.length() <= 200 ? name : UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)));
+    }
+
     /** Accepts offers only if the transaction's snapshot contains the last check of each resource. */
-    public void admitWithSnapshot(List<Offer> offers) throws SQLException {
+    void admitWithSnapshot(List<Offer> offers) throws SQLException {
         if (dialect.product() != SqlProduct.MYSQL) {
             // These databases refuse to update or add a row that has changed since the snapshot.
             forEach(offers, this::admitByRaising);
@@ -92,7 +153,7 @@ public final class GuardTable {
                 offers,
                 offer -> statements.update(
                         dialect.addOrLock(table),
-                        offer.resource(),
+                        rowOf(offer),
                         offer.token().value()));
         forEach(offers, this::admitByComparing);
     }
@@ -120,20 +181,20 @@ public final class GuardTable {
      */
     private void admitByComparing(Offer offer) throws SQLException {
         long token = offer.token().value();
-        Rows committed = rows(offer.resource(), true);
+        Rows committed = rows(rowOf(offer), true);
         Row row = committed.resource();
         Row floor = committed.floor();
         if (row == null || floor == null) {
             throw incomplete();
         }
-        long greatest = Math.max(row.token(), floor.token());
+        long greatest = memoryId == null ? Math.max(row.token(), floor.token()) : row.token();
         if (token < greatest) {
             throw new StaleTokenException(offer, new FencingToken(greatest));
         }
-        if (!row.equals(rows(offer.resource(), false).resource())) {
+        if (!row.equals(rows(rowOf(offer), false).resource())) {
             throw new StaleSnapshotException(offer.resource(), null);
         }
-        statements.update(dialect.advance(table), token, token, offer.resource());
+        statements.update(dialect.advance(table), token, token, rowOf(offer));
     }
 
     private record Row(long token, long seenAt) {}
@@ -152,17 +213,19 @@ public final class GuardTable {
     private void admitByRaising(Offer offer) throws SQLException {
         long token = offer.token().value();
         for (int tries = 0; tries < TRIES; tries++) {
-            if (change(dialect.raise(table), token, offer.resource(), token)) {
+            if (change(dialect.raise(table), token, rowOf(offer), token)) {
                 return;
             }
             // A standby may have answered the earlier looks, which take no lock.
             String look = dialect.look(table) + (tries == TRIES - 1 ? dialect.onlyAtPrimary() : "");
-            OptionalLong seen = find(look, offer.resource());
+            OptionalLong seen = find(look, rowOf(offer));
             if (seen.isPresent() && seen.getAsLong() > token) {
                 throw new StaleTokenException(offer, new FencingToken(seen.getAsLong()));
             }
             if (seen.isEmpty() && add(offer)) {
-                refuseBelow(find(dialect.floor(table)), offer);
+                if (memoryId == null) {
+                    refuseBelow(find(dialect.floor(table)), offer);
+                }
                 return;
             }
         }
@@ -172,7 +235,7 @@ public final class GuardTable {
 
     private boolean add(Offer offer) throws SQLException {
         try {
-            return change(dialect.add(table), offer.resource(), offer.token().value());
+            return change(dialect.add(table), rowOf(offer), offer.token().value());
         } catch (SQLException e) {
             boolean isThere = !dialect.ignoresDuplicates() && SqlFailure.of(e) == SqlFailure.DUPLICATE_KEY;
             if (!isThere) {
@@ -243,7 +306,8 @@ public final class GuardTable {
             }
             OptionalLong token = find(dialect.lock(table), resource);
             // With SQL Server's NOCOUNT the count is -1, and the row may be gone.
-            if (token.isPresent() && statements.update(dialect.remove(table), resource, seconds) != 0) {
+            boolean removed = token.isPresent() && statements.update(dialect.remove(table), resource, seconds) != 0;
+            if (removed && !resource.startsWith(IN_MEMORY)) {
                 greatest = Math.max(greatest, token.getAsLong());
             }
         }

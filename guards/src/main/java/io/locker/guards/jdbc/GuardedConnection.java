@@ -1,6 +1,5 @@
 package io.locker.guards.jdbc;
 
-import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -20,19 +19,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class GuardedConnection implements InvocationHandler {
     private final Connection inner;
-    private final JdbcGuard guard;
-    private final Offer offer;
+    private final String resource;
+    private final Check check;
     /** Whether the present transaction has been checked, and so has begun. */
     private boolean checked;
 
-    private GuardedConnection(Connection inner, JdbcGuard guard, Offer offer) {
-        this.inner = inner;
-        this.guard = guard;
-        this.offer = offer;
+    interface Check {
+        void runOn(Connection connection) throws SQLException;
     }
 
-    static Connection of(Connection inner, JdbcGuard guard, Offer offer) {
-        return proxy(Connection.class, new GuardedConnection(inner, guard, offer));
+    private GuardedConnection(Connection inner, String resource, Check check) {
+        this.inner = inner;
+        this.resource = resource;
+        this.check = check;
+    }
+
+    static Connection of(Connection inner, String resource, Check check) {
+        return proxy(Connection.class, new GuardedConnection(inner, resource, check));
     }
 
     private static <T> T proxy(Class<T> type, InvocationHandler handler) {
@@ -122,7 +125,7 @@ final class GuardedConnection implements InvocationHandler {
         if (inner.getAutoCommit()) {
             throw new SQLException(
                     "A guarded connection works only inside a transaction; call setAutoCommit(false) first. resource="
-                            + offer.resource(),
+                            + resource,
                     "25000");
         }
         check();
@@ -153,7 +156,7 @@ final class GuardedConnection implements InvocationHandler {
 
     private void check() throws SQLException {
         try {
-            guard.check(inner, offer);
+            check.runOn(inner);
             checked = true;
         } catch (StaleTokenException refused) {
             checked = false;

@@ -1,32 +1,30 @@
 package io.locker.guards.jdbc;
 
-import io.locker.guards.Offer;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.function.UnaryOperator;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
 
 /** A source of connections that check the token of one hold automatically. */
 final class GuardedDataSource implements DataSource {
     private final DataSource inner;
-    private final JdbcGuard guard;
-    private final Offer offer;
+    private final UnaryOperator<Connection> guard;
 
-    GuardedDataSource(DataSource inner, JdbcGuard guard, Offer offer) {
+    GuardedDataSource(DataSource inner, UnaryOperator<Connection> guard) {
         this.inner = inner;
         this.guard = guard;
-        this.offer = offer;
     }
 
     @Override
     public Connection getConnection() throws SQLException {
-        return GuardedConnection.of(inner.getConnection(), guard, offer);
+        return guard.apply(inner.getConnection());
     }
 
     @Override
     public Connection getConnection(String user, String password) throws SQLException {
-        return GuardedConnection.of(inner.getConnection(user, password), guard, offer);
+        return guard.apply(inner.getConnection(user, password));
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
@@ -130,15 +131,20 @@ public final class JdbcGuard {
      * @param connection a connection with auto-commit disabled
      * @param resource the name of the resource to change; usually the name of the lock
      * @param hold the hold of the lock, which must not be shared. The guard checks only its token, not its validity
-     * @throws StaleTokenException if a later holder has accessed the resource; nothing was changed, and the caller must
-     *     roll back
+     * @throws StaleTokenException if a later holder has accessed the resource, or the table has a token of another
+     *     store; nothing was changed, and the caller must roll back. To tell which, the guard reads the lock of a valid
+     *     hold from its backend
      * @throws IllegalStateException if the connection is in auto-commit mode; nothing was changed
      * @throws IllegalArgumentException if the resource name is invalid or the hold is shared; see
      *     {@link Offer#of(String, Hold)}
      * @throws SQLException if a database error occurs; the caller must roll back, and may retry the transaction
      */
     public void check(Connection connection, String resource, Hold hold) throws SQLException {
-        check(connection, Offer.of(resource, hold));
+        try {
+            check(connection, Offer.of(resource, hold));
+        } catch (StaleTokenException e) {
+            throw GuardTable.explain(e, hold, table);
+        }
     }
 
     /**
@@ -225,7 +231,7 @@ public final class JdbcGuard {
      *     {@link Offer#of(String, Hold)}
      */
     public DataSource guard(DataSource connections, String resource, Hold hold) {
-        return new GuardedDataSource(connections, this, Offer.of(resource, hold));
+        return new GuardedDataSource(connections, guarding(resource, hold));
     }
 
     /**
@@ -240,7 +246,12 @@ public final class JdbcGuard {
      *     {@link Offer#of(String, Hold)}
      */
     public Connection guard(Connection connection, String resource, Hold hold) {
-        return GuardedConnection.of(connection, this, Offer.of(resource, hold));
+        return guarding(resource, hold).apply(connection);
+    }
+
+    private UnaryOperator<Connection> guarding(String resource, Hold hold) {
+        String valid = Offer.of(resource, hold).resource();
+        return connection -> GuardedConnection.of(connection, valid, inner -> check(inner, valid, hold));
     }
 
     /**

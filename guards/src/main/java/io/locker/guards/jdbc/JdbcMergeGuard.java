@@ -5,7 +5,6 @@ import io.locker.api.MergeBatch;
 import io.locker.api.MergePoint;
 import io.locker.api.MergedOperation;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.guards.Offer;
 import io.locker.internal.sql.SqlFailure;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -209,7 +208,7 @@ public final class JdbcMergeGuard {
     /** Checks the token, and reads what is remembered of the clients in a batch. */
     private Map<String, AppliedOperations> lookUp(Connection connection, MergeBatch<?, ?> batch) throws SQLException {
         String resource = batch.hold().name().value();
-        guard.check(connection, Offer.of(resource, batch.hold()));
+        guard.check(connection, resource, batch.hold());
         Set<String> clients =
                 batch.operations().stream().map(one -> one.id().client()).collect(Collectors.toSet());
         return new OutcomesTable(connection, table).read(resource, clients);

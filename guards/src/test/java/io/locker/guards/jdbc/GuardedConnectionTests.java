@@ -175,7 +175,7 @@ abstract class GuardedConnectionTests extends JdbcCleanUpTests {
             TransactionInterleaving duel = new TransactionInterleaving(connections, level, (connection, offer) -> {}) {
                 @Override
                 Connection view(Connection connection, Offer offer) {
-                    return GuardedConnection.of(connection, guard, offer);
+                    return GuardedConnection.of(connection, offer.resource(), inner -> guard.check(inner, offer));
                 }
             };
             for (String order : TransactionInterleaving.orders()) {

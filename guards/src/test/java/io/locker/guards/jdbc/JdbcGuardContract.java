@@ -1,7 +1,7 @@
 package io.locker.guards.jdbc;
 
 /** All that a guard does on every kind of database. */
-abstract class JdbcGuardContract extends JdbcSnapshotTests {
+abstract class JdbcGuardContract extends JdbcOtherStoreTests {
 
     JdbcGuardContract(TestDatabase kind) {
         super(kind);

@@ -1,0 +1,135 @@
+package io.locker.guards.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.locker.Locker;
+import io.locker.LockerOptions;
+import io.locker.api.FencingToken;
+import io.locker.api.Hold;
+import io.locker.guards.StaleTokenException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** A table that meets the tokens of more than one store. */
+abstract class JdbcOtherStoreTests extends JdbcSnapshotTests {
+    private static final FencingToken HUGE = new FencingToken(Long.MAX_VALUE);
+    private static final LockerOptions PATIENT =
+            LockerOptions.defaults().withLease(Duration.ofHours(1)).withRequestTimeout(Duration.ofMinutes(1));
+
+    private final String address = "memory:" + UUID.randomUUID();
+
+    @AutoClose
+    private final Locker locker = Locker.open(address, PATIENT);
+
+    @AutoClose
+    private final Locker rival = Locker.open(address, PATIENT);
+
+    JdbcOtherStoreTests(TestDatabase kind) {
+        super(kind);
+    }
+
+    @Test
+    void aValidHoldIsToldOfAnotherStoresTokenAndOfAResetThatHelps() throws Exception {
+        write("forgotten", HUGE);
+        cleanUpEverything();
+        write("known", HUGE);
+
+        try (Hold hold = locker.lock("a").acquire()) {
+            String reset = "update locker_guard set token = 0";
+            for (String resource : List.of("known", "forgotten", "known")) {
+                assertThatThrownBy(() -> check(resource, hold))
+                        .isInstanceOf(StaleTokenException.class)
+                        .hasMessageContainingAll("never issued", "table=locker_guard", reset, "resource=" + resource);
+            }
+            TestDatabase.execute(connections, reset);
+            check("known", hold);
+            check("forgotten", hold);
+        }
+    }
+
+    @Test
+    void aGuardedDataSourceNamesAnotherStoresTokenToo() throws Exception {
+        write("a", HUGE);
+
+        try (Hold hold = locker.lock("a").acquire();
+                Connection connection = guard.guard(connections, "a", hold).getConnection()) {
+            connection.setAutoCommit(false);
+            assertThatThrownBy(() -> set(connection, 1)).hasMessageContaining("never issued");
+        }
+    }
+
+    /** The client may not know yet that its lock was broken, so only the backend can tell. */
+    @Test
+    void aHolderThatHasHadASuccessorIsNotAdvisedToReset() throws Exception {
+        try (Hold broken = locker.lock("a").acquire()) {
+            rival.lock("a").breakHolds("test");
+            try (Hold later = rival.lock("a").acquire()) {
+                check("a", later);
+                admit(later);
+            }
+
+            assertThatThrownBy(() -> check("a", broken)).hasMessageStartingWith("A later holder");
+            assertThatThrownBy(() -> admit(broken))
+                    .hasMessageStartingWith("A later holder")
+                    .hasMessageContaining("resource=a ");
+        }
+    }
+
+    @Test
+    void locksInMemoryReadNeitherTheTokensNorTheFloorOfAnotherStore() throws Exception {
+        write("forgotten", HUGE);
+        cleanUpEverything();
+        write("a", HUGE);
+
+        for (String name : List.of("a", "forgotten", "x".repeat(255))) {
+            try (Hold hold = locker.lock(name).acquire()) {
+                admit(hold);
+            }
+        }
+
+        try (Connection connection = connections.getConnection()) {
+            assertThat(guard.seen(connection, "a")).contains(HUGE);
+        }
+    }
+
+    @Test
+    void locksInMemoryLeaveNeitherATokenNorAFloorForAnotherStore() throws Exception {
+        try (Locker log = Locker.open("memory-log:", PATIENT)) {
+            for (Locker each : List.of(log, locker)) {
+                try (Hold hold = each.lock("a").acquire()) {
+                    admit(hold);
+                }
+            }
+        }
+
+        write("a", FIVE);
+        assertThat(cleanUpEverything()).isEqualTo(3);
+        write("b", FIVE);
+    }
+
+    private int cleanUpEverything() throws SQLException {
+        TestDatabase.execute(connections, "update locker_guard set seen_at = 0");
+        return guard.cleanUp(connections, Duration.ofDays(1));
+    }
+
+    private void check(String resource, Hold hold) throws SQLException {
+        try (Connection connection = begin()) {
+            guard.check(connection, resource, hold);
+            connection.commit();
+        }
+    }
+
+    /** Checks as a framework's annotation does. */
+    private void admit(Hold hold) throws SQLException {
+        try (Connection connection = begin()) {
+            new GuardTable(guard, Statements.of(connection)).admitHolds(List.of(hold));
+            connection.commit();
+        }
+    }
+}
