@@ -3,12 +3,13 @@ package io.locker.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.locker.Locker;
+import io.locker.LockerOptions;
 import io.locker.api.FencingToken;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import io.locker.guards.jdbc.JdbcGuard;
 import io.locker.spring.boot.LockerAutoConfiguration;
-import io.locker.test.TestLockerConfiguration;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.MariaDbLaunchConfig;
 import io.locker.testsupport.server.PostgresLaunchConfig;
@@ -17,6 +18,7 @@ import io.locker.testsupport.server.TestServers;
 import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactory;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,9 @@ import reactor.core.publisher.Mono;
 /** The guard of a reactive method, beside a blocking caller of the same table. */
 @Tag("ci")
 class R2dbcGuardTest {
+    private static final LockerOptions PATIENT =
+            LockerOptions.defaults().withLease(Duration.ofHours(1)).withRequestTimeout(Duration.ofMinutes(1));
+
     @AutoClose
     private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 
@@ -92,6 +97,7 @@ class R2dbcGuardTest {
         JdbcTemplate jdbc = new JdbcTemplate(source);
         jdbc.execute("create table counter as select 0 as n");
         Counter counter = start(
+                driver + "://" + user + "@127.0.0.1:" + server.port() + "/guarded",
                 ConnectionFactories.get("r2dbc:" + driver + "://" + user + "@127.0.0.1:" + server.port() + "/guarded"));
 
         long token = Objects.requireNonNull(counter.increment(null).repeat(1).blockLast(Await.SOON));
@@ -123,11 +129,11 @@ class R2dbcGuardTest {
                         .then(counter.increment(null)));
     }
 
-    private Counter start(ConnectionFactory connections) {
+    private Counter start(String locks, ConnectionFactory connections) {
         context.registerBean(ConnectionFactory.class, () -> connections);
         context.registerBean(R2dbcTransactionManager.class, () -> new R2dbcTransactionManager(connections));
-        context.register(
-                TestLockerConfiguration.class, Transactions.class, Counter.class, LockerAutoConfiguration.class);
+        context.registerBean(Locker.class, () -> Locker.open(locks, PATIENT));
+        context.register(Transactions.class, Counter.class, LockerAutoConfiguration.class);
         context.refresh();
         return context.getBean(Counter.class);
     }

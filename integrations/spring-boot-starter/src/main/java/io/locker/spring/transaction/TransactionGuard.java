@@ -1,7 +1,6 @@
 package io.locker.spring.transaction;
 
 import io.locker.api.Hold;
-import io.locker.guards.Offer;
 import io.locker.guards.jdbc.GuardTable;
 import io.locker.guards.jdbc.JdbcGuard;
 import io.locker.guards.jdbc.StaleSnapshotException;
@@ -69,9 +68,7 @@ public final class TransactionGuard {
 
     /** Checks the tokens in the transaction of a connection. */
     void check(Statements connection, List<Hold> holds) throws SQLException {
-        List<Offer> offers =
-                holds.stream().map(hold -> Offer.of(hold.name().value(), hold)).toList();
-        new GuardTable(guard.obtain(), connection).admitWithSnapshot(offers);
+        new GuardTable(guard.obtain(), connection).admitHolds(holds);
     }
 
     /** Spring ignores {@code @Transactional} in a slice such as {@code @WebMvcTest}, so nothing needs a guard. */
