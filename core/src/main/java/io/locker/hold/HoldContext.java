@@ -18,7 +18,11 @@ import io.locker.statemachine.Grant;
  * @param listener learns of contention and losses before the holder does
  */
 public record HoldContext(
-        ClientContext client, SessionPool sessions, HoldOrigin origin, LocalDeadlockDetector deadlocks, GrantListener listener) {
+        ClientContext client,
+        SessionPool sessions,
+        HoldOrigin origin,
+        LocalDeadlockDetector deadlocks,
+        GrantListener listener) {
 
     /** Returns the actor for local deadlock detection; empty if there is none, or the backend detects deadlocks. */
     public String localActor(AcquireOptions options) {

@@ -247,7 +247,10 @@ final class InspectionCommandsTest extends CommandTest {
                     + 1;
             TestProcess version = locker("--version");
             assertThat(version.exitCode()).isZero();
-            assertThat(version.out()).startsWith("locker ").contains("(Java ", "Locker version " + entries + ")").hasLineCount(1);
+            assertThat(version.out())
+                    .startsWith("locker ")
+                    .contains("(Java ", "Locker version " + entries + ")")
+                    .hasLineCount(1);
         }
 
         @Test

@@ -152,9 +152,7 @@ public final class GuardTable {
         forEach(
                 offers,
                 offer -> statements.update(
-                        dialect.addOrLock(table),
-                        rowOf(offer),
-                        offer.token().value()));
+                        dialect.addOrLock(table), rowOf(offer), offer.token().value()));
         forEach(offers, this::admitByComparing);
     }
 
