@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The calls that a framework is running under locks, and the order in which every framework shuts down: {@link #stop}
  * refuses new ticks, {@link #await} lets the calls end, and {@link #finish} says whether locks may be released. A job
- * or request ends by itself. Any other call may be a loop that only a destroy method stops, or a future that never
- * ends.
+ * or request ends by itself, and so does a method that has ended once. Any other call may be a loop that only a destroy
+ * method stops, or a future that never ends.
  *
  * <p>A call that only waits for its lock does not count, so it does not delay the shutdown. Thread-safe.
  */
@@ -36,8 +36,15 @@ public final class RunningCalls {
     /** How often a wait looks which of its calls have ended or left their threads. */
     private static final long POLL_INTERVAL = 100_000_000L;
 
+    /**
+     * A wait covers the running calls of methods that have ended before, and then those that have begun meanwhile. It
+     * covers no more, because a loop may make call after call until a destroy method stops it.
+     */
+    private static final int ROUNDS = 2;
+
     private final TimeSource time;
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
+    private final Set<Object> endedMethods = ConcurrentHashMap.newKeySet();
     private final Set<RunningCalls> children = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Long> deadline = new CompletableFuture<>();
     private volatile Consumer<String> warnings =
@@ -51,7 +58,8 @@ public final class RunningCalls {
         private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
         private volatile @Nullable Thread thread = Thread.currentThread();
         private volatile Class<?> bean = Object.class;
-        private volatile boolean endsByItself;
+        private volatile @Nullable Object method;
+        private volatile boolean jobOrRequest;
         private volatile boolean needsLock = true;
 
         private Call(String name) {
@@ -60,12 +68,30 @@ public final class RunningCalls {
 
         /** Notes that the call is a job or serves a request, and so ends without being told to. */
         public void markAsJobOrRequest() {
-            endsByItself = true;
+            jobOrRequest = true;
         }
 
         /** Notes the class of the bean whose method is called. */
         public void setBean(Class<?> type) {
             bean = type;
+        }
+
+        /** Notes the method, by a key that is equal for all its calls, or null if the method may never run. */
+        public void setMethod(@Nullable Object key) {
+            method = key;
+        }
+
+        /** Notes that the method has ended. Once the shutdown has begun, that does not show that it ends by itself. */
+        public void markAsEnded() {
+            Object key = method;
+            if (key != null && !isStopping()) {
+                endedMethods.add(key);
+            }
+        }
+
+        private boolean hasEndedBefore() {
+            Object key = method;
+            return key != null && endedMethods.contains(key);
         }
 
         /** Notes that the call continues without the thread that began it. */
@@ -84,6 +110,7 @@ public final class RunningCalls {
         /** Ends the call. Repeating this has no effect. */
         @Override
         public void close() {
+            markAsEnded();
             calls.remove(this);
             ended.complete(true);
         }
@@ -173,17 +200,22 @@ public final class RunningCalls {
         awaitUntil(deadline.getNow(time.nanos()), call -> true, beans -> {});
     }
 
-    /** Waits for jobs and requests, and for the methods of the given beans that run on a thread. */
+    /** Waits for the calls that end by themselves, and for the methods of the given beans that run on a thread. */
     public void await(Predicate<Class<?>> ofBean) {
         await(ofBean, beans -> {});
     }
 
     /** Also passes the beans that it still waits for to an action, again and again, which may stop their calls. */
     public void await(Predicate<Class<?>> ofBean, Consumer<List<Class<?>>> meanwhile) {
-        awaitUntil(
-                deadline.getNow(time.nanos()),
-                call -> call.endsByItself || (call.thread != null && ofBean.test(call.bean)),
-                meanwhile);
+        for (int round = 0; round < ROUNDS; round++) {
+            Set<Call> repeated = Set.copyOf(running(Call::hasEndedBefore));
+            awaitUntil(
+                    deadline.getNow(time.nanos()),
+                    call -> call.jobOrRequest
+                            || repeated.contains(call)
+                            || (call.thread != null && ofBean.test(call.bean)),
+                    meanwhile);
+        }
     }
 
     private void awaitUntil(long end, Predicate<Call> which, Consumer<List<Class<?>>> meanwhile) {

@@ -57,6 +57,53 @@ class RunningCallsTest implements TimeSource {
         assertThat(warnings).singleElement().asString().endsWith("names=[outbox]");
     }
 
+    /** Begins a call that has left its thread, so that only its method can make the shutdown wait. */
+    private RunningCalls.Call begin(String method, String lock) {
+        RunningCalls.Call call = calls.begin(lock);
+        call.setMethod(method);
+        call.detach();
+        return call;
+    }
+
+    @Test
+    void aCallIsAwaitedAlsoIfItsMethodFirstEndedAfterItBegan() {
+        begin("export", "long");
+        begin("relay", "outbox");
+        begin("export", "short").close();
+        calls.stop(Duration.ofSeconds(20));
+
+        calls.await(bean -> false);
+
+        assertThat(warnings).singleElement().asString().endsWith("names=[long] secondsLeft=19");
+    }
+
+    @Test
+    void aLoopThatTheShutdownHasStoppedDoesNotMakeItWaitForItsTwin() {
+        RunningCalls.Call stopped = begin("relay", "east");
+        begin("relay", "west");
+        calls.stop(Duration.ofSeconds(20));
+        stopped.close();
+
+        calls.await(bean -> false);
+
+        assertThat(now).isZero();
+    }
+
+    @Test
+    void callsThatFollowEachOtherWithoutAGapAreAwaitedOnlyTwice() {
+        begin("step", "earlier").close();
+        List<RunningCalls.Call> steps = new ArrayList<>(List.of(begin("step", "first")));
+        calls.stop(Duration.ofSeconds(20));
+
+        calls.await(bean -> false, beans -> {
+            steps.add(begin("step", "next"));
+            steps.get(steps.size() - 2).close();
+        });
+
+        assertThat(steps).hasSize(3);
+        assertThat(now).isZero();
+    }
+
     @Test
     void aDelayedRecordIsAwaitedButKeepsNoLockTaken() {
         calls.awaitAtShutdown(new CompletableFuture<>());
