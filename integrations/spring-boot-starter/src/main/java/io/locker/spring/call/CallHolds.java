@@ -180,6 +180,9 @@ public final class CallHolds {
             ReentrantHold held = threadHolds.acquire(request);
             awaited = null;
             method.tellShutdown(held.call());
+            if (entered.size() + 1 < requests.size()) {
+                held.call().setMethod(null); // a further lock may be busy
+            }
             acquired++;
             own.add(held.hold());
             return held;

@@ -89,6 +89,7 @@ public final class ReentrantHold {
     /** Ends a call or a transaction, and releases if it was the last. */
     public void leave() {
         if (countDown()) {
+            call.markAsEnded(); // before the next call can get the lock
             try (call) {
                 hold.close();
             }
@@ -97,6 +98,7 @@ public final class ReentrantHold {
 
     /** Releases after the last future has ended. */
     public CompletableFuture<?> releaseAsync() {
+        call.markAsEnded();
         return hold.releaseAsync().whenComplete((release, failure) -> call.close());
     }
 

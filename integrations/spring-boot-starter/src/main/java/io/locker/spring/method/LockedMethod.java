@@ -237,6 +237,7 @@ public final class LockedMethod {
     /** Tells the shutdown the bean of a call that has just begun on this thread, and whether it ends by itself. */
     public void tellShutdown(RunningCalls.Call call) {
         call.setBean(beanClass);
+        call.setMethod(this);
         if (origin.isJobOrRequest()) {
             call.markAsJobOrRequest();
         }
