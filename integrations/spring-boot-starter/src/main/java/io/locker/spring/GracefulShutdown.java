@@ -22,9 +22,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ObjectUtils;
 
 /**
- * Places the steps of {@link RunningCalls} in Spring's shutdown. Jobs and requests end before any bean is destroyed.
- * Any other method ends before the beans that it needs are, and after the other destroy methods, which may stop it. If
- * the application has set the limit, all calls end before any bean is destroyed.
+ * Places the steps of {@link RunningCalls} in Spring's shutdown. Calls that are known to end do so before any bean is
+ * destroyed. Any other method ends before the beans that it needs are, and after the other destroy methods, which may
+ * stop it. If the application has set the limit, all calls end before any bean is destroyed.
  *
  * <p>A call that passes the limit keeps its hold until Spring closes the client, because an executor may wait longer.
  */

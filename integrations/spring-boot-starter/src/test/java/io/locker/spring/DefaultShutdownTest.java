@@ -1,12 +1,13 @@
 package io.locker.spring;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.locker.Locker;
 import io.locker.api.Hold;
 import io.locker.internal.concurrent.DaemonThreads;
-import io.locker.internal.holding.RunningCalls;
 import io.locker.spring.boot.LockerAutoConfiguration;
 import io.locker.testkit.Await;
 import jakarta.annotation.PreDestroy;
@@ -14,73 +15,122 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.annotation.Autowired;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 import reactor.core.publisher.Mono;
 
-/** Without {@code locker.shutdown-timeout}, a destroy method can stop a call, which keeps what its bean needs. */
+/** What becomes of ordinary programs that are closed during a locked call, without {@code locker.shutdown-timeout}. */
 @Tag("ci")
 class DefaultShutdownTest {
-    /** A shutdown that has waited for its limit takes longer. */
-    private static final Duration PROMPTLY = RunningCalls.DEFAULT_TIMEOUT.minusSeconds(2);
+    /** A shutdown that has waited for its limit of 20 s takes longer. */
+    private static final Duration PROMPTLY = Duration.ofSeconds(18);
 
-    private final String address = "memory:" + UUID.randomUUID();
-    private final Locker other = Locker.open(address);
-    private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
-    private final HikariDataSource pool = new HikariDataSource();
-    private final CompletableFuture<Hold> started = new CompletableFuture<>();
-    private final CompletableFuture<Boolean> finish = new CompletableFuture<>();
-    private final CompletableFuture<Boolean> destroyed = new CompletableFuture<>();
-    private final FutureTask<Boolean> closing = new FutureTask<>(context::close, true);
+    private static final Executor NEW_THREAD = task -> DaemonThreads.start("call", task);
 
-    class Service {
-        @Locked("a")
-        public boolean run() {
-            return work();
+    /**
+     * A call that is stopped by a bean is a relay; any other ends by itself. The close "waits" if it stands still
+     * before anything has told the call to stop. The call "finishes" if it ends with its lock, its database and what it
+     * needs.
+     */
+    @ParameterizedTest(name = "{0}, needs {1}, stopped by {2}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # runs on or as     | needs          | stopped by          | first call        | later call
+            its own thread      | a dependency   | nothing             | waits, finishes   | waits, finishes
+            its own thread      | Redis          | nothing             | waits, finishes   | waits, finishes
+            its own thread      | its own bean   | nothing             | waits, fails      | waits, finishes
+            its own thread      | an event       | nothing             | waits, fails      | waits, finishes
+            its own thread      | a callback     | nothing             | waits, fails      | waits, finishes
+            its caller's pool   | a dependency   | nothing             | waits, finishes   | waits, finishes
+            its caller's pool   | Redis          | nothing             | waits, fails      | waits, finishes
+            an executor bean    | nothing else   | nothing             | waits, finishes   | waits, finishes
+            @Async, pooled      | an event       | nothing             | waits, finishes   | waits, finishes
+            @Async, virtual     | a dependency   | nothing             | waits, finishes   | waits, finishes
+            @Async, virtual     | an event       | nothing             | waits, fails      | waits, finishes
+            a listener          | a dependency   | nothing             | waits, finishes   | waits, finishes
+            a listener          | an event       | nothing             | waits, fails      | waits, finishes
+            a future            | a dependency   | nothing             | goes on, fails    | waits, finishes
+            a subscription      | a dependency   | nothing             | goes on, fails    | waits, finishes
+            a job               | its own bean   | nothing             | waits, finishes   | waits, finishes
+            a servlet request   | its own bean   | nothing             | waits, finishes   | waits, finishes
+            a reactive handler  | its own bean   | nothing             | waits, finishes   | waits, finishes
+            its own thread      | a dependency   | its own bean        | goes on, finishes | waits, finishes
+            its own thread      | Redis at first | its own bean        | goes on, finishes | waits, finishes
+            its own thread      | Redis at first | a bean that uses it | goes on, finishes | waits, finishes
+            its own thread      | Redis at first | a user's Lifecycle  | goes on, finishes | waits, finishes
+            its own thread      | a dependency   | an unrelated bean   | goes on, finishes | waits, finishes
+            its own thread      | nothing else   | an unrelated bean   | goes on, finishes | waits, finishes
+            its own thread      | nothing else   | a Lifecycle         | goes on, finishes | waits, finishes
+            its own thread      | nothing else   | a SmartLifecycle    | goes on, finishes | goes on, finishes
+            its own thread      | nothing else   | ContextClosedEvent  | goes on, finishes | goes on, finishes
+            its own thread      | nothing else   | a dependency        | waits, finishes   | waits, finishes
+            """)
+    void aMethodThatHasEndedOnceIsAwaitedLikeAJob(
+            String runsOn, String needs, String stoppedBy, String first, String later) throws Exception {
+        try (Program program = new Program(runsOn, needs, stoppedBy)) {
+            assertThat(program.closeDuringCall()).as("first call").isEqualTo(first);
         }
-
-        @Locked("a")
-        public CompletableFuture<Boolean> future(@Nullable Hold hold) {
-            started.complete(hold);
-            return finish.copy();
+        try (Program program = new Program(runsOn, needs, stoppedBy)) {
+            program.completeCall();
+            assertThat(program.closeDuringCall()).as("later call").isEqualTo(later);
         }
+    }
 
-        @PostMapping
-        @Locked("a")
-        public Mono<Boolean> handler(@Nullable Hold hold) {
-            started.complete(hold);
-            return Mono.fromFuture(finish.copy());
+    @Test
+    void aCallThatGotOnlySomeOfItsLocksDoesNotCountAsEnded() throws Exception {
+        try (Program program = new Program("a call with two locks", "nothing else", "its own bean")) {
+            try (Hold held = program.other.lock("b").acquire()) {
+                program.context.getBean(Program.Service.class).withTwoLocks();
+                assertThat(held.isValid()).isTrue();
+            }
+
+            assertThat(program.closeDuringCall()).isEqualTo("goes on, finishes");
         }
+    }
 
-        @Scheduled(cron = "0 0 * * * *")
-        @LockedJob("a")
-        public void job() {
-            work();
-        }
+    @Test
+    void aRelayEndsAtItsDestroyMethodAlsoIfAnotherLoopDependsOnIt() throws Exception {
+        try (Program program = new Program("its own thread", "a relay", "its own bean")) {
+            Relay relay = program.context.getBean(Relay.class);
+            AtomicBoolean running = new AtomicBoolean();
+            NEW_THREAD.execute(() -> relay.forward(() -> {
+                running.set(true);
+                LockSupport.parkNanos(10_000_000);
+            }));
+            Await.until("the relay runs", running::get);
 
-        @PreDestroy
-        void destroy() {
-            destroyed.complete(true);
+            assertThat(program.closeDuringCall()).isEqualTo("goes on, finishes");
+            assertThat(program.other.lock("outbox").tryAcquire()).isPresent();
         }
     }
 
@@ -102,293 +152,317 @@ class DefaultShutdownTest {
         // endregion
     }
 
-    /** Depends on no other bean. */
-    class Owner {
-        @PreDestroy
-        void stop() {
-            finish.complete(true);
-        }
-    }
+    @EnableAsync
+    static class Asynchronous {}
 
-    class Switch implements Lifecycle {
-        @Override
-        public void start() {}
+    record Ordered() {}
 
-        @Override
-        public void stop() {
-            finish.complete(true);
-        }
-
-        @Override
-        public boolean isRunning() {
-            return true;
-        }
-    }
+    record Shipped(AtomicBoolean mailed) {}
 
     static class Mailer {
-        volatile boolean closed;
+        volatile boolean open = true;
+
+        @EventListener
+        void on(Shipped event) {
+            event.mailed().set(open);
+        }
 
         @PreDestroy
         void close() {
-            closed = true;
+            open = false;
         }
     }
 
-    static class Outbox {
-        @Autowired
-        @Nullable
-        Mailer mailer;
-    }
+    /** An application whose one call goes on until it is told to end. */
+    static class Program implements AutoCloseable {
+        /** The stack of a thread that waits for locked calls, or for the tasks of one of Spring's pools. */
+        private static final Pattern WAITING =
+                Pattern.compile("Unsafe.park .*(RunningCalls.await |CountDownLatch.await \\S*LifecycleGroup.stop )");
 
-    /** Depends on the mailer through a bean that has no destroy method. */
-    static class Sender {
-        @Autowired
-        @Nullable
-        Outbox outbox;
+        private final String address = "memory:" + UUID.randomUUID();
+        private final Locker other = Locker.open(address);
+        private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+        private final HikariDataSource database = new HikariDataSource();
+        private final ExecutorService pool = Executors.newSingleThreadExecutor();
+        private final Mailer mailer = new Mailer();
+        private final Runnable call;
+        private final BooleanSupplier lastStep;
+        private volatile boolean serviceIsOpen = true;
+        private volatile CompletableFuture<Hold> started = new CompletableFuture<>();
+        private volatile CompletableFuture<Boolean> end = new CompletableFuture<>();
+        private volatile CompletableFuture<Boolean> finished = new CompletableFuture<>();
 
-        @Locked("a")
-        public boolean send(BooleanSupplier work) {
-            return work.getAsBoolean();
-        }
-    }
-
-    static class ClosingSender extends Sender {
-        @PreDestroy
-        void close() {}
-    }
-
-    /** Stops in the phase in which Spring Data stops a connection factory of Redis. */
-    static class Connections implements SmartLifecycle {
-        private volatile boolean running = true;
-
-        @Override
-        public void start() {}
-
-        @Override
-        public void stop() {
-            running = false;
-        }
-
-        @Override
-        public boolean isRunning() {
-            return running;
-        }
-
-        @Override
-        public int getPhase() {
-            return 0;
-        }
-    }
-
-    @AfterEach
-    void close() {
-        finish.complete(true);
-        context.close();
-        other.close();
-    }
-
-    /** Returns whether the call still had its lock and its database at its end. */
-    private boolean work() {
-        Hold hold = context.getBean(CurrentHolds.class).get("a");
-        started.complete(hold);
-        return finish.join() && hold.isValid() && !pool.isClosed();
-    }
-
-    /** The data source is the newest bean, so Spring would close it first. */
-    private Service start() {
-        TestPropertyValues.of("locker.at=" + address, "locker.lease=1h").applyTo(context);
-        context.getBeanFactory().registerSingleton("taskScheduler", new ManualScheduler(JobCluster.START));
-        context.registerBean(Service.class, Service::new);
-        context.register(JobCluster.Scheduling.class, LockerAutoConfiguration.class);
-        context.registerBean(HikariDataSource.class, () -> pool, bean -> bean.setLazyInit(true));
-        context.refresh();
-        context.getBean(HikariDataSource.class);
-        return context.getBean(Service.class);
-    }
-
-    private FutureTask<Boolean> begin(FutureTask<Boolean> call) throws Exception {
-        DaemonThreads.start("call", call);
-        Await.get(started);
-        return call;
-    }
-
-    private void closeUntilItWaits() {
-        Thread closer = new Thread(closing);
-        closer.start();
-        Await.until(
-                "the shutdown waits or has ended",
-                () -> closing.isDone()
-                        || (Arrays.stream(closer.getStackTrace())
-                                        .anyMatch(frame -> frame.getMethodName().equals("awaitUntil"))
-                                && closer.getState() == Thread.State.TIMED_WAITING));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"its own bean", "an unrelated bean", "a lifecycle"})
-    void aLoopIsToldToStopAtOnceAndEndsWithItsLockAndItsDatabase(String stopper) throws Exception {
-        switch (stopper) {
-            case "its own bean" -> {
-                CompletableFuture<?> unused = destroyed.thenAccept(finish::complete);
+        Program(String runsOn, String needs, String stoppedBy) {
+            TestPropertyValues.of("locker.at=" + address, "locker.lease=1h").applyTo(context);
+            context.getBeanFactory().registerSingleton("taskScheduler", new ManualScheduler(JobCluster.START));
+            if (stoppedBy.equals("its own bean") || needs.equals("its own bean")) {
+                context.registerBean("service", ClosingService.class, () -> new ClosingService(stoppedBy));
+            } else {
+                context.registerBean("service", Service.class, Service::new);
             }
-            case "an unrelated bean" -> context.registerBean(Owner.class, Owner::new);
-            default -> context.registerBean(Switch.class, Switch::new);
+            context.registerBean("mailer", Mailer.class, () -> mailer);
+            call = callOn(runsOn);
+            lastStep = stepThatNeeds(needs);
+            addStopper(stoppedBy);
+            context.register(Asynchronous.class, JobCluster.Scheduling.class, LockerAutoConfiguration.class);
+            // The data source is the newest bean, so Spring would close it first.
+            context.registerBean(HikariDataSource.class, () -> database, bean -> bean.setLazyInit(true));
+            context.refresh();
+            context.getBean(HikariDataSource.class);
         }
-        FutureTask<Boolean> loop = begin(new FutureTask<>(start()::run));
 
-        DaemonThreads.start("closer", closing);
+        class Service {
+            @Locked("a")
+            public void run() {
+                work(hold());
+            }
 
-        Await.get(closing, PROMPTLY);
-        assertThat(Await.get(loop)).isTrue();
-        assertThat(other.lock("a").tryAcquire()).isPresent();
-    }
+            @Async
+            @Locked("a")
+            public void runLater() {
+                work(hold());
+            }
 
-    @ParameterizedTest
-    @ValueSource(classes = {Sender.class, ClosingSender.class})
-    void aCallOnItsOwnThreadEndsWithTheBeansThatItsBeanDependsOn(Class<? extends Sender> type) throws Exception {
-        context.registerBean(type);
-        context.registerBean(Outbox.class);
-        context.registerBean(Mailer.class);
-        start();
-        Sender sender = context.getBean(type);
-        Mailer mailer = context.getBean(Mailer.class);
-        FutureTask<Boolean> call = begin(new FutureTask<>(() -> sender.send(() -> work() && !mailer.closed)));
+            @EventListener
+            @Locked("a")
+            public void on(Ordered event) {
+                work(hold());
+            }
 
-        closeUntilItWaits();
-        finish.complete(true);
+            @Locked(
+                    all = {"a", "b"},
+                    onBusy = OnBusy.SKIP)
+            public void withTwoLocks() {
+                work(hold());
+            }
 
-        assertThat(Await.get(call)).isTrue();
-        Await.get(closing);
-        assertThat(mailer.closed).isTrue();
-        assertThat(other.lock("a").tryAcquire()).isPresent();
-    }
+            @Scheduled(cron = "0 0 * * * *")
+            @LockedJob("a")
+            public void job() {
+                work(hold());
+            }
 
-    @Test
-    void theExecutorOfACallDoesNotInterruptIt() throws Exception {
-        ExecutorService executor = Executors.newSingleThreadExecutor();
-        context.registerBean(ExecutorService.class, () -> executor, bean -> bean.setDestroyMethodName("shutdownNow"));
-        Service service = start();
-        executor.execute(service::run);
-        Await.get(started);
+            @Locked("a")
+            public CompletableFuture<Void> future(@Nullable Hold hold) {
+                return workOnNewThread(hold);
+            }
 
-        closeUntilItWaits();
+            @Locked("a")
+            public Mono<Void> mono(@Nullable Hold hold) {
+                return Mono.fromFuture(workOnNewThread(hold));
+            }
 
-        assertThat(executor.isShutdown()).isFalse();
-        finish.complete(true);
-        Await.get(closing);
-        assertThat(executor.isShutdown()).isTrue();
-    }
-
-    @Test
-    void aCallThatNoBeanCanStopEndsBeforeItsConnectionsAreStopped() throws Exception {
-        Connections connections = new Connections();
-        context.registerBean("connections", Connections.class, () -> connections);
-        context.registerBean(Sender.class, Sender::new, bean -> bean.setDependsOn("connections"));
-        context.registerBean(Outbox.class);
-        context.registerBean(Mailer.class);
-        start();
-        Sender sender = context.getBean(Sender.class);
-        FutureTask<Boolean> call = begin(new FutureTask<>(() -> sender.send(() -> work() && connections.isRunning())));
-
-        closeUntilItWaits();
-        finish.complete(true);
-
-        assertThat(Await.get(call)).isTrue();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"a bean that uses it", "a lifecycle that uses it", "an unrelated bean"})
-    void aLoopInABeanWithoutADestroyMethodIsStoppedByAnother(String stopper) throws Exception {
-        boolean unrelated = stopper.equals("an unrelated bean");
-        String[] ofStopper = unrelated ? new String[0] : new String[] {"sender"};
-        String[] ofSender = unrelated ? new String[0] : new String[] {"connections"};
-        if (stopper.contains("lifecycle")) {
-            context.registerBean(Switch.class, Switch::new, bean -> bean.setDependsOn(ofStopper));
-        } else {
-            context.registerBean(Owner.class, Owner::new, bean -> bean.setDependsOn(ofStopper));
+            @PostMapping
+            @Locked("a")
+            public Mono<Void> handler(@Nullable Hold hold) {
+                return Mono.fromFuture(workOnNewThread(hold));
+            }
         }
-        context.registerBean("connections", Connections.class);
-        context.registerBean("sender", Sender.class, Sender::new, bean -> bean.setDependsOn(ofSender));
-        context.registerBean(Outbox.class);
-        context.registerBean(Mailer.class);
-        start();
-        Sender sender = context.getBean(Sender.class);
-        Mailer mailer = context.getBean(Mailer.class);
-        FutureTask<Boolean> loop = begin(new FutureTask<>(() -> sender.send(() -> work() && !mailer.closed)));
 
-        DaemonThreads.start("closer", closing);
+        class ClosingService extends Service {
+            private final String stoppedBy;
 
-        Await.get(closing, PROMPTLY);
-        assertThat(Await.get(loop)).isTrue();
-    }
+            ClosingService(String stoppedBy) {
+                this.stoppedBy = stoppedBy;
+            }
 
-    @Test
-    void aRelayEndsAtItsDestroyMethodAlsoIfAnotherLoopDependsOnIt() throws Exception {
-        context.registerBean("relay", Relay.class);
-        start();
-        context.getBeanFactory().registerDependentBean("relay", context.getBeanNamesForType(Service.class)[0]);
-        CompletableFuture<?> unused = destroyed.thenAccept(finish::complete);
-        FutureTask<Boolean> loop = begin(new FutureTask<>(context.getBean(Service.class)::run));
-        Relay relay = context.getBean(Relay.class);
-        AtomicBoolean running = new AtomicBoolean();
-        DaemonThreads.start(
-                "relay",
-                () -> relay.forward(() -> {
-                    running.set(true);
-                    LockSupport.parkNanos(10_000_000);
-                }));
-        Await.until("the relay runs", running::get);
+            @PreDestroy
+            void destroy() {
+                serviceIsOpen = false;
+                if (stoppedBy.equals("its own bean")) {
+                    tellToEnd();
+                }
+            }
+        }
 
-        DaemonThreads.start("closer", closing);
+        class Switch implements Lifecycle {
+            @Override
+            public void start() {}
 
-        Await.get(closing, PROMPTLY);
-        assertThat(Await.get(loop)).isTrue();
-        assertThat(other.lock("outbox").tryAcquire()).isPresent();
-    }
+            @Override
+            public void stop() {
+                tellToEnd();
+            }
 
-    @Test
-    void aPendingFutureDoesNotDelayTheShutdownAndItsLockStaysTaken() throws Exception {
-        CompletableFuture<?> unused = start().future(null);
+            @Override
+            public boolean isRunning() {
+                return true;
+            }
+        }
 
-        DaemonThreads.start("closer", closing);
+        class SmartSwitch extends Switch implements SmartLifecycle {}
 
-        Await.get(closing, PROMPTLY);
-        Await.loss(started.join());
-        assertThat(other.lock("a").tryAcquire()).isEmpty();
-    }
+        private Runnable callOn(String runsOn) {
+            return switch (runsOn) {
+                case "its own thread" -> () -> NEW_THREAD.execute(service()::run);
+                case "its caller's pool" -> {
+                    addDestroyMethod("caller", () -> {
+                        pool.shutdown();
+                        assertThat(pool.awaitTermination(1, TimeUnit.HOURS)).isTrue();
+                    });
+                    dependsOn("caller", "service");
+                    yield () -> pool.execute(service()::run);
+                }
+                case "an executor bean" -> {
+                    context.registerBean(
+                            ExecutorService.class, () -> pool, bean -> bean.setDestroyMethodName("shutdownNow"));
+                    yield () -> pool.execute(service()::run);
+                }
+                case "@Async, pooled" -> {
+                    context.registerBean("taskExecutor", ThreadPoolTaskExecutor.class);
+                    yield () -> service().runLater();
+                }
+                case "@Async, virtual" -> {
+                    SimpleAsyncTaskExecutor executor = new SimpleAsyncTaskExecutor();
+                    executor.setVirtualThreads(Runtime.version().feature() >= 21);
+                    context.registerBean("taskExecutor", SimpleAsyncTaskExecutor.class, () -> executor);
+                    yield () -> service().runLater();
+                }
+                case "a listener" -> () -> NEW_THREAD.execute(() -> context.publishEvent(new Ordered()));
+                case "a call with two locks" -> () -> NEW_THREAD.execute(service()::withTwoLocks);
+                case "a job" -> () -> NEW_THREAD.execute(service()::job);
+                case "a future" -> () -> assertThat(service().future(null)).isNotNull();
+                case "a subscription" ->
+                    () -> service().mono(null).onErrorComplete().subscribe();
+                case "a reactive handler" -> () -> service().handler(null).subscribe();
+                case "a servlet request" -> () -> NEW_THREAD.execute(this::serveRequest);
+                default -> throw new IllegalArgumentException(runsOn);
+            };
+        }
 
-    @Test
-    void aCallOnItsOwnThreadEndsBeforeTheDatabaseCloses() throws Exception {
-        FutureTask<Boolean> call = begin(new FutureTask<>(start()::run));
+        private void serveRequest() {
+            RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(new MockHttpServletRequest()));
+            service().run();
+        }
 
-        closeUntilItWaits();
+        private BooleanSupplier stepThatNeeds(String needs) {
+            return switch (needs) {
+                case "nothing else" -> () -> true;
+                case "its own bean" -> () -> serviceIsOpen;
+                case "a callback" -> () -> mailer.open;
+                case "a dependency" -> {
+                    context.registerBean("outbox", Object.class);
+                    dependsOn("service", "outbox");
+                    dependsOn("outbox", "mailer");
+                    yield () -> mailer.open;
+                }
+                case "an event" -> this::publishShipment;
+                case "Redis", "Redis at first" -> {
+                    LettuceConnectionFactory redis = new LettuceConnectionFactory(); // it never connects
+                    context.registerBean("redis", LettuceConnectionFactory.class, () -> redis);
+                    dependsOn("service", "redis");
+                    yield needs.equals("Redis") ? redis::isRunning : () -> true;
+                }
+                case "a relay" -> {
+                    context.registerBean("relay", Relay.class);
+                    dependsOn("service", "relay");
+                    yield () -> true;
+                }
+                default -> throw new IllegalArgumentException(needs);
+            };
+        }
 
-        assertThat(destroyed).isDone();
-        finish.complete(true);
-        assertThat(Await.get(call)).isTrue();
-    }
+        private boolean publishShipment() {
+            Shipped event = new Shipped(new AtomicBoolean());
+            context.publishEvent(event);
+            return event.mailed().get();
+        }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"job", "servlet request", "reactive handler"})
-    void aJobOrRequestEndsBeforeAnyBeanIsDestroyed(String kind) throws Exception {
-        Service service = start();
-        FutureTask<Boolean> call = begin(
-                switch (kind) {
-                    case "job" -> new FutureTask<>(service::job, true);
-                    case "reactive handler" -> new FutureTask<>(service.handler(null)::block);
-                    default ->
-                        new FutureTask<>(() -> {
-                            var request = new ServletRequestAttributes(new MockHttpServletRequest());
-                            RequestContextHolder.setRequestAttributes(request);
-                            return service.run();
-                        });
-                });
+        private void addStopper(String stoppedBy) {
+            switch (stoppedBy) {
+                case "nothing", "its own bean" -> {}
+                case "an unrelated bean", "a bean that uses it", "a dependency" ->
+                    addDestroyMethod("stopper", this::tellToEnd);
+                case "a Lifecycle", "a user's Lifecycle" -> context.registerBean("stopper", Switch.class, Switch::new);
+                case "a SmartLifecycle" -> context.registerBean(SmartSwitch.class, SmartSwitch::new);
+                case "ContextClosedEvent" ->
+                    context.addApplicationListener((ApplicationListener<ContextClosedEvent>) event -> tellToEnd());
+                default -> throw new IllegalArgumentException(stoppedBy);
+            }
+            if (stoppedBy.equals("a dependency")) {
+                dependsOn("service", "stopper");
+            } else if (stoppedBy.equals("a bean that uses it") || stoppedBy.equals("a user's Lifecycle")) {
+                dependsOn("stopper", "service");
+            }
+        }
 
-        closeUntilItWaits();
+        private void addDestroyMethod(String bean, DisposableBean method) {
+            context.registerBean(bean, DisposableBean.class, () -> method);
+        }
 
-        assertThat(destroyed).isNotDone();
-        finish.complete(true);
-        assertThat(Await.get(call)).isTrue();
-        Await.get(closing);
-        assertThat(other.lock("a").tryAcquire()).isPresent();
+        private void dependsOn(String user, String used) {
+            context.getBeanDefinition(user).setDependsOn(used);
+        }
+
+        private Service service() {
+            return context.getBean(Service.class);
+        }
+
+        private Hold hold() {
+            return context.getBean(CurrentHolds.class).get("a");
+        }
+
+        private CompletableFuture<Void> workOnNewThread(@Nullable Hold hold) {
+            return CompletableFuture.runAsync(() -> work(requireNonNull(hold)), NEW_THREAD);
+        }
+
+        private void work(Hold hold) {
+            started.complete(hold);
+            try {
+                finished.complete(end.get() && hold.isValid() && !database.isClosed() && lastStep.getAsBoolean());
+            } catch (InterruptedException | ExecutionException | RuntimeException e) {
+                finished.complete(false);
+            }
+        }
+
+        private void tellToEnd() {
+            end.complete(true);
+        }
+
+        void completeCall() throws Exception {
+            tellToEnd();
+            call.run();
+            assertThat(Await.get(finished)).isTrue();
+            other.lock("a").acquire().close();
+            started = new CompletableFuture<>();
+            end = new CompletableFuture<>();
+            finished = new CompletableFuture<>();
+        }
+
+        /** Returns what the close has done, and what has become of the call. */
+        String closeDuringCall() throws Exception {
+            call.run();
+            Hold hold = Await.get(started);
+            FutureTask<Boolean> closing = new FutureTask<>(context::close, true);
+            Thread closer = new Thread(closing);
+            closer.start();
+            Await.until("the close waits or has ended", () -> closing.isDone() || isWaiting(closer));
+            boolean waits = !closing.isDone() && !end.isDone();
+            tellToEnd();
+            Await.get(closing, PROMPTLY);
+
+            boolean lockIsFree = other.lock("a").tryAcquire().isPresent();
+            assertThat(lockIsFree)
+                    .as("a lock is free unless its call outlasts the close")
+                    .isEqualTo(waits || Await.get(finished));
+            assertThat(hold.isValid()).isFalse();
+            assertThat(mailer.open).isFalse();
+            return (waits ? "waits, " : "goes on, ") + (Await.get(finished) ? "finishes" : "fails");
+        }
+
+        private static boolean isWaiting(Thread closer) {
+            return WAITING.matcher(Arrays.stream(closer.getStackTrace())
+                            .map(frame -> frame.getClassName() + "." + frame.getMethodName())
+                            .collect(joining(" ")))
+                    .find();
+        }
+
+        @Override
+        public void close() {
+            tellToEnd();
+            context.close();
+            pool.shutdown();
+            other.close();
+        }
     }
 }
