@@ -9,6 +9,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.spi.BeanContainer;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import jakarta.interceptor.InvocationContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -79,11 +80,13 @@ public final class CurrentHolds {
     }
 
     /** Begins a call that has just got its lock on this thread. */
-    RunningCalls.Call begin(LockName name, Class<?> bean, boolean job) {
-        boolean endsByItself = job || inRequest.getAsBoolean();
+    RunningCalls.Call begin(LockName name, InvocationContext invocation) {
+        boolean jobOrRequest = invocation.getInterceptorBinding(LockedJob.class) != null || inRequest.getAsBoolean();
+        Object bean = invocation.getTarget(); // null for a static method
         RunningCalls.Call call = runningCalls.begin(name.value());
-        call.setBean(bean);
-        if (endsByItself) {
+        call.setBean(invocation.getMethod().getDeclaringClass());
+        call.setMethod(List.of(invocation.getMethod(), bean == null ? Object.class : bean.getClass()));
+        if (jobOrRequest) {
             call.markAsJobOrRequest();
         }
         return call;

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * Places the steps of {@link RunningCalls} in the container's shutdown. Quarkus closes its persistence units before it
- * calls any destroy method. So a call is awaited first, unless it may be a loop that a destroy method has to stop, and
- * the application has set no limit.
+ * calls any destroy method. So a call is awaited first, unless it may be a loop that a destroy method has to stop: its
+ * method has never ended, and the application has set no limit.
  */
 @Singleton
 final class GracefulShutdown {
@@ -48,14 +48,19 @@ final class GracefulShutdown {
     }
 
     /** Runs after those observers, which may tell the calls to end, and before extensions close what the calls use. */
-    void await(@Observes @Priority(Integer.MIN_VALUE) @BeforeDestroyed(ApplicationScoped.class) Object event) {
-        stop(new Shutdown()); // an application that fails to start sends no such event
+    void await(@Observes @Priority(Integer.MAX_VALUE) Shutdown event) {
+        stop(event);
         if (settings.shutdownTimeout().isPresent()) {
             calls.awaitAll();
         } else {
             Map<Class<?>, Boolean> stoppable = new HashMap<>();
             calls.await(type -> !stoppable.computeIfAbsent(type, this::isStoppable));
         }
+    }
+
+    /** A failed start sends no {@link Shutdown}, and an observer that throws keeps it from the later ones. */
+    void awaitAgain(@Observes @Priority(Integer.MIN_VALUE) @BeforeDestroyed(ApplicationScoped.class) Object event) {
+        await(new Shutdown());
     }
 
     private boolean isStoppable(Class<?> type) {

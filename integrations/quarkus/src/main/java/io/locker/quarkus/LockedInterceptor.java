@@ -103,10 +103,7 @@ final class LockedInterceptor {
         if (joins) {
             transaction.warnOfOlderTransaction(method);
         }
-        boolean job = call.getInterceptorBinding(LockedJob.class) != null;
-        return new CountedHold(
-                method.acquire(locker.get(), name),
-                current.begin(name, call.getMethod().getDeclaringClass(), job));
+        return new CountedHold(method.acquire(locker.get(), name), current.begin(name, call));
     }
 
     private static void checkMode(CountedHold held, LockMode wanted) {

@@ -36,8 +36,10 @@ class GracefulShutdownTest {
     private final CompletableFuture<Hold> started = new CompletableFuture<>();
     private final CompletableFuture<Boolean> finish = new CompletableFuture<>();
 
+    private final CompletableFuture<Boolean> persistenceClosed = new CompletableFuture<>();
     private final CompletableFuture<Boolean> beansDestroyed = new CompletableFuture<>();
     private boolean inRequest;
+    private @Nullable Object earlierTarget;
     private Class<?> otherBean = Unrelated.class;
 
     static class Service {
@@ -88,6 +90,11 @@ class GracefulShutdownTest {
         });
         Calls calls = new Calls(Service.class, factory.open(), properties);
         calls.holds.findRequestsIn(container());
+        if (earlierTarget != null) {
+            calls.target = earlierTarget;
+            calls.call("work", () -> true);
+        }
+        calls.target = new Relay();
         new Thread(new FutureTask<>(
                         () -> calls.call("work", () -> started.complete(calls.holds.get()) && finish.join())))
                 .start();
@@ -95,7 +102,9 @@ class GracefulShutdownTest {
         GracefulShutdown shutdown = new GracefulShutdown(settings, calls.holds, factory, container());
         Thread container = new Thread(() -> {
             shutdown.stop(new Shutdown());
-            shutdown.await("event");
+            shutdown.await(new Shutdown());
+            persistenceClosed.complete(true);
+            shutdown.awaitAgain("event");
             shutdown.closeIfIdle("event");
             beansDestroyed.complete(true);
             shutdown.close();
@@ -122,6 +131,7 @@ class GracefulShutdownTest {
     @ValueSource(classes = {Relay.class, Owner.class, LazyOwner.class})
     void aLoopIsStoppedByADestroyMethodUnderItsLock(Class<?> stopper) throws Exception {
         otherBean = stopper;
+        earlierTarget = new Service(); // the method has ended only in a bean of another class
         CompletableFuture<Boolean> heldAtDestruction = beansDestroyed.thenApply(destroyed -> {
             boolean held = started.join().isValid();
             finish.complete(true);
@@ -150,12 +160,20 @@ class GracefulShutdownTest {
         assertThatTheCallEndsFirst(shutDownDuringCall(""));
     }
 
+    @ParameterizedTest
+    @ValueSource(classes = {Relay.class, Owner.class})
+    void aMethodThatHasEndedOnceKeepsItsLockAndItsBeans(Class<?> withDestroyMethod) throws Exception {
+        otherBean = withDestroyMethod;
+        earlierTarget = new Relay();
+        assertThatTheCallEndsFirst(shutDownDuringCall(""));
+    }
+
     private void assertThatTheCallEndsFirst(Thread container) throws Exception {
         Await.until(
                 "the shutdown waits or has ended",
                 () -> !container.isAlive() || container.getState() == Thread.State.TIMED_WAITING);
 
-        assertThat(beansDestroyed).isNotDone();
+        assertThat(persistenceClosed).isNotDone();
         assertThat(started.join().isValid()).isTrue();
         finish.complete(true);
         container.join();

@@ -12,6 +12,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import java.time.Duration;
+import java.util.List;
 import javax.sql.DataSource;
 import org.jboss.resteasy.reactive.RestResponse;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
@@ -20,11 +21,13 @@ import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 @Path("/")
 public class Routes {
     private final Stock stock;
+    private final Deliveries deliveries;
     private final EntityManager entities;
     private final DataSource dataSource;
 
-    Routes(Stock stock, EntityManager entities, DataSource dataSource) {
+    Routes(Stock stock, Deliveries deliveries, EntityManager entities, DataSource dataSource) {
         this.stock = stock;
+        this.deliveries = deliveries;
         this.entities = entities;
         this.dataSource = dataSource;
     }
@@ -69,6 +72,19 @@ public class Routes {
     @Path("stock/{name}/add-and-lose")
     public void addAndLose(String name) {
         stock.addAndLoseTheLock(name);
+    }
+
+    /** Receives the items in turn, on a thread that outlives the request. */
+    @POST
+    @Path("deliveries/{names}")
+    public void expect(String names) {
+        new Thread(() -> List.of(names.split(",")).forEach(deliveries::receive)).start();
+    }
+
+    @POST
+    @Path("gate")
+    public void watchGate() {
+        new Thread(deliveries::watchGate).start();
     }
 
     /** Is refused, because it runs on the event loop. */

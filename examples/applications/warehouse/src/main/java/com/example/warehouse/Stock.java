@@ -45,6 +45,11 @@ public class Stock {
         holds.get().lost().join();
     }
 
+    @Transactional
+    public boolean lists(String name) {
+        return entities.find(Item.class, name) != null;
+    }
+
     @Locked("ping")
     public void ping() {}
 }

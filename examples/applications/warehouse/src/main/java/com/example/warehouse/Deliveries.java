@@ -1,0 +1,55 @@
+package com.example.warehouse;
+
+import io.locker.quarkus.Locked;
+import io.locker.quarkus.LockedJob;
+import io.quarkus.logging.Log;
+import io.quarkus.scheduler.Scheduled;
+import io.quarkus.scheduler.ScheduledExecution;
+import jakarta.annotation.PreDestroy;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+
+/** Work that may still be running when the application stops. */
+@ApplicationScoped
+public class Deliveries {
+    private final Stock stock;
+    private final CompletableFuture<Boolean> destroyed = new CompletableFuture<>();
+
+    Deliveries(Stock stock) {
+        this.stock = stock;
+    }
+
+    /** The shutdown waits for a job. */
+    @Scheduled(every = "${bread.every:off}")
+    @LockedJob("bread")
+    void receiveBread(ScheduledExecution execution) {
+        addOnceListed("bread");
+    }
+
+    /** It also waits for a method that has ended before. */
+    @Locked("delivery/{name}")
+    public void receive(String name) {
+        addOnceListed(name);
+    }
+
+    private void addOnceListed(String name) {
+        Log.info("Expecting " + name);
+        while (!stock.lists(name)) {
+            LockSupport.parkNanos(200_000_000);
+        }
+        stock.add(name);
+    }
+
+    /** This method has never ended, so the shutdown goes on to the destroy method. */
+    @Locked("gate")
+    public void watchGate() {
+        Log.info("Watching the gate");
+        destroyed.join();
+    }
+
+    @PreDestroy
+    void stop() {
+        destroyed.complete(true);
+    }
+}
