@@ -81,12 +81,9 @@ public final class RunningCalls {
             method = key;
         }
 
-        /** Notes that the method has ended. Once the shutdown has begun, that does not show that it ends by itself. */
+        /** Notes that the method has ended. */
         public void markAsEnded() {
-            Object key = method;
-            if (key != null && !isStopping()) {
-                endedMethods.add(key);
-            }
+            methodEnded(method);
         }
 
         private boolean hasEndedBefore() {
@@ -158,6 +155,13 @@ public final class RunningCalls {
         Call call = new Call(name);
         calls.add(call);
         return call;
+    }
+
+    /** Notes that a method has ended. Once the shutdown has begun, that does not show that it ends by itself. */
+    public void methodEnded(@Nullable Object key) {
+        if (key != null && !isStopping()) {
+            endedMethods.add(key);
+        }
     }
 
     /** Lets the shutdown wait, within its limit, for a write that a call has left behind. It needs no lock. */

@@ -33,7 +33,6 @@ final class CountedHold implements ForwardingHold {
 
     void leave() {
         if (users.decrementAndGet() == 0) {
-            call.markAsEnded(); // before the next call can get the lock
             try (call) {
                 hold.close();
             }

@@ -82,14 +82,23 @@ public final class CurrentHolds {
     /** Begins a call that has just got its lock on this thread. */
     RunningCalls.Call begin(LockName name, InvocationContext invocation) {
         boolean jobOrRequest = invocation.getInterceptorBinding(LockedJob.class) != null || inRequest.getAsBoolean();
-        Object bean = invocation.getTarget(); // null for a static method
         RunningCalls.Call call = runningCalls.begin(name.value());
         call.setBean(invocation.getMethod().getDeclaringClass());
-        call.setMethod(List.of(invocation.getMethod(), bean == null ? Object.class : bean.getClass()));
+        call.setMethod(keyOf(invocation));
         if (jobOrRequest) {
             call.markAsJobOrRequest();
         }
         return call;
+    }
+
+    /** Tells the shutdown that a method has ended, also if it only re-entered its hold. */
+    void methodEnded(InvocationContext invocation) {
+        runningCalls.methodEnded(keyOf(invocation));
+    }
+
+    private static Object keyOf(InvocationContext invocation) {
+        Object bean = invocation.getTarget(); // null for a static method
+        return List.of(invocation.getMethod(), bean == null ? Object.class : bean.getClass());
     }
 
     RunningCalls runningCalls() {

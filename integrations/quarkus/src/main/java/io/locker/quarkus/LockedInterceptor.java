@@ -76,7 +76,7 @@ final class LockedInterceptor {
             }
             throw busy;
         }
-        return runAndLeave(rest, method, hold, joins);
+        return runAndLeave(call, rest, method, hold, joins);
     }
 
     private static boolean runsOutsideCallersTransaction(InvocationContext call) {
@@ -115,7 +115,12 @@ final class LockedInterceptor {
     }
 
     private @Nullable Object runAndLeave(
-            Callable<@Nullable Object> rest, LockedMethod method, CountedHold hold, boolean joins) throws Exception {
+            InvocationContext call,
+            Callable<@Nullable Object> rest,
+            LockedMethod method,
+            CountedHold hold,
+            boolean joins)
+            throws Exception {
         Object result = null;
         Exception failure = null;
         LossCheck check;
@@ -132,6 +137,7 @@ final class LockedInterceptor {
         } finally {
             current.remove(hold);
             check = LossCheck.atEndOfWork(List.of(hold));
+            current.methodEnded(call); // before the next call can get the lock
             hold.leave();
         }
         if (check.failureOf(result, failure).orElse(null) instanceof Exception thrown) {

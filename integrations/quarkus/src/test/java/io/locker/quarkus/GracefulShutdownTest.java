@@ -40,11 +40,15 @@ class GracefulShutdownTest {
     private final CompletableFuture<Boolean> beansDestroyed = new CompletableFuture<>();
     private boolean inRequest;
     private @Nullable Object earlierTarget;
+    private boolean earlierCallIsNested;
     private Class<?> otherBean = Unrelated.class;
 
     static class Service {
         @Locked("a")
         void work() {}
+
+        @Locked("a")
+        void around() {}
     }
 
     static class Unrelated {
@@ -92,7 +96,11 @@ class GracefulShutdownTest {
         calls.holds.findRequestsIn(container());
         if (earlierTarget != null) {
             calls.target = earlierTarget;
-            calls.call("work", () -> true);
+            if (earlierCallIsNested) {
+                calls.call("around", () -> calls.call("work", () -> true));
+            } else {
+                calls.call("work", () -> true);
+            }
         }
         calls.target = new Relay();
         new Thread(new FutureTask<>(
@@ -166,6 +174,12 @@ class GracefulShutdownTest {
         otherBean = withDestroyMethod;
         earlierTarget = new Relay();
         assertThatTheCallEndsFirst(shutDownDuringCall(""));
+    }
+
+    @Test
+    void aCallThatOnlyReenteredItsLockCountsAsEnded() throws Exception {
+        earlierCallIsNested = true;
+        aMethodThatHasEndedOnceKeepsItsLockAndItsBeans(Relay.class);
     }
 
     private void assertThatTheCallEndsFirst(Thread container) throws Exception {

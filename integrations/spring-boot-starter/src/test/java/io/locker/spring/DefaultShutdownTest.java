@@ -119,6 +119,15 @@ class DefaultShutdownTest {
     }
 
     @Test
+    void aCallThatOnlyReenteredItsLockCountsAsEnded() throws Exception {
+        try (Program program = new Program("its own thread", "a callback", "nothing")) {
+            program.completeNestedCall();
+
+            assertThat(program.closeDuringCall()).isEqualTo("waits, finishes");
+        }
+    }
+
+    @Test
     void aRelayEndsAtItsDestroyMethodAlsoIfAnotherLoopDependsOnIt() throws Exception {
         try (Program program = new Program("its own thread", "a relay", "its own bean")) {
             Relay relay = program.context.getBean(Relay.class);
@@ -215,6 +224,11 @@ class DefaultShutdownTest {
             @Locked("a")
             public void run() {
                 work(hold());
+            }
+
+            @Locked("a")
+            public void around(Runnable nested) {
+                nested.run();
             }
 
             @Async
@@ -420,8 +434,16 @@ class DefaultShutdownTest {
         }
 
         void completeCall() throws Exception {
+            complete(call);
+        }
+
+        void completeNestedCall() throws Exception {
+            complete(() -> service().around(service()::run));
+        }
+
+        private void complete(Runnable earlierCall) throws Exception {
             tellToEnd();
-            call.run();
+            earlierCall.run();
             assertThat(Await.get(finished)).isTrue();
             other.lock("a").acquire().close();
             started = new CompletableFuture<>();

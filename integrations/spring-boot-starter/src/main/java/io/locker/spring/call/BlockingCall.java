@@ -221,6 +221,7 @@ public final class BlockingCall {
             check = LossCheck.atEndOfWork(holds());
             locks.entered().forEach(ReentrantHold::leave);
         }
+        locks.methodEnded();
         return outcome(check, result, failure);
     }
 

@@ -197,6 +197,11 @@ public final class CallHolds {
         return CallersTransaction.isActive() || PersistenceContexts.isConnected();
     }
 
+    /** Tells the shutdown that the method has ended, which a hold that it only re-entered does not. */
+    void methodEnded() {
+        threadHolds.runningCalls().methodEnded(method);
+    }
+
     void leaveAll() {
         entered.forEach(ReentrantHold::leave);
         entered.clear();
