@@ -36,12 +36,6 @@ public final class RunningCalls {
     /** How often a wait looks which of its calls have ended or left their threads. */
     private static final long POLL_INTERVAL = 100_000_000L;
 
-    /**
-     * A wait covers the running calls of methods that have ended before, and then those that have begun meanwhile. It
-     * covers no more, because a loop may make call after call until a destroy method stops it.
-     */
-    private static final int ROUNDS = 2;
-
     private final TimeSource time;
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
     private final Set<Object> endedMethods = ConcurrentHashMap.newKeySet();
@@ -86,9 +80,9 @@ public final class RunningCalls {
             methodEnded(method);
         }
 
-        private boolean hasEndedBefore() {
+        private boolean endsByItself() {
             Object key = method;
-            return key != null && endedMethods.contains(key);
+            return jobOrRequest || (key != null && endedMethods.contains(key));
         }
 
         /** Notes that the call continues without the thread that began it. */
@@ -211,15 +205,10 @@ public final class RunningCalls {
 
     /** Also passes the beans that it still waits for to an action, again and again, which may stop their calls. */
     public void await(Predicate<Class<?>> ofBean, Consumer<List<Class<?>>> meanwhile) {
-        for (int round = 0; round < ROUNDS; round++) {
-            Set<Call> repeated = Set.copyOf(running(Call::hasEndedBefore));
-            awaitUntil(
-                    deadline.getNow(time.nanos()),
-                    call -> call.jobOrRequest
-                            || repeated.contains(call)
-                            || (call.thread != null && ofBean.test(call.bean)),
-                    meanwhile);
-        }
+        awaitUntil(
+                deadline.getNow(time.nanos()),
+                call -> call.endsByItself() || (call.thread != null && ofBean.test(call.bean)),
+                meanwhile);
     }
 
     private void awaitUntil(long end, Predicate<Call> which, Consumer<List<Class<?>>> meanwhile) {

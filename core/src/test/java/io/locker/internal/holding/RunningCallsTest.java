@@ -90,18 +90,21 @@ class RunningCallsTest implements TimeSource {
     }
 
     @Test
-    void callsThatFollowEachOtherWithoutAGapAreAwaitedOnlyTwice() {
+    void aBacklogOfCallsIsAwaitedToItsEnd() {
         begin("step", "earlier").close();
         List<RunningCalls.Call> steps = new ArrayList<>(List.of(begin("step", "first")));
         calls.stop(Duration.ofSeconds(20));
 
         calls.await(bean -> false, beans -> {
-            steps.add(begin("step", "next"));
-            steps.get(steps.size() - 2).close();
+            RunningCalls.Call running = steps.get(steps.size() - 1);
+            if (steps.size() < 15) {
+                steps.add(begin("step", "next"));
+            }
+            running.close();
         });
 
-        assertThat(steps).hasSize(3);
-        assertThat(now).isZero();
+        assertThat(steps).hasSize(15);
+        assertThat(calls.isIdle()).isTrue();
     }
 
     @Test
