@@ -9,6 +9,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.spi.BeanContainer;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import jakarta.interceptor.InvocationContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -79,14 +80,25 @@ public final class CurrentHolds {
     }
 
     /** Begins a call that has just got its lock on this thread. */
-    RunningCalls.Call begin(LockName name, Class<?> bean, boolean job) {
-        boolean endsByItself = job || inRequest.getAsBoolean();
+    RunningCalls.Call begin(LockName name, InvocationContext invocation) {
+        boolean jobOrRequest = invocation.getInterceptorBinding(LockedJob.class) != null || inRequest.getAsBoolean();
         RunningCalls.Call call = runningCalls.begin(name.value());
-        call.setBean(bean);
-        if (endsByItself) {
+        call.setBean(invocation.getMethod().getDeclaringClass());
+        call.setMethod(keyOf(invocation));
+        if (jobOrRequest) {
             call.markAsJobOrRequest();
         }
         return call;
+    }
+
+    /** Tells the shutdown that a method has ended, also if it only re-entered its hold. */
+    void methodEnded(InvocationContext invocation) {
+        runningCalls.methodEnded(keyOf(invocation));
+    }
+
+    private static Object keyOf(InvocationContext invocation) {
+        Object bean = invocation.getTarget(); // null for a static method
+        return List.of(invocation.getMethod(), bean == null ? Object.class : bean.getClass());
     }
 
     RunningCalls runningCalls() {
