@@ -83,8 +83,9 @@ public final class SessionDriver {
         return phase == Phase.ALIVE && deadline - time.nanos() > 0;
     }
 
-    boolean isLossReported() {
-        return lossReported.get();
+    /** Returns whether a lost session has nothing left to tell its claims or the backend. */
+    boolean isLossSettled() {
+        return lossReported.get() && ended.isDone();
     }
 
     /** Ensures that the backend has recorded the session, on the caller's thread. */
@@ -316,6 +317,16 @@ public final class SessionDriver {
             reschedule();
         });
         markClosed();
+    }
+
+    /** Gives a lost session its last attempts to close, in the background. */
+    void finishClosing() {
+        locked(() -> {
+            if (lifecycle.phase() == Phase.LOST) {
+                lifecycle.close(time.nanos());
+                reschedule();
+            }
+        });
     }
 
     /** Ends an idle session, without waiting for a heartbeat that is in flight. */

@@ -39,7 +39,7 @@ public final class SessionPool {
 
     @GuardedBy("guard")
     private final Map<Use, SessionDriver> byUse = new LinkedHashMap<>();
-    /** Sessions that were replaced before their claims heard of the loss. Closing the client must end those too. */
+    /** Lost sessions whose claims or backend may not know of the loss yet. Closing the client must end those too. */
     @GuardedBy("guard")
     private final List<SessionDriver> replaced = new ArrayList<>();
 
@@ -80,12 +80,17 @@ public final class SessionPool {
             return session;
         }
         session = find(use);
+        boolean isNew = !session.isAlive();
         try {
             session.open();
             place.sessionOpened();
         } catch (BackendUnavailableException e) {
             remove(session, use);
             throw e;
+        }
+        if (isNew) {
+            // The backend responds again. A close that still fails must not compete with the new heartbeats for ever.
+            allSessions().stream().filter(old -> old.adapter().equals(place)).forEach(SessionDriver::finishClosing);
         }
         return session;
     }
@@ -100,7 +105,7 @@ public final class SessionPool {
             if (present != null && present.lossReason() == null && !present.isOver()) {
                 return markUsed(use, present);
             }
-            replaced.removeIf(SessionDriver::isLossReported);
+            replaced.removeIf(SessionDriver::isLossSettled);
             for (Iterator<SessionDriver> each = byUse.values().iterator(); each.hasNext(); ) {
                 if (retireIfOver(each.next())) {
                     each.remove();
@@ -151,6 +156,7 @@ public final class SessionPool {
 
     /** Closes the idle sessions, including those that would stay open on a log or a service. */
     public void closeAllIdleSessions() {
+        allSessions().forEach(SessionDriver::finishClosing);
         closeIdleSessions(session -> true);
     }
 
@@ -246,7 +252,16 @@ public final class SessionPool {
             if (idleCheck != null) {
                 idleCheck.cancel();
             }
-            replaced.removeIf(SessionDriver::isLossReported);
+            return allSessions();
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    private List<SessionDriver> allSessions() {
+        guard.lock();
+        try {
+            replaced.removeIf(SessionDriver::isLossSettled);
             return Stream.concat(replaced.stream(), byUse.values().stream()).toList();
         } finally {
             guard.unlock();

@@ -3,6 +3,7 @@ package io.locker.protocol;
 import io.locker.api.Loss;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.failure.Backoff;
+import io.locker.internal.failure.RetryPolicy;
 import io.locker.spi.StoreSessions.NewSession;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A heartbeat is due every twelfth of the lease. The session therefore survives an outage of five sixths of the
  * lease, with time left to reconnect.
+ *
+ * <p>A backend can outlive its outage with a lost session, and grant it locks for another lease. So the client goes on
+ * closing a lost session until the backend responds, unless the session is {@linkplain #close closed}.
  *
  * <p>Times are nanoseconds of one monotonic clock. Not safe for use by several threads.
  *
@@ -46,6 +50,11 @@ public final class SessionLifecycle {
     /** A shorter timeout would discard healthy connections, and could not cover a connect. */
     private static final long MIN_TIMEOUT = 500_000_000L;
 
+    private static final int CLOSE_ATTEMPTS = 3;
+
+    /** Independent of the lease, because an outage can last for any number of leases. */
+    private static final Backoff CLOSE_BACKOFF = Backoff.ofMillis(40, 1_000);
+
     private final NewSession session;
     private final long requestTimeout;
     private final long interval;
@@ -65,13 +74,7 @@ public final class SessionLifecycle {
     private boolean ended;
     private Loss.Reason lostBy = Loss.Reason.EXPIRED;
 
-    /**
-     * Creates a session that the backend has not recorded yet.
-     *
-     * @param session the session to record, with an id never used before
-     * @param requestTimeout the maximum time for one request
-     * @param now the time
-     */
+    /** Creates a session that the backend has not recorded yet. Its id must never have been used. */
     public SessionLifecycle(NewSession session, Duration requestTimeout, long now) {
         this.session = session;
         lease = session.timeToLive().toNanos();
@@ -84,48 +87,26 @@ public final class SessionLifecycle {
         lastActiveAt = now;
     }
 
-    /**
-     * Returns the safety margin that the holder subtracts from a lease.
-     *
-     * @param lease the lease
-     * @return the margin in nanoseconds: a fiftieth of the lease, and at least 10 ms
-     */
+    /** Returns the nanoseconds that a holder subtracts from a lease: a fiftieth, and at least 10 ms. */
     public static long marginOf(Duration lease) {
         return Math.max(LEAST_MARGIN, lease.toNanos() / DRIFT);
     }
 
-    /**
-     * Returns the time between the heartbeats that keep the session alive.
-     *
-     * @return the time in nanoseconds
-     */
+    /** Returns the nanoseconds between the heartbeats that keep the session alive. */
     public long interval() {
         return interval;
     }
 
-    /**
-     * Returns the id of the session.
-     *
-     * @return its id
-     */
     public String id() {
         return session.id();
     }
 
-    /**
-     * Returns the state of the session, as of the last call.
-     *
-     * @return the phase
-     */
+    /** Returns the state of the session, as of the last call. */
     public Phase phase() {
         return phase;
     }
 
-    /**
-     * Returns why the session was lost.
-     *
-     * @return the reason; undefined unless the session is lost
-     */
+    /** Returns why the session was lost; undefined unless it is lost. */
     public Loss.Reason lostBy() {
         return lostBy;
     }
@@ -142,7 +123,6 @@ public final class SessionLifecycle {
     /**
      * Checks the deadline, and returns the next request to send.
      *
-     * @param now the time
      * @return the request; null if a response is pending or no request is due yet
      */
     public @Nullable BackendRequest next(long now) {
@@ -182,8 +162,6 @@ public final class SessionLifecycle {
 
     /**
      * Marks the session as lost if its deadline has passed. A long gap between calls means that the process was paused.
-     *
-     * @param now the time
      */
     public void checkDeadline(long now) {
         if (phase == Phase.ALIVE && now - deadline >= 0) {
@@ -192,11 +170,7 @@ public final class SessionLifecycle {
         }
     }
 
-    /**
-     * Handles the backend's unsolicited report that the session has ended.
-     *
-     * @param now the time
-     */
+    /** Handles the backend's unsolicited report that the session has ended. */
     public void endedAtBackend(long now) {
         checkDeadline(now);
         if (phase == Phase.ALIVE) {
@@ -216,12 +190,7 @@ public final class SessionLifecycle {
         deadline = Math.min(deadline, now);
     }
 
-    /**
-     * Handles the response to the request that {@link #next} returned.
-     *
-     * @param response the response
-     * @param now the time
-     */
+    /** Handles the response to the request that {@link #next} returned. */
     public void answer(BackendResponse response, long now) {
         BackendRequest asked = inFlight;
         inFlight = null;
@@ -230,10 +199,13 @@ public final class SessionLifecycle {
             failures++;
             if (asked instanceof BackendRequest.OpenSession && failed.why() instanceof OutcomeUnknownException) {
                 lose(Loss.Reason.BACKEND_DOWN, now);
+                closing = true; // it has no claims, and an outage can leave many such sessions
             }
             boolean wasExtra = phase == Phase.ALIVE && sentAt - nextAt < 0;
-            nextAt = wasExtra ? nextAt : sentAt + backoff.delay(failures);
-            ended = (ended && closing) || (asked instanceof BackendRequest.CloseSession && failures >= 3);
+            nextAt = wasExtra ? nextAt : sentAt + (phase == Phase.LOST ? CLOSE_BACKOFF : backoff).delay(failures);
+            if (asked instanceof BackendRequest.CloseSession && failures >= CLOSE_ATTEMPTS) {
+                ended = ended || closing || !RetryPolicy.mayPass(failed.why());
+            }
             return;
         }
         failures = 0;
@@ -250,11 +222,7 @@ public final class SessionLifecycle {
         }
     }
 
-    /**
-     * Ends the session, and closes it at the backend as soon as possible.
-     *
-     * @param now the time
-     */
+    /** Ends the session, and makes at most three further attempts to close it at the backend. */
     public void close(long now) {
         if (phase == Phase.NEW || phase == Phase.ALIVE) {
             closing = true;
@@ -262,14 +230,14 @@ public final class SessionLifecycle {
             nextAt = now;
             ended = phase == Phase.NEW && inFlight == null;
             phase = Phase.CLOSED;
+        } else if (!closing) {
+            closing = true;
+            failures = 0;
+            nextAt = now;
         }
     }
 
-    /**
-     * Ends the session, and sends no further request.
-     *
-     * @param now the time
-     */
+    /** Ends the session, and sends no further request. */
     public void abandon(long now) {
         close(now);
         ended = true;
@@ -278,7 +246,6 @@ public final class SessionLifecycle {
     /**
      * Returns when to call {@link #next} again if nothing else happens.
      *
-     * @param now the time
      * @return the time; far in the future if there is nothing left to do
      */
     public long due(long now) {
@@ -293,11 +260,7 @@ public final class SessionLifecycle {
         return inFlight != null ? now + lease : nextAt;
     }
 
-    /**
-     * Returns whether the backend has ended the session, or will end it without a further request.
-     *
-     * @return whether nothing is left to do
-     */
+    /** Returns whether the backend has ended the session, or will end it without a further request. */
     public boolean isEnded() {
         return ended;
     }

@@ -3,19 +3,24 @@ package io.locker.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
 import io.locker.api.Loss;
+import io.locker.api.NotPermittedException;
+import io.locker.api.OutcomeUnknownException;
 import io.locker.spi.StoreSessions.NewSession;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Why a session is said to be lost: because this process stood still, or because the place did not answer. */
+/** Which reason a lost session reports, and for how long it is being closed. */
 class SessionLifecycleTest {
     private static final long LEASE = Duration.ofSeconds(1).toNanos();
+    private static final int MANY = 1_000;
 
     private final SessionLifecycle keeper =
             new SessionLifecycle(new NewSession("s", Duration.ofSeconds(1), "web"), Duration.ofSeconds(5), 0);
 
+    private final LockException silence = new OutcomeUnknownException("No response.", null);
     private long now;
 
     @BeforeEach
@@ -105,5 +110,58 @@ class SessionLifecycleTest {
         var unused = keeper.next(now);
 
         assertThat(keeper.lostBy()).isEqualTo(Loss.Reason.BACKEND_DOWN);
+    }
+
+    @Test
+    void aLostSessionIsClosedOnceASecondUntilTheBackendResponds() {
+        now = keeper.deadline();
+
+        assertThat(failCloses(keeper, silence)).isEqualTo(MANY);
+
+        assertThat(Duration.ofNanos(now).toSeconds()).isBetween(MANY - 10L, (long) MANY);
+        assertThat(keeper.next(now)).isInstanceOf(BackendRequest.CloseSession.class);
+        keeper.answer(new BackendResponse.Alive(false), now);
+        assertThat(keeper.isEnded()).isTrue();
+    }
+
+    @Test
+    void closingALostSessionLeavesThreeAttempts() {
+        now = keeper.deadline();
+        failCloses(keeper, silence);
+
+        keeper.close(now);
+
+        assertThat(failCloses(keeper, silence)).isEqualTo(3);
+        assertThat(keeper.phase()).isEqualTo(SessionLifecycle.Phase.LOST);
+    }
+
+    @Test
+    void aRefusalEndsTheAttemptsToCloseALostSession() {
+        now = keeper.deadline();
+
+        assertThat(failCloses(keeper, new NotPermittedException("Denied.", null)))
+                .isEqualTo(3);
+    }
+
+    @Test
+    void aSessionThatNeverOpenedIsSoonGivenUp() {
+        SessionLifecycle unopened =
+                new SessionLifecycle(new NewSession("t", Duration.ofSeconds(1), "web"), Duration.ofSeconds(5), now);
+        assertThat(unopened.next(now)).isInstanceOf(BackendRequest.OpenSession.class);
+        unopened.answer(new BackendResponse.Failed(silence), now);
+        now = unopened.due(now);
+
+        assertThat(failCloses(unopened, silence)).isEqualTo(2);
+    }
+
+    /** Returns the number of attempts. */
+    private int failCloses(SessionLifecycle session, LockException failure) {
+        int attempts = 0;
+        for (; attempts < MANY && !session.isEnded(); attempts++) {
+            assertThat(session.next(now)).isInstanceOf(BackendRequest.CloseSession.class);
+            session.answer(new BackendResponse.Failed(failure), now);
+            now = session.due(now);
+        }
+        return attempts;
     }
 }

@@ -6,6 +6,7 @@ import static io.locker.testsupport.sim.world.CheckedProperty.FENCE;
 import static io.locker.testsupport.sim.world.CheckedProperty.FIFO;
 import static io.locker.testsupport.sim.world.CheckedProperty.LIVENESS;
 import static io.locker.testsupport.sim.world.CheckedProperty.LOSS_IS_TOLD;
+import static io.locker.testsupport.sim.world.CheckedProperty.LOST_SESSION_CLOSED;
 import static io.locker.testsupport.sim.world.CheckedProperty.MERGED;
 import static io.locker.testsupport.sim.world.CheckedProperty.NOTHING_LEFT;
 import static io.locker.testsupport.sim.world.CheckedProperty.REPLICAS;
@@ -41,6 +42,7 @@ final class ServerPlantedBugTest {
                 search(PlantedBug.DEAD_NEVER_BURIED, LIVENESS, NOTHING_LEFT),
                 search(PlantedBug.NO_DEADLINE, EXCLUSION, TOKEN_ORDER),
                 search(PlantedBug.LOSS_UNTOLD, LOSS_IS_TOLD, LIVENESS),
+                search(PlantedBug.LOST_SESSION_LEFT_OPEN, LOST_SESSION_CLOSED),
                 search(PlantedBug.SNAPSHOT_FORGETS_QUEUE, REPLICAS),
                 search(PlantedBug.SNAPSHOT_FORGETS_REPLIES, REPLICAS),
                 search(PlantedBug.REPLICA_SKIPS_ENTRY, REPLICAS),

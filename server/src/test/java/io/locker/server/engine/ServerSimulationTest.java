@@ -31,7 +31,7 @@ final class ServerSimulationTest {
      * The hash of the first seeds' runs, which is the same on every Java version. If the server, its client or the
      * simulation changes, replace it with the value that this test reports.
      */
-    private static final long HASH = -7130846990675155870L;
+    private static final long HASH = 2068537457876574006L;
 
     private static Simulation world(long seed) {
         return new Simulation(SERVER, seed, EnumSet.noneOf(PlantedBug.class));

@@ -10,6 +10,7 @@ import static io.locker.testsupport.sim.world.CheckedProperty.FENCE;
 import static io.locker.testsupport.sim.world.CheckedProperty.FIFO;
 import static io.locker.testsupport.sim.world.CheckedProperty.LIVENESS;
 import static io.locker.testsupport.sim.world.CheckedProperty.LOSS_IS_TOLD;
+import static io.locker.testsupport.sim.world.CheckedProperty.LOST_SESSION_CLOSED;
 import static io.locker.testsupport.sim.world.CheckedProperty.MACHINE;
 import static io.locker.testsupport.sim.world.CheckedProperty.MERGED;
 import static io.locker.testsupport.sim.world.CheckedProperty.NOTHING_APPEARS;
@@ -87,6 +88,7 @@ final class PlantedBugTest {
                 PlantedBugSearch.of(PlantedBug.NO_DEADLINE, STORE, EXCLUSION),
                 PlantedBugSearch.of(PlantedBug.EXPIRED_HOLD_EXTENDED, STORE, EXCLUSION, LOSS_IS_TOLD),
                 PlantedBugSearch.of(PlantedBug.LOSS_UNTOLD, STORE, LOSS_IS_TOLD, LIVENESS),
+                PlantedBugSearch.of(PlantedBug.LOST_SESSION_LEFT_OPEN, STORE, LOST_SESSION_CLOSED),
                 PlantedBugSearch.of(PlantedBug.UNKNOWN_TAKEN_FOR_FAILED, STORE, NOTHING_LEFT, LIVENESS, MERGED),
                 PlantedBugSearch.of(PlantedBug.ORPHAN_KEPT, STORE, NOTHING_LEFT, LIVENESS),
                 PlantedBugSearch.of(PlantedBug.HAND_OVER_WITHOUT_TOKEN, STORE, TOKEN_ORDER),
@@ -115,6 +117,7 @@ final class PlantedBugTest {
                 PlantedBugSearch.of(PlantedBug.NO_DEADLINE, HOST, EXCLUSION),
                 PlantedBugSearch.of(PlantedBug.TRY_WITHOUT_DEADLINE, HOST, ANSWERED),
                 PlantedBugSearch.of(PlantedBug.LOSS_UNTOLD, HOST, LOSS_IS_TOLD, LIVENESS),
+                PlantedBugSearch.of(PlantedBug.LOST_SESSION_LEFT_OPEN, HOST, LOST_SESSION_CLOSED),
                 PlantedBugSearch.of(PlantedBug.SNAPSHOT_FORGETS_QUEUE, HOST, REPLICAS),
                 PlantedBugSearch.of(PlantedBug.SNAPSHOT_FORGETS_REPLIES, HOST, REPLICAS),
                 PlantedBugSearch.of(PlantedBug.REPLICA_SKIPS_ENTRY, HOST, REPLICAS),

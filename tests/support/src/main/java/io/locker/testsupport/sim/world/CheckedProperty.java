@@ -25,6 +25,8 @@ public enum CheckedProperty {
     GRANTED_ONCE,
     /** A holder is notified when its hold ends. */
     LOSS_IS_TOLD,
+    /** A living process goes on closing a session that it has lost until the backend responds. */
+    LOST_SESSION_CLOSED,
     /** Every operation is answered in bounded time. */
     ANSWERED,
     /** After the faults have ended, every waiter is granted the lock in bounded time. */

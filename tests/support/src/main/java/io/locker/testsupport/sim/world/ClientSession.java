@@ -1,5 +1,6 @@
 package io.locker.testsupport.sim.world;
 
+import io.locker.internal.failure.RetryPolicy;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
 import io.locker.protocol.SessionLifecycle;
@@ -16,6 +17,8 @@ public final class ClientSession implements HoldChecker.Validity {
     private final long margin;
     private boolean judged = true;
     private boolean lossTold;
+    /** Whether the session has opened, and neither the backend nor its owner has ended it. */
+    private boolean mayBlockLocks;
     /** Until when the holds of a client with a planted bug are taken for good beyond the keeper's deadline. */
     private long believed;
 
@@ -80,7 +83,13 @@ public final class ClientSession implements HoldChecker.Validity {
      * @param response the response
      */
     public void answer(BackendResponse response) {
+        boolean wasNew = keeper.phase() == SessionLifecycle.Phase.NEW;
         keeper.answer(response, clock.now());
+        mayBlockLocks = wasNew ? isAlive() : mayBlockLocks && !(keeper.isEnded() && isFromBackend(response));
+        if (mayBlockLocks && keeper.isEnded()) {
+            throw new Violation(
+                    CheckedProperty.LOST_SESSION_CLOSED, "A process has left its lost session open. session=" + id());
+        }
         if (response instanceof BackendResponse.Alive answer && !answer.alive()) {
             believed = clock.now();
         }
@@ -95,9 +104,14 @@ public final class ClientSession implements HoldChecker.Validity {
         }
     }
 
+    private static boolean isFromBackend(BackendResponse response) {
+        return !(response instanceof BackendResponse.Failed failed && RetryPolicy.mayPass(failed.why()));
+    }
+
     /** Handles an unsolicited notification from the backend that this session has ended. */
     public void endedAtBackend() {
         keeper.endedAtBackend(clock.now());
+        mayBlockLocks = false;
         believed = clock.now();
     }
 
@@ -118,6 +132,7 @@ public final class ClientSession implements HoldChecker.Validity {
     /** Closes this session at its owner's request. */
     public void close() {
         keeper.close(clock.now());
+        mayBlockLocks = false;
         believed = clock.now();
     }
 
@@ -194,6 +209,9 @@ public final class ClientSession implements HoldChecker.Validity {
             return false;
         }
         lossTold = true;
+        if (bugs.contains(PlantedBug.LOST_SESSION_LEFT_OPEN)) {
+            keeper.close(clock.now());
+        }
         return true;
     }
 }

@@ -80,6 +80,8 @@ public enum PlantedBug {
     EXPIRED_HOLD_EXTENDED,
     /** A holder is not told that its session is lost, and goes on working. */
     LOSS_UNTOLD,
+    /** A client soon stops closing a lost session, which then blocks locks after a long outage. */
+    LOST_SESSION_LEFT_OPEN,
     /** A request without a response is reported as failed, although it may have been applied. */
     UNKNOWN_TAKEN_FOR_FAILED,
     /** After an unknown outcome, the client does not look for a claim that a late request has left behind. */
