@@ -24,6 +24,8 @@ final class PlainStore extends AbstractVersionedStore implements BulkWriteStore 
         super(runner);
         this.store = store;
         this.runner = runner;
+        // The store may have no pool, so its pings stay within the limit on requests.
+        runner.probePoolWith(MAX_REQUESTS, attempt -> get(Keys.FLOOR, attempt.remaining()));
     }
 
     static StoreRunner newRunner(OpenRequest request) {

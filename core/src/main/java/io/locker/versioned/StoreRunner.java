@@ -10,6 +10,7 @@ import io.locker.internal.failure.RetryPolicy;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
@@ -17,6 +18,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -69,6 +71,7 @@ public final class StoreRunner implements AutoCloseable {
     private final ThreadPoolExecutor threads;
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile boolean silent;
+    private volatile PoolProbe probe;
 
     /**
      * Creates a runner. Its threads are daemons, which start on demand and end when they are idle.
@@ -93,6 +96,23 @@ public final class StoreRunner implements AutoCloseable {
                 TimeUnit.SECONDS,
                 new SynchronousQueue<>(),
                 DaemonThreads.factory(threadName));
+        probe = new PoolProbe(request.time(), heartbeats, 0, deadline -> new CompletableFuture<>());
+    }
+
+    /**
+     * Protects heartbeats from the dead connections of a pool that the store cannot clear. After an unanswered
+     * heartbeat, the next one spends up to half of its time on pings, which run side by side until one ends.
+     *
+     * @param maxPings the maximum number of pings between two confirmed heartbeats; they count towards no other limit
+     * @param ping sends a cheap request that changes nothing; it may block, and its failure is ignored
+     */
+    public void probePoolWith(int maxPings, Consumer<Attempt> ping) {
+        Objects.requireNonNull(ping, "ping");
+        probe = new PoolProbe(settings.time(), heartbeats, maxPings, deadline -> {
+            Attempt attempt = new Attempt(Kind.READ, settings.time(), deadline, heartbeats, logins);
+            return CompletableFuture.runAsync(
+                    () -> ping.accept(attempt), task -> DaemonThreads.start(threadName + "-ping", task));
+        });
     }
 
     /**
@@ -120,13 +140,20 @@ public final class StoreRunner implements AutoCloseable {
      */
     public <T> T run(Kind kind, Duration timeout, Function<Attempt, T> request) {
         long deadline = settings.time().nanos() + timeout.toNanos();
-        Lane lane = kind == Kind.READ || kind == Kind.WRITE ? requests : heartbeats;
+        boolean isHeartbeat = kind == Kind.HEARTBEAT || kind == Kind.CLOCK;
+        Lane lane = isHeartbeat ? heartbeats : requests;
+        if (isHeartbeat) {
+            probe.beforeHeartbeat(deadline);
+        }
         for (int attempts = 1; ; attempts++) {
             Attempt attempt = new Attempt(kind, settings.time(), deadline, lane, logins);
             lane.enter(deadline);
             CompletableFuture<T> response = start(lane, attempt, request);
             lane.await(deadline, response);
             silent = response.isCancelled();
+            if (isHeartbeat) {
+                probe.afterHeartbeat(response);
+            }
             if (response.isCancelled()) {
                 throw abandon(attempt);
             }

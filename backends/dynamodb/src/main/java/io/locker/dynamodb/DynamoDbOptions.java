@@ -92,9 +92,7 @@ public final class DynamoDbOptions {
         OpenRequest request = DynamoDbRequests.settings("dynamodb://" + table + "/" + namespace, requestTimeout);
         DynamoDbConnection.prefetch(client, request);
         return Startup.open(
-                requestTimeout,
-                () -> VersionedBackend.open(
-                        new DynamoDbStore(DynamoDbConnection.borrow(client), this, request), request));
+                requestTimeout, () -> VersionedBackend.open(DynamoDbStore.borrowing(client, this, request), request));
     }
 
     @Override

@@ -31,6 +31,9 @@ final class DynamoDbStore extends AbstractVersionedStore {
     /** An item has at most 409,600 bytes, with its keys and the names of its attributes. */
     private static final int MAX_VALUE_BYTES = 400_000;
 
+    /** More than the SDK's default pool of 50 connections. */
+    private static final int MAX_PINGS = 128;
+
     private static final String HAS_VERSION = "version = :version";
 
     private final DynamoDbConnection connection;
@@ -70,6 +73,13 @@ final class DynamoDbStore extends AbstractVersionedStore {
         DynamoDbAddress address = DynamoDbAddress.of(request);
         return new DynamoDbStore(
                 DynamoDbConnection.create(address, request, System.getenv()), address.options(), request);
+    }
+
+    /** Opens the store on an application's client, whose dead connections only a request can remove. */
+    static DynamoDbStore borrowing(DynamoDbClient client, DynamoDbOptions options, OpenRequest request) {
+        DynamoDbStore store = new DynamoDbStore(DynamoDbConnection.borrow(client), options, request);
+        store.requests.runner().probePoolWith(MAX_PINGS, attempt -> store.get("ping", attempt));
+        return store;
     }
 
     /** Returns the table as it was when the store was opened. */

@@ -35,6 +35,9 @@ final class MongoConnection implements AutoCloseable {
     /** The maximum number of commands in progress, which also limits what they take from an application's pool. */
     static final int THREADS = REQUEST_THREADS + HEARTBEAT_THREADS;
 
+    /** More than the driver's default pool. A smaller pool, such as Locker's own, limits how many are sent. */
+    private static final int MAX_PINGS = 128;
+
     /** A client with its view of the locks' database. Each new view would have to look up its codecs again. */
     private record Client(MongoClient driver, MongoDatabase locks) {
         MongoDatabase database(String name, Duration timeout) {
@@ -47,7 +50,6 @@ final class MongoConnection implements AutoCloseable {
     private final MongoNamespace namespace;
     private final TimeSource time;
     private final StoreRunner runner;
-    private final MongoPoolProbe probe;
     private final ReentrantLock loginLock = new ReentrantLock();
     private volatile @Nullable Client latest;
     private volatile boolean loggedIn;
@@ -58,7 +60,8 @@ final class MongoConnection implements AutoCloseable {
         this.namespace = namespace;
         time = request.time();
         runner = new StoreRunner("mongodb", request, REQUEST_THREADS, HEARTBEAT_THREADS);
-        probe = new MongoPoolProbe(time);
+        runner.probePoolWith(
+                MAX_PINGS, attempt -> Optional.ofNullable(latest).ifPresent(client -> ping(client, attempt)));
     }
 
     /** Returns a connection with a client of its own, which connects at the first command. */
@@ -117,10 +120,8 @@ final class MongoConnection implements AutoCloseable {
         attempt.describeTimeout(() -> errors().noResponse(null));
         Client client = readyClient(attempt);
         try {
-            return probe.run(attempt, () -> ping(client, attempt), () -> {
-                attempt.sending();
-                return client.database(database, attempt.remaining()).runCommand(command, BsonDocument.class);
-            });
+            attempt.sending();
+            return client.database(database, attempt.remaining()).runCommand(command, BsonDocument.class);
         } catch (RuntimeException e) {
             LockException failure = errors().translate(e, attempt);
             if (MongoErrors.needsNewConnection(e)) {

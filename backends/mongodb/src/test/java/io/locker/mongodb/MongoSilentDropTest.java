@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import com.mongodb.event.ConnectionClosedEvent;
 import com.mongodb.event.ConnectionPoolListener;
 import com.mongodb.event.ConnectionReadyEvent;
 import io.locker.api.LockException;
@@ -22,7 +21,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Heartbeats on a pool whose idle connections carry nothing any more, while new ones work. */
 @Tag("ci")
@@ -34,7 +34,6 @@ final class MongoSilentDropTest {
     private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(10);
 
     private final AtomicInteger opened = new AtomicInteger();
-    private final AtomicInteger closed = new AtomicInteger();
 
     @AutoClose
     private final MongoTestStore place = MongoTestStore.shared();
@@ -50,34 +49,19 @@ final class MongoSilentDropTest {
         public void connectionReady(ConnectionReadyEvent event) {
             opened.incrementAndGet();
         }
-
-        @Override
-        public void connectionClosed(ConnectionClosedEvent event) {
-            closed.incrementAndGet();
-        }
     };
 
-    @Test
-    void onlyOneHeartbeatTimesOutOnAPoolOfDeadConnections() {
-        withDeadConnections(MongoConnection.THREADS, store -> {
-            assertThatThrownBy(() -> store.put(HEARTBEAT, SHORT)).isInstanceOf(LockException.class);
-            Await.until("the driver has noticed the timeout", () -> closed.get() > 0);
-
-            assertThat(store.put(HEARTBEAT, MongoTestStore.TIMEOUT)).isPresent();
-        });
-    }
-
-    /** Three heartbeats time out, or a few more on a busy machine. */
-    @Test
-    void fewHeartbeatsTimeOutOnAnApplicationsLargePool() {
-        int dead = 25;
+    /** On a busy machine, a second heartbeat can time out while the driver discards the connections. */
+    @ParameterizedTest
+    @ValueSource(ints = {MongoConnection.THREADS, 100})
+    void atMostTwoHeartbeatsTimeOutOnAPoolOfDeadConnections(int dead) {
         withDeadConnections(dead, store -> {
-            int failures = 0;
-            while (failures < dead && catchThrowable(() -> store.put(HEARTBEAT, SHORT)) != null) {
-                failures++;
-            }
+            assertThatThrownBy(() -> store.put(HEARTBEAT, SHORT)).isInstanceOf(LockException.class);
 
-            assertThat(failures).isBetween(3, dead / 2);
+            if (catchThrowable(() -> store.put(HEARTBEAT, SHORT.multipliedBy(4))) != null) {
+                assertThat(store.put(new Put("s2", null, "alive", Set.of()), MongoTestStore.TIMEOUT))
+                        .isPresent();
+            }
         });
     }
 

@@ -56,6 +56,9 @@ public interface ConnectionSource {
     /** Closes Locker's own unused connections, without waiting for the network. */
     default void closeIdle() {}
 
+    /** Tests one connection of the application's pool, which discards it if it is dead. */
+    default void pingPool(long deadline) throws SQLException {}
+
     /** Closes the idle connections. Later calls fail. */
     void close();
 

@@ -55,6 +55,17 @@ public final class DataSourceConnections implements ConnectionSource {
     }
 
     @Override
+    public void pingPool(long deadline) throws SQLException {
+        BorrowedConnection loan = lend();
+        boolean responds = false;
+        try {
+            responds = dialect.responds(loan.connection(), Dialect.UNMARKED, deadline);
+        } finally {
+            loan.end(responds);
+        }
+    }
+
+    @Override
     public boolean belongsToProgram() {
         return true;
     }

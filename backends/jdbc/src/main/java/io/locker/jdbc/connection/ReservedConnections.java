@@ -92,6 +92,11 @@ final class ReservedConnections implements ConnectionSource {
     }
 
     @Override
+    public void pingPool(long deadline) throws SQLException {
+        pool.pingPool(deadline);
+    }
+
+    @Override
     public boolean belongsToProgram() {
         return true;
     }

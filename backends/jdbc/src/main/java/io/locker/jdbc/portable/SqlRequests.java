@@ -31,6 +31,9 @@ final class SqlRequests {
     /** Two more than heartbeats need, because one can be stuck on a dead connection. */
     private static final int MAX_HEARTBEATS = 3;
 
+    /** More than a usual pool has. A data source may have no limit, and each connection is costly for a database. */
+    private static final int MAX_PINGS = 32;
+
     /** The driver cancels a statement before it drops the connection, which a blocked server may not notice. */
     private static final int CANCEL_SECONDS = 1;
 
@@ -53,6 +56,17 @@ final class SqlRequests {
         // Drivers and pools know only the system's clock.
         OpenRequest inRealTime = new OpenRequest(request.uri(), request.requestTimeout(), TimeSource.system());
         runner = new StoreRunner("jdbc", inRealTime, maxRequests, MAX_HEARTBEATS);
+        if (connections.belongsToProgram()) {
+            runner.probePoolWith(MAX_PINGS, this::ping);
+        }
+    }
+
+    private void ping(Attempt attempt) {
+        try {
+            connections.pingPool(System.nanoTime() + attempt.remaining().toNanos());
+        } catch (SQLException e) {
+            throw errors.notConnected(e);
+        }
     }
 
     SqlErrors errors() {
