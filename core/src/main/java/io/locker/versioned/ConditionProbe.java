@@ -2,6 +2,11 @@ package io.locker.versioned;
 
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.failure.RetryPolicy;
+import io.locker.internal.store.BulkWriteStore;
+import io.locker.internal.store.BulkWriteStore.Outcome;
+import io.locker.internal.store.BulkWriteStore.Result;
+import io.locker.internal.store.BulkWriteStore.Write;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.VersionedStore;
 import io.locker.spi.VersionedStore.Put;
@@ -58,6 +63,36 @@ final class ConditionProbe {
                 probes.subList(0, probes.size() - (fault.isEmpty() ? 1 : 0)),
                 Deadline.renewing(request.time(), request.requestTimeout()));
         return fault;
+    }
+
+    /**
+     * Returns whether bulk writes stop at the revision floor, which must exist, and refuse an outdated version and an
+     * absent key. A sound server gets three requests. A sweep removes the keys that another leaves.
+     */
+    static boolean passesBulkWrites(BulkWriteStore store, OpenRequest request) {
+        try {
+            return Opening.run(request, deadline -> new ConditionProbe(store, request, deadline).probeBulk(store));
+        } catch (LockException e) {
+            if (RetryPolicy.mayPass(e)) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private boolean probeBulk(BulkWriteStore bulk) {
+        Write belowFloor = Write.creation(new Put(key, null, header.encode(), Set.of()), header.encode(), 0);
+        Result created = deadline.send(timeout -> bulk.writeAll(List.of(belowFloor), timeout))
+                .get(0);
+        if (created.version().isEmpty()) {
+            return false;
+        }
+        List<Write> unmet = List.of(
+                Write.replacement(key, ValueHeader.nonce(), header.encode()),
+                Write.replacement(Keys.ofSession(ValueHeader.nonce()), created.version(), header.encode()));
+        boolean refused = deadline.send(timeout -> bulk.writeAll(unmet, timeout)).stream()
+                .allMatch(result -> result.outcome() == Outcome.REFUSED);
+        return delete(created.version()) && refused && created.outcome() == Outcome.PLACEHOLDER;
     }
 
     private static void deleteKeys(List<ConditionProbe> probes, Deadline cleanup) {

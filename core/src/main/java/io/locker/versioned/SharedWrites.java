@@ -1,6 +1,7 @@
 package io.locker.versioned;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.store.BulkWriteStore;
 import io.locker.internal.store.BulkWriteStore.Outcome;
@@ -9,16 +10,23 @@ import io.locker.internal.store.BulkWriteStore.Write;
 import io.locker.internal.store.GroupCommit;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.TimeSource;
+import io.locker.spi.VersionedStore.Item;
+import io.locker.spi.VersionedStore.Put;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Lets concurrent writes of locks share a request to a {@link BulkWriteStore}. A lone caller waits for nobody. This
  * class is thread-safe.
+ *
+ * <p>One blocked key stops its whole batch, and the store cannot say which writes came before it. So a batch gets only
+ * a part of the time, and each caller {@linkplain #settle settles} its own write if the batch has no response.
  */
 final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Result> {
     private static final int PARALLELISM = 4;
@@ -28,8 +36,11 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
     /** A character takes up to three bytes. */
     private static final int BYTES_PER_CHARACTER = 3;
 
-    /** A write with the end of its caller's time. */
-    record Queued(Write write, long deadline) implements GroupCommit.Write {
+    /** The part of its callers' time that a batch gets on a quick store, as a divisor. */
+    private static final int BATCH_FRACTION = 5;
+
+    /** A write with the end of its caller's time, and whether its batch had an unknown outcome. */
+    record Queued(Write write, long deadline, AtomicBoolean inDoubt) implements GroupCommit.Write {
         @Override
         public Set<String> keys() {
             return Set.of(write.put().key());
@@ -52,6 +63,9 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
     /** The time of the fastest write that was sent alone; 0 before the first. */
     private final AtomicLong fastest = new AtomicLong();
 
+    /** The time of the latest request that had a response. */
+    private volatile long latest;
+
     SharedWrites(BulkWriteStore store, OpenRequest request) {
         this.store = store;
         time = request.time();
@@ -67,14 +81,56 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
      * another, so that a simulation is deterministic.
      */
     Result write(Write write, Duration timeout) {
-        Queued queued = new Queued(write, time.nanos() + timeout.toNanos());
+        Queued queued = new Queued(write, time.nanos() + timeout.toNanos(), new AtomicBoolean());
         boolean shares = time.followsRealTime() && timeout.toNanos() >= minTimeToShare;
         GroupCommit<Queued, Result> group = write.isCreation() ? creations : replacements;
-        Result result = shares ? group.submit(queued) : sendAlone(queued);
+        Result result;
+        try {
+            result = shares ? group.submit(queued) : sendAlone(queued);
+        } catch (OutcomeUnknownException e) {
+            if (!queued.inDoubt.get()) {
+                throw e;
+            }
+            result = settle(queued);
+        }
         if (result.outcome() == Outcome.UNKNOWN) {
-            throw new OutcomeUnknownException("The store did not report whether it applied a write.", null);
+            LockException why = result.failure();
+            throw new OutcomeUnknownException(
+                    "The store did not report whether it applied a write."
+                            + (why == null ? "" : " cause=" + why.getMessage()),
+                    why);
         }
         return result;
+    }
+
+    /**
+     * Repeats a write whose batch may still be running. The condition lets only one of the two succeed, and a read
+     * recognizes the first by its value, which is unique. A refusal is never reported, because a rival may have
+     * replaced that value.
+     */
+    private Result settle(Queued queued) {
+        Put put = queued.write.put();
+        try {
+            Result repeated = sendAlone(queued);
+            if (repeated.outcome() == Outcome.WRITTEN) {
+                return repeated;
+            }
+            Optional<Item> found = store.get(put.key(), timeLeft(queued));
+            if (repeated.outcome() == Outcome.REFUSED
+                    && found.isPresent()
+                    && found.get().value().equals(queued.write.placeholder())) {
+                // Without its placeholder, the batch cannot write the value any more.
+                if (store.delete(put.key(), found.get().version(), timeLeft(queued))) {
+                    return Result.of(Outcome.SKIPPED);
+                }
+                found = store.get(put.key(), timeLeft(queued));
+            }
+            return found.filter(item -> item.value().equals(put.value()))
+                    .map(item -> new Result(Outcome.WRITTEN, item.version()))
+                    .orElseGet(() -> Result.of(Outcome.UNKNOWN));
+        } catch (LockException e) {
+            return new Result(Outcome.UNKNOWN, "", e);
+        }
     }
 
     @Override
@@ -85,13 +141,24 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
                 : store.put(queued.write.put(), timeLeft(queued))
                         .map(version -> new Result(Outcome.WRITTEN, version))
                         .orElseGet(() -> Result.of(Outcome.REFUSED));
-        fastest.accumulateAndGet(time.nanos() - sentAt, (old, took) -> old == 0 ? took : Math.min(old, took));
+        latest = time.nanos() - sentAt;
+        fastest.accumulateAndGet(latest, (old, took) -> old == 0 ? took : Math.min(old, took));
         return result;
     }
 
     @Override
     public Map<Integer, Result> sendBatch(List<Queued> batch) {
-        List<Result> results = store.writeAll(batch.stream().map(Queued::write).toList(), timeLeft(batch.get(0)));
+        long left = timeLeft(batch.get(0)).toNanos();
+        Duration timeout = Duration.ofNanos(Math.min(left, left / BATCH_FRACTION + 2 * latest + 1));
+        long sentAt = time.nanos();
+        List<Result> results;
+        try {
+            results = store.writeAll(batch.stream().map(Queued::write).toList(), timeout);
+        } catch (OutcomeUnknownException e) {
+            batch.forEach(queued -> queued.inDoubt.set(true));
+            throw e;
+        }
+        latest = time.nanos() - sentAt;
         Map<Integer, Result> attempted = new HashMap<>();
         for (int i = 0; i < results.size(); i++) {
             if (results.get(i).outcome() != Outcome.SKIPPED) {

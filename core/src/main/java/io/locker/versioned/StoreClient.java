@@ -28,6 +28,7 @@ final class StoreClient {
     private final Latency latency;
     private final @Nullable SharedWrites shared;
     private volatile boolean verified;
+    private volatile boolean bulkVerified;
     private volatile boolean failing;
 
     StoreClient(VersionedStore store, OpenRequest request) {
@@ -51,7 +52,7 @@ final class StoreClient {
     }
 
     boolean acceptsBulkWrites() {
-        return BulkWriteStore.isOfferedBy(store);
+        return bulkVerified && BulkWriteStore.isOfferedBy(store);
     }
 
     /** Returns how many keys one request can delete. */
@@ -138,7 +139,7 @@ final class StoreClient {
 
     /** Deletes up to {@link #maxDeletes} keys, each only in the given version. A retry is safe. */
     void deleteAll(Map<String, String> versions, Deadline deadline) {
-        if (!(store instanceof BulkWriteStore bulk && bulk.acceptsBulkWrites())) {
+        if (!(store instanceof BulkWriteStore bulk && acceptsBulkWrites())) {
             versions.forEach((key, version) -> delete(key, version, deadline));
             return;
         }
@@ -167,6 +168,13 @@ final class StoreClient {
                     null);
         }
         verified = true;
+    }
+
+    /** Turns bulk writes on if the server runs them correctly, as an imitation may not. The floor must exist. */
+    void verifyBulkWrites() {
+        bulkVerified = store instanceof BulkWriteStore bulk
+                && bulk.acceptsBulkWrites()
+                && retryable(() -> ConditionProbe.passesBulkWrites(bulk, request));
     }
 
     private <T> T send(Deadline deadline, Function<Duration, T> call) {

@@ -74,6 +74,7 @@ final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
                 return true;
             });
         }
+        client.verifyBulkWrites();
     }
 
     /** Returns whether a client has opened this store before. */

@@ -1,5 +1,6 @@
 package io.locker.mongodb;
 
+import io.locker.api.LockException;
 import io.locker.internal.store.BulkWriteStore.Outcome;
 import io.locker.internal.store.BulkWriteStore.Result;
 import io.locker.internal.store.BulkWriteStore.Write;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonValue;
@@ -87,16 +89,17 @@ final class MongoBatch {
         return (isOrdered() ? 2 * creations.size() + 1 : 0) + replacement;
     }
 
-    /** Returns the results in the order of the writes. */
-    List<Result> results(BsonDocument response) {
-        Report report = Report.of(response, isOrdered());
+    /** Returns the results in the order of the writes. Each error that is not the refusal of a write is translated. */
+    List<Result> results(BsonDocument response, Function<BsonDocument, LockException> translator) {
+        Report report = Report.of(response, isOrdered(), translator);
         Result[] results = new Result[creations.size() + replacements.size()];
         // Each placeholder that ran, and each replacement that succeeded, counts as a match. The rest are values.
         int valuesWritten = report.matches - Math.min(creations.size(), report.stoppedAt);
         for (int i = 0; i < replacements.size(); i++) {
             Result result = resultOfReplacement(i, report);
             results[replacements.get(i).position] = result;
-            valuesWritten -= result.outcome() == Outcome.WRITTEN ? 1 : 0;
+            boolean matched = result.outcome() == Outcome.WRITTEN || report.inserted.contains(indexOfReplacement(i));
+            valuesWritten -= matched ? 1 : 0;
         }
         Outcome ofValues = outcomeOfValues(valuesWritten, report);
         for (int i = 0; i < creations.size(); i++) {
@@ -107,9 +110,15 @@ final class MongoBatch {
 
     private Result resultOfReplacement(int replacement, Report report) {
         int index = indexOfReplacement(replacement);
-        Integer error = report.errors.get(index);
-        if (error != null) {
-            return Result.of(error == MongoStatements.IMMUTABLE_FIELD ? Outcome.REFUSED : Outcome.UNKNOWN);
+        if (report.refused.contains(index)) {
+            return Result.of(Outcome.REFUSED);
+        }
+        if (report.isThrottled(index)) {
+            return Result.of(Outcome.SKIPPED);
+        }
+        // Only an imitation of MongoDB inserts a replacement, which has then not met its condition.
+        if (report.failures.containsKey(index) || report.inserted.contains(index)) {
+            return report.unknown(index);
         }
         return index > report.stoppedAt
                 ? Result.of(Outcome.SKIPPED)
@@ -123,7 +132,7 @@ final class MongoBatch {
     private Outcome outcomeOfValues(int written, Report report) {
         int attempted = 0;
         for (int creation : report.inserted) {
-            attempted += indexOfValue(creation) < report.stoppedAt ? 1 : 0;
+            attempted += creation < creations.size() && indexOfValue(creation) < report.stoppedAt ? 1 : 0;
         }
         if (written == attempted) {
             return Outcome.WRITTEN;
@@ -136,11 +145,13 @@ final class MongoBatch {
         if (!report.inserted.contains(creation)) {
             return Result.of(creation < report.stoppedAt ? Outcome.REFUSED : Outcome.SKIPPED);
         }
-        if (indexOfValue(creation) > report.stoppedAt) {
+        if (indexOfValue(creation) > report.stoppedAt || report.isThrottled(indexOfValue(creation))) {
             return new Result(Outcome.PLACEHOLDER, member.placeholderVersion);
         }
-        Outcome outcome = indexOfValue(creation) == report.stoppedAt ? Outcome.UNKNOWN : ofValues;
-        return outcome == Outcome.WRITTEN ? new Result(outcome, member.version) : Result.of(outcome);
+        if (indexOfValue(creation) == report.stoppedAt) {
+            return report.unknown(report.stoppedAt);
+        }
+        return ofValues == Outcome.WRITTEN ? new Result(ofValues, member.version) : Result.of(ofValues);
     }
 
     /**
@@ -148,22 +159,43 @@ final class MongoBatch {
      *
      * @param matches the number of statements that matched or inserted a document
      * @param inserted the indexes of the statements that inserted one
-     * @param errors the codes of the errors, by the index of their statement
+     * @param refused the indexes of the statements that failed because their condition was not met
+     * @param failures the other errors, by the index of their statement
      * @param stoppedAt the index of the statement whose error ended the command; the greatest integer if none did
      */
-    private record Report(int matches, Set<Integer> inserted, Map<Integer, Integer> errors, int stoppedAt) {
-        static Report of(BsonDocument response, boolean ordered) {
+    private record Report(
+            int matches,
+            Set<Integer> inserted,
+            Set<Integer> refused,
+            Map<Integer, LockException> failures,
+            int stoppedAt) {
+        static Report of(BsonDocument response, boolean ordered, Function<BsonDocument, LockException> translator) {
             Set<Integer> inserted = new HashSet<>();
             for (BsonValue insertion : response.getArray("upserted", new BsonArray())) {
                 inserted.add(number(insertion, "index"));
             }
-            Map<Integer, Integer> errors = new HashMap<>();
+            Set<Integer> refused = new HashSet<>();
+            Map<Integer, LockException> failures = new HashMap<>();
             int firstError = Integer.MAX_VALUE;
             for (BsonValue error : response.getArray("writeErrors", new BsonArray())) {
-                errors.put(number(error, "index"), number(error, "code"));
-                firstError = Math.min(firstError, number(error, "index"));
+                int index = number(error, "index");
+                if (number(error, "code") == MongoStatements.IMMUTABLE_FIELD) {
+                    refused.add(index);
+                } else {
+                    failures.put(index, translator.apply(error.asDocument()));
+                }
+                firstError = Math.min(firstError, index);
             }
-            return new Report(number(response, "n"), inserted, errors, ordered ? firstError : Integer.MAX_VALUE);
+            return new Report(
+                    number(response, "n"), inserted, refused, failures, ordered ? firstError : Integer.MAX_VALUE);
+        }
+
+        boolean isThrottled(int index) {
+            return MongoErrors.code(failures.get(index)) == MongoErrors.THROTTLED;
+        }
+
+        Result unknown(int index) {
+            return new Result(Outcome.UNKNOWN, "", failures.get(index));
         }
 
         private static int number(BsonValue document, String field) {

@@ -10,6 +10,7 @@ import com.mongodb.MongoSecurityException;
 import com.mongodb.MongoSocketException;
 import com.mongodb.MongoSocketOpenException;
 import com.mongodb.MongoTimeoutException;
+import com.mongodb.ServerAddress;
 import com.mongodb.connection.ServerDescription;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bson.BsonDocument;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +54,7 @@ record MongoErrors(MongoNamespace namespace, List<ServerDescription> servers, Mo
     private static final Set<Integer> UNSUPPORTED = Set.of(115, 303);
 
     /** The code with which Azure Cosmos DB throttles a request. */
-    private static final int THROTTLED = 16_500;
+    static final int THROTTLED = 16_500;
 
     private static final Pattern RETRY_AFTER = Pattern.compile("RetryAfterMs=([0-9]{1,9})");
 
@@ -112,12 +114,19 @@ record MongoErrors(MongoNamespace namespace, List<ServerDescription> servers, Mo
         return attempt.retry(translate(failure));
     }
 
+    /** Translates the error of one statement, which has the same fields as that of a command. */
+    LockException translate(BsonDocument writeError, Attempt attempt) {
+        ServerAddress server =
+                servers.isEmpty() ? new ServerAddress() : servers.get(0).getAddress();
+        return translate(new MongoCommandException(writeError, server), attempt);
+    }
+
     LockException translate(RuntimeException failure) {
         if (failure instanceof LockException translated) {
             return translated;
         }
         int code = code(failure);
-        String fields = " collection=" + namespace + " detail=" + detail(failure);
+        String fields = " collection=" + namespace + (code == 0 ? "" : " code=" + code) + " detail=" + detail(failure);
         if (failure instanceof MongoSecurityException && (DENIED.contains(code) || failure.getCause() == null)) {
             String message = "MongoDB refused the login; check the user, the password and authSource." + fields
                     + source.loginHint();

@@ -81,7 +81,8 @@ final class MongoWriter {
         Document command =
                 command("update").append("updates", batch.statements()).append("ordered", batch.isOrdered());
         try {
-            return batch.results(send(command, attempt));
+            return batch.results(
+                    send(command, attempt), error -> connection.errors().translate(error, attempt));
         } catch (BackendUnavailableException e) {
             if (writes.size() > 1 && attempt.isSent() && MongoErrors.code(e) != 0 && e.mayPass()) {
                 throw new OutcomeUnknownException(
@@ -96,10 +97,7 @@ final class MongoWriter {
         BsonArray statements = new BsonArray(List.of(MongoStatements.deleteIfUnchanged(versions)));
         if (send(command("delete").append("deletes", statements), attempt).get("writeErrors")
                 instanceof BsonArray errors) {
-            throw new OutcomeUnknownException(
-                    "MongoDB did not complete a batch of deletes. collection=" + connection.namespace() + " detail="
-                            + errors.get(0).asDocument().toJson(),
-                    null);
+            throw connection.errors().translate(errors.get(0).asDocument(), attempt);
         }
     }
 

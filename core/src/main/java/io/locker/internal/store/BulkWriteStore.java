@@ -1,6 +1,7 @@
 package io.locker.internal.store;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.spi.VersionedStore;
 import java.time.Duration;
@@ -104,8 +105,14 @@ public interface BulkWriteStore extends VersionedStore {
      *
      * @param outcome what became of it
      * @param version the version of the value or of the placeholder; empty for the other outcomes
+     * @param failure the server's error behind an unknown outcome; null if there was none
      */
-    record Result(Outcome outcome, String version) {
+    record Result(Outcome outcome, String version, @Nullable LockException failure) {
+        /** Creates a result without a failure. */
+        public Result(Outcome outcome, String version) {
+            this(outcome, version, null);
+        }
+
         /** Returns a result without a version. */
         public static Result of(Outcome outcome) {
             return new Result(outcome, "");

@@ -3,6 +3,7 @@ package io.locker.versioned;
 import static io.locker.versioned.VersionedScene.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.BackendProvider.OpenRequest;
@@ -31,6 +32,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Which requests the adapter sends to a store with bulk writes. The store is a plain one, on the real clock. */
 final class BulkWriteRouteTest {
@@ -49,6 +52,27 @@ final class BulkWriteRouteTest {
 
     @AutoClose
     private final StoreBackend rival = VersionedBackend.open(server.connect(TimeSource.system()), REQUEST);
+
+    /** What an imitation gets wrong in bulk writes. */
+    private enum Flaw {
+        LACKS_THEM,
+        IGNORES_THE_FLOOR,
+        IGNORES_VERSIONS,
+        INSERTS_REPLACEMENTS,
+        DENIES_WHAT_IT_WROTE
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aServerWithFlawedBulkWritesGetsSeparateRequests(Flaw flaw) {
+        try (StoreBackend imitation = VersionedBackend.open(new FlawedStore(flaw), REQUEST)) {
+            requests.clear();
+
+            assertThat(VersionedScene.write(imitation, NAME, "held").document()).isEqualTo("held");
+
+            assertThat(requests).isEmpty();
+        }
+    }
 
     @Test
     void aNewNameTakesOneRequest() {
@@ -109,6 +133,7 @@ final class BulkWriteRouteTest {
     }
 
     private void atOnce(Consumer<LockName> calls) {
+        requests.clear();
         writeTime = Duration.ofMillis(20);
         List<CompletableFuture<?>> callers = new ArrayList<>();
         for (LockName name : names(CALLERS)) {
@@ -126,6 +151,41 @@ final class BulkWriteRouteTest {
         SwapResult result = backend.compareAndSet(new Swap(name, expected, document, Swap.Taken.NOTHING, wake));
         assertThat(result.applied()).isTrue();
         return result.record();
+    }
+
+    private final class FlawedStore extends ForwardingVersionedStore {
+        private final Flaw flaw;
+
+        FlawedStore(Flaw flaw) {
+            super(server.connect(TimeSource.system()));
+            this.flaw = flaw;
+        }
+
+        @Override
+        public List<Result> writeAll(List<Write> writes, Duration timeout) {
+            requests.add("bulk write");
+            if (flaw == Flaw.LACKS_THEM) {
+                throw BackendUnavailableException.lasting("The command is not supported.", null);
+            }
+            List<Result> results =
+                    super.writeAll(writes.stream().map(this::misread).toList(), timeout);
+            return flaw == Flaw.DENIES_WHAT_IT_WROTE && !writes.get(0).isCreation()
+                    ? results.stream().map(result -> Result.of(Outcome.REFUSED)).toList()
+                    : results;
+        }
+
+        private Write misread(Write write) {
+            Put put = write.put();
+            if (write.isCreation()) {
+                return flaw == Flaw.IGNORES_THE_FLOOR ? new Write(put, write.placeholder(), Long.MAX_VALUE) : write;
+            }
+            Item present = server.items().get(put.key());
+            if (flaw == Flaw.IGNORES_THE_FLOOR || (present == null) != (flaw == Flaw.INSERTS_REPLACEMENTS)) {
+                return write;
+            }
+            return new Write(
+                    new Put(put.key(), present == null ? null : present.version(), put.value(), Set.of()), null, 0);
+        }
     }
 
     private final class RecordingStore extends ForwardingVersionedStore {

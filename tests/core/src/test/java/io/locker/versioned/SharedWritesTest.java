@@ -25,7 +25,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the callers of a batch get. The threads decide which writes meet, so each test repeats until some have. */
 final class SharedWritesTest {
@@ -45,6 +48,16 @@ final class SharedWritesTest {
 
     private volatile Outcome outcomeOfLast = Outcome.SKIPPED;
 
+    /** How far the writes of a batch get before its response is lost; null if it arrives. */
+    private volatile @Nullable Progress unanswered;
+
+    private enum Progress {
+        NOTHING,
+        PLACEHOLDER,
+        VALUE,
+        REPLACED_BY_A_RIVAL
+    }
+
     @Test
     void aSkippedWriteIsSentAgain() {
         Map<String, Outcome> outcomes = writeUntilSomeShare("value");
@@ -62,6 +75,26 @@ final class SharedWritesTest {
         outcomes.forEach((key, outcome) -> {
             assertThat(outcome).isEqualTo(leftOut.contains(key) ? Outcome.UNKNOWN : Outcome.WRITTEN);
             assertThat(server.items().containsKey(key)).isEqualTo(outcome == Outcome.WRITTEN);
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void eachCallerOfAnUnansweredBatchSettlesItsOwnWrite(Progress progress) {
+        unanswered = progress;
+
+        Map<String, Outcome> outcomes = writeUntilSomeShare("value");
+
+        batches.stream().flatMap(List::stream).map(write -> write.put().key()).forEach(key -> {
+            String found = outcomes.get(key) + " "
+                    + (server.items().containsKey(key) ? server.items().get(key).value() : "absent");
+            assertThat(found)
+                    .isEqualTo(
+                            switch (progress) {
+                                case NOTHING, VALUE -> "WRITTEN value";
+                                case PLACEHOLDER -> "SKIPPED absent";
+                                case REPLACED_BY_A_RIVAL -> "UNKNOWN rival";
+                            });
         });
     }
 
@@ -126,10 +159,24 @@ final class SharedWritesTest {
                 return super.writeAll(writes, timeout);
             }
             batches.add(writes);
+            Progress progress = unanswered;
+            if (progress != null) {
+                writes.forEach(write -> leave(write.put(), progress));
+                throw new OutcomeUnknownException("No response.", null);
+            }
             leftOut.add(writes.get(last).put().key());
             List<Result> results = new ArrayList<>(super.writeAll(writes.subList(0, last), timeout));
             results.add(Result.of(outcomeOfLast));
             return results;
+        }
+
+        private void leave(Put put, Progress progress) {
+            if (progress != Progress.NOTHING) {
+                String value =
+                        progress == Progress.VALUE ? put.value() : progress == Progress.PLACEHOLDER ? "empty" : "rival";
+                assertThat(put(new Put(put.key(), null, value, Set.of()), TIMEOUT))
+                        .isPresent();
+            }
         }
     }
 }

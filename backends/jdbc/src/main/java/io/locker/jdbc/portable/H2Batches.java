@@ -81,13 +81,16 @@ final class H2Batches {
                         Row::key, row -> inserted ? new Result(Outcome.PLACEHOLDER, row.version) : failure));
     }
 
+    /** Waits at most a second for a locked row, whatever the {@code LOCK_TIMEOUT}, because it holds the other rows. */
     private Map<String, Result> update(List<Row> rows, long deadline) {
         if (rows.isEmpty()) {
             return Map.of();
         }
         int count = rows.size();
-        String sql = "update " + table + " set item_version = " + byKey(count, 2) + ", item_value = " + byKey(count, 3)
-                + ifUnchanged(count);
+        String sql = "merge into " + table + " using (select item_key k, item_version v from " + table
+                + ifUnchanged(count) + " for update wait 1) locked on item_key = k and item_version = v"
+                + " when matched then update set item_version = " + byKey(count, 2) + ", item_value = "
+                + byKey(count, 3);
         List<String> parameters = new ArrayList<>();
         rows.forEach(row -> parameters.add(row.key));
         rows.forEach(row -> parameters.add(row.expected));

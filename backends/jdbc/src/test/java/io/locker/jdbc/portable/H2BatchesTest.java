@@ -7,6 +7,7 @@ import static io.locker.internal.store.BulkWriteStore.Outcome.UNKNOWN;
 import static io.locker.internal.store.BulkWriteStore.Outcome.WRITTEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.api.BackendUnavailableException;
 import io.locker.internal.store.BulkWriteStore;
 import io.locker.internal.store.BulkWriteStore.Outcome;
 import io.locker.internal.store.BulkWriteStore.Result;
@@ -19,6 +20,7 @@ import io.locker.testkit.Await;
 import io.locker.testsupport.server.FaultProxy;
 import io.locker.testsupport.server.H2LaunchConfig;
 import io.locker.testsupport.server.TestServers;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,9 +33,7 @@ import org.junit.jupiter.api.Test;
 /** Writes that share a statement on an H2 server each keep their own condition and their own result. */
 @Tag("ci")
 final class H2BatchesTest {
-    /** A batch waits for the rows of its rival, however slow the machine is. */
-    private final TestDatabase database =
-            TestDatabase.at(TestDatabase.h2Server().url() + ";LOCK_TIMEOUT=60000");
+    private final TestDatabase database = TestDatabase.h2Server();
 
     @AutoClose
     private final BulkWriteStore store = connect(database);
@@ -144,8 +144,8 @@ final class H2BatchesTest {
                         .map(item -> replacement(item.key(), item.version()))
                         .toList();
                 CompletableFuture<List<Result>> theirs =
-                        CompletableFuture.supplyAsync(() -> rival.writeAll(batch, Await.SOON));
-                List<Result> ours = store.writeAll(batch, Await.SOON);
+                        CompletableFuture.supplyAsync(() -> writePatiently(rival, batch));
+                List<Result> ours = writePatiently(store, batch);
 
                 for (int i = 0; i < keys.size(); i++) {
                     assertThat(List.of(
@@ -154,6 +154,19 @@ final class H2BatchesTest {
                 }
             }
         }
+    }
+
+    /** On a slow machine, a batch gives up waiting for the rows of its rival. */
+    private static List<Result> writePatiently(BulkWriteStore client, List<Write> batch) {
+        List<Result> results = new ArrayList<>();
+        Await.until("the batch gets its rows", () -> {
+            try {
+                return results.addAll(client.writeAll(batch, Await.SOON));
+            } catch (BackendUnavailableException e) {
+                return false;
+            }
+        });
+        return results;
     }
 
     @Test
