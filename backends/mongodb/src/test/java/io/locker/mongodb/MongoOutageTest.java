@@ -1,12 +1,20 @@
 package io.locker.mongodb;
 
 import static io.locker.testsupport.server.MongoLaunchConfig.DEFAULT_ELECTION_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.mongodb.client.ClientSession;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.Updates;
+import com.mongodb.client.result.UpdateResult;
 import io.locker.testsupport.outage.BlockedWrites;
 import io.locker.testsupport.outage.OutageCluster;
 import io.locker.testsupport.outage.OutageContract;
 import io.locker.testsupport.outage.PasswordLogin;
 import io.locker.testsupport.outage.ReplicatedServer;
+import io.locker.testsupport.outage.StuckLock;
 import io.locker.testsupport.server.FaultProxy;
 import io.locker.testsupport.server.MongoLaunchConfig;
 import io.locker.testsupport.server.ServerLaunchConfig;
@@ -69,5 +77,23 @@ final class MongoOutageTest extends OutageContract {
     @Override
     protected Optional<OutageCluster> startCluster() {
         return Optional.of(OutageCluster.of(MongoLaunchConfig.startCluster(3, DEFAULT_ELECTION_TIMEOUT)));
+    }
+
+    /** An open transaction has changed the documents of all present locks. */
+    @Override
+    protected Optional<StuckLock.Fault> stuckLock(TestServer server) {
+        return Optional.of(name -> {
+            MongoClient console = MongoClients.create(server.url());
+            ClientSession session = console.startSession();
+            session.startTransaction();
+            UpdateResult result = console.getDatabase("locker")
+                    .getCollection("locker")
+                    .updateMany(session, Filters.regex("_id", "^l"), Updates.set("note", 1));
+            assertThat(result.getModifiedCount()).isPositive();
+            return () -> {
+                session.close();
+                console.close();
+            };
+        });
     }
 }

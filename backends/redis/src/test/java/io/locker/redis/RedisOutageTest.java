@@ -5,6 +5,7 @@ import io.locker.testsupport.outage.BlockedWrites;
 import io.locker.testsupport.outage.OutageCluster;
 import io.locker.testsupport.outage.OutageContract;
 import io.locker.testsupport.outage.PasswordLogin;
+import io.locker.testsupport.outage.StuckLock;
 import io.locker.testsupport.server.FaultProxy;
 import io.locker.testsupport.server.RedisLaunchConfig;
 import io.locker.testsupport.server.ServerLaunchConfig;
@@ -71,5 +72,14 @@ class RedisOutageTest extends OutageContract {
                     primary.freeze();
                 },
                 () -> List.of(sentinel, replica, primary).forEach(TestServer::close)));
+    }
+
+    /** Another program has overwritten the lock's key, which fails its script. */
+    @Override
+    protected Optional<StuckLock.Fault> stuckLock(TestServer server) {
+        return Optional.of(name -> {
+            ask(server, "SET", "{locker}:l:" + name, "not a hash");
+            return () -> ask(server, "DEL", "{locker}:l:" + name);
+        });
     }
 }

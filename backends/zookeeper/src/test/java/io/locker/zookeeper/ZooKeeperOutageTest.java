@@ -4,11 +4,13 @@ import io.locker.testsupport.outage.OutageCluster;
 import io.locker.testsupport.outage.OutageContract;
 import io.locker.testsupport.outage.PasswordLogin;
 import io.locker.testsupport.outage.ReplicatedServer;
+import io.locker.testsupport.outage.StuckLock;
 import io.locker.testsupport.server.ServerLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.ZooKeeperLaunchConfig;
 import java.util.Optional;
 import java.util.UUID;
+import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Tag;
 
 @Tag("ci")
@@ -39,5 +41,15 @@ final class ZooKeeperOutageTest extends OutageContract {
     @Override
     protected Optional<OutageCluster> startCluster() {
         return Optional.of(OutageCluster.of(ZooKeeperTestStore.startCluster(3)));
+    }
+
+    /** The lock's znode may only be read, so its marker cannot be deleted. */
+    @Override
+    protected Optional<StuckLock.Fault> stuckLock(TestServer server) {
+        return Optional.of(name -> {
+            ZooKeeperTestStore console = new ZooKeeperTestStore(server.url());
+            console.client().setACL("/locker/locks/" + name, Ids.READ_ACL_UNSAFE, -1);
+            return console;
+        });
     }
 }

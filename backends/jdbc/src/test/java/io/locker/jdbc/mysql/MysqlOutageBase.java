@@ -5,6 +5,7 @@ import io.locker.testkit.Await;
 import io.locker.testsupport.outage.BlockedWrites;
 import io.locker.testsupport.outage.OutageContract;
 import io.locker.testsupport.outage.PasswordLogin;
+import io.locker.testsupport.outage.StuckLock;
 import io.locker.testsupport.server.FaultProxy;
 import io.locker.testsupport.server.TestServer;
 import java.sql.Connection;
@@ -56,5 +57,12 @@ abstract class MysqlOutageBase extends OutageContract {
     protected void closeIdleConnections(TestServer server, FaultProxy proxy) {
         proxy.cut();
         Await.letPass(Duration.ofSeconds(1));
+    }
+
+    @Override
+    protected Optional<StuckLock.Fault> stuckLock(TestServer server) {
+        return Optional.of(name -> StuckLock.inTransaction(
+                MysqlTestSchema.withoutDatabase(server).connect(),
+                "select 1 from mysql.locker_lock where name = '" + name + "' for update"));
     }
 }

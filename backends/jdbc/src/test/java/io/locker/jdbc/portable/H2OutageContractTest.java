@@ -3,10 +3,12 @@ package io.locker.jdbc.portable;
 import io.locker.testkit.Await;
 import io.locker.testsupport.outage.OutageContract;
 import io.locker.testsupport.outage.PasswordLogin;
+import io.locker.testsupport.outage.StuckLock;
 import io.locker.testsupport.server.FaultProxy;
 import io.locker.testsupport.server.H2LaunchConfig;
 import io.locker.testsupport.server.ServerLaunchConfig;
 import io.locker.testsupport.server.TestServer;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +21,12 @@ final class H2OutageContractTest extends OutageContract {
     @Override
     protected ServerLaunchConfig server() {
         return new H2LaunchConfig();
+    }
+
+    /** A batch must not rely on H2's own limit, which applications often raise. */
+    @Override
+    protected String address(TestServer server) {
+        return server.url() + ";LOCK_TIMEOUT=60000";
     }
 
     /** Four for requests and three for heartbeats, and one that is being closed. */
@@ -54,5 +62,12 @@ final class H2OutageContractTest extends OutageContract {
     @Override
     protected boolean acceptsAnyHostName() {
         return false;
+    }
+
+    @Override
+    protected Optional<StuckLock.Fault> stuckLock(TestServer server) {
+        return Optional.of(name -> StuckLock.inTransaction(
+                DriverManager.getConnection(server.url()),
+                "select 1 from locker_item where item_key >= X'6c' and item_key < X'6d' for update"));
     }
 }

@@ -2,11 +2,13 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.testkit.Await;
 import io.locker.testsupport.outage.OutageContract;
+import io.locker.testsupport.outage.StuckLock;
 import io.locker.testsupport.server.FaultProxy;
 import io.locker.testsupport.server.PostgresLaunchConfig;
 import io.locker.testsupport.server.ServerLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import java.time.Duration;
+import java.util.Optional;
 
 /** The outage contract on PostgreSQL, with connections counted as the server sees them. */
 abstract class PostgresOutageBase extends OutageContract {
@@ -35,5 +37,12 @@ abstract class PostgresOutageBase extends OutageContract {
     protected void closeIdleConnections(TestServer server, FaultProxy proxy) {
         proxy.cut();
         Await.letPass(Duration.ofSeconds(1));
+    }
+
+    @Override
+    protected Optional<StuckLock.Fault> stuckLock(TestServer server) {
+        return Optional.of(name -> StuckLock.inTransaction(
+                PostgresTestSchema.connect(server.url()),
+                "select 1 from locker.locker_lock where name = '" + name + "' for update"));
     }
 }

@@ -11,6 +11,7 @@ import io.locker.api.DurationText;
 import io.locker.api.Hold;
 import io.locker.api.Release;
 import io.locker.testkit.Await;
+import io.locker.testkit.SkippingTime;
 import io.locker.testkit.TestProcess;
 import io.locker.testsupport.server.FaultProxy;
 import io.locker.testsupport.server.FaultProxy.Direction;
@@ -162,6 +163,17 @@ public abstract class OutageContract {
     }
 
     /**
+     * Provides a fault of a single lock, for a backend whose callers share requests. No other test uses the server
+     * meanwhile.
+     *
+     * @param server the running server
+     * @return the fault; empty by default, which skips the test
+     */
+    protected Optional<StuckLock.Fault> stuckLock(TestServer server) {
+        return Optional.empty();
+    }
+
+    /**
      * Counts the open connections of the test's only client. Where a request lives on after its client has closed the
      * connection, an override asks the server, and leaves out the connections of the test itself.
      *
@@ -297,6 +309,40 @@ public abstract class OutageContract {
         });
     }
 
+    /**
+     * Only the holder's clock skips the lease, which the backend would honour for longer than the test waits. A last
+     * heartbeat arrives unconfirmed, so that the session looks alive in a log too. The outage then outlasts three
+     * requests, and none of them arrives.
+     */
+    @Test
+    @Tag("ci")
+    final void aLostSessionFreesItsLocksAsSoonAsTheBackendIsBack() throws Exception {
+        Duration lease = Await.EVENTUALLY.multipliedBy(5);
+        Duration timeout = Duration.ofSeconds(1);
+        SkippingTime time = new SkippingTime();
+        LockerOptions options = patientOptions().withRequestTimeout(timeout).withTime(time);
+        AcquireOptions patiently = AcquireOptions.within(Await.EVENTUALLY);
+        String name = UUID.randomUUID().toString();
+        runAlone((server, proxied) -> {
+            try (Locker holder = OutageClients.connect(() -> open(proxied.address(), options.withLease(lease)))) {
+                Hold hold = holder.lock(name).acquire(patiently);
+                proxied.proxy().block(Direction.REPLIES);
+                time.skip(lease.dividedBy(10));
+                Await.letPass(timeout.dividedBy(4));
+                stall(proxied.proxy());
+                time.skip(lease);
+                Await.until("the holder learns of its loss", hold.lost()::isDone);
+                Await.letPass(timeout.multipliedBy(7).dividedBy(2));
+                proxied.proxy().cut();
+                proxied.proxy().thaw();
+                try (Locker rival = OutageClients.connect(() -> open(proxied.address(), patientOptions()));
+                        Hold next = rival.lock(name).acquire(patiently)) {
+                    assertThat(next.token()).isGreaterThan(hold.token());
+                }
+            }
+        });
+    }
+
     /** After a partition, TCP may not retransmit for a long time, so only new connections work at once. */
     @Test
     @Tag("slow")
@@ -396,6 +442,19 @@ public abstract class OutageContract {
                 try (BlockedWrites fault = blockWrites(server, proxied.proxy())) {
                     calls.assertInTime();
                 }
+            }
+        });
+    }
+
+    @Test
+    @Tag("ci")
+    final void aStuckLockConcernsOnlyItsOwnCaller() throws Exception {
+        LockerOptions options = patientOptions().withRequestTimeout(StuckLock.TIMEOUT);
+        runAlone((server, proxied) -> {
+            Optional<StuckLock.Fault> fault = stuckLock(server);
+            assumeTrue(fault.isPresent(), "No fault of this server concerns one lock of a shared request.");
+            try (Locker client = OutageClients.connect(() -> open(proxied.address(), options))) {
+                StuckLock.assertSparesOtherCallers(client, proxied.proxy(), fault.orElseThrow());
             }
         });
     }
