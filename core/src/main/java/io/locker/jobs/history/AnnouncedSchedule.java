@@ -290,8 +290,12 @@ final class AnnouncedSchedule {
         return !tick.expiresAt().isAfter(now);
     }
 
+    Stream<Tick> missedTicks() {
+        return misses.stream().map(Miss::tick);
+    }
+
     private boolean isListedAsMissed(Tick tick) {
-        return misses.stream().anyMatch(miss -> miss.tick.at().equals(tick.at()));
+        return missedTicks().map(Tick::at).anyMatch(tick.at()::equals);
     }
 
     private void countMiss(Tick tick, TickEvidence evidence) {
@@ -327,7 +331,7 @@ final class AnnouncedSchedule {
 
     /** Returns the last tick before a time, if it was announced and nothing explains why it has not started. */
     Optional<Tick> unstartedAt(Instant time, TickEvidence evidence) {
-        return Stream.concat(misses.stream().map(Miss::tick), pending.stream())
+        return Stream.concat(missedTicks(), pending.stream())
                 .filter(tick -> !tick.at().isAfter(time) && tick.next().isAfter(time))
                 .filter(tick -> pause == null && !evidence.hasStarted(tick.at()) && !evidence.fellIntoRun(tick, now))
                 .max(Comparator.comparing(Tick::at));
@@ -344,8 +348,9 @@ final class AnnouncedSchedule {
         List<Tick> awaited = Stream.concat(Stream.ofNullable(unserved), open.stream())
                 .filter(tick -> !evidence.hasRunSince(tick.at(), now))
                 .collect(Collectors.toCollection(ArrayList::new));
-        if (interval != null) {
-            awaited.add(nextRunOf(interval, evidence));
+        Optional<Tick> intervalRun = Optional.ofNullable(interval).map(every -> nextRunOf(every, evidence));
+        if (intervalRun.isPresent()) {
+            awaited.add(intervalRun.get());
         } else if (pending.isEmpty() && horizon != null && resumedAt != null && !evidence.hasRunSince(resumedAt, now)) {
             // Beyond the announced ticks, the next one is taken to follow within the last gap.
             awaited.add(new Tick(resumedAt.plus(horizon.gap()), horizon.gap()));
@@ -364,14 +369,47 @@ final class AnnouncedSchedule {
                         .filter(tick -> isOverdue(tick) && !isInDoubt(tick))
                         .findFirst()
                         .map(Tick::at),
-                Optional.ofNullable(resumedAt).map(time -> Duration.between(time, now)));
+                Optional.ofNullable(resumedAt).map(time -> Duration.between(time, now)),
+                intervalRun.map(Tick::at).filter(now::isBefore),
+                evidence.history().running().stream().findFirst().flatMap(this::graceOf));
+    }
+
+    /** A run that began late, or out of turn, has the grace period of an ordinary one. */
+    private Optional<Duration> graceOf(JobStart run) {
+        Instant startedAt = now.minus(run.age().abs());
+        return Optional.ofNullable(interval)
+                .map(Interval::length)
+                .or(() -> pending.stream()
+                        .findFirst()
+                        .map(next -> Collections.max(List.of(next.gap(), Duration.between(startedAt, next.at())))))
+                .or(() -> Optional.ofNullable(horizon).map(Tick::gap))
+                .map(this::graceAt);
+    }
+
+    private boolean isOverdue(Tick tick) {
+        return now.isAfter(tick.at().plus(graceAt(tick.gap())));
     }
 
     /** The default is half of the gap, so that monitoring sees the state before the following tick ends it. */
-    private boolean isOverdue(Tick tick) {
-        Duration grace = Objects.requireNonNullElse(
-                overdueAfter, JobSchedule.graceFor(tick.gap().dividedBy(2)));
-        return now.isAfter(tick.at().plus(grace));
+    private Duration graceAt(Duration gap) {
+        return Objects.requireNonNullElse(overdueAfter, JobSchedule.graceFor(gap.dividedBy(2)));
+    }
+
+    /**
+     * Expects no run of the interval before the first call of an instance that has just started. Returns false, and
+     * changes nothing, if the last run is too old to keep the job from being overdue, so that a crash loop alarms.
+     */
+    boolean awaitFirstCall(Duration delay, TickEvidence evidence) {
+        Interval every = interval;
+        if (every == null) {
+            return false;
+        }
+        Tick afterLastRun = nextRunOf(every.withFirstCall(Instant.MIN), evidence);
+        if (pause == null && isOverdue(afterLastRun)) {
+            return false;
+        }
+        interval = every.withFirstCall(now.plus(delay));
+        return true;
     }
 
     private Tick nextRunOf(Interval every, TickEvidence evidence) {

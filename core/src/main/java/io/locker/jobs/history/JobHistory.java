@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -42,6 +43,9 @@ public record JobHistory(
 
     /** A shorter run never counts as hanging, however short the job's period is. */
     private static final Duration SHORTEST_HANG = Duration.ofMinutes(1);
+
+    /** Monitoring has seen a dead run by this age, however often the job runs. */
+    private static final Duration MEMORY_OF_DEATH = Duration.ofHours(1);
 
     /** Creates a history with copies of the lists. */
     public JobHistory {
@@ -77,38 +81,56 @@ public record JobHistory(
         if (status.info().pause().isPresent()) {
             return false;
         }
-        return (running.isEmpty() && status.setsDeadline())
+        if (!running.isEmpty()) {
+            return limitOfRun().filter(this::hangs).isPresent();
+        }
+        return status.setsDeadline()
                 ? status.overdueRun().isPresent()
-                : schedule.filter(expected -> exceeds(expected.overdueAfter())).isPresent();
+                : schedule.filter(expected -> restsLongerThan(expected.overdueAfter()))
+                        .isPresent();
     }
 
     /** Returns why an overdue job is so, for people. The function formats a duration. */
     public String whyOverdue(Function<Duration, String> format) {
+        if (!running.isEmpty()) {
+            return "the run has not finished within "
+                    + format.apply(limitOfRun().orElseThrow());
+        }
         return status.overdueRun()
-                .filter(due -> running.isEmpty())
                 .map(due -> "the run that was due at " + due.truncatedTo(ChronoUnit.SECONDS) + " has not started")
                 .orElseGet(() -> "no run has finished within "
                         + format.apply(schedule.orElseThrow().overdueAfter()));
     }
 
-    /**
-     * A job may take longer than its period, so a run hangs only if it also takes twice as long as each recorded
-     * success. A run from far in the future was recorded with a wrong clock, and must not keep the job from being late.
-     */
-    private boolean exceeds(Duration limit) {
-        if (running.isEmpty()) {
-            return !runs.isEmpty()
-                    && runs.get(0).timing().sinceEnd().abs().compareTo(limit) > 0
-                    && status.sinceResume()
-                            .map(time -> time.compareTo(limit) > 0)
-                            .orElse(true);
-        }
+    /** Only a success shows how long a run takes. Without one, it may last until the following run is overdue. */
+    private Optional<Duration> limitOfRun() {
+        return Stream.of(schedule.map(JobSchedule::overdueAfter), lastSuccess().flatMap(any -> status.graceOfRun()))
+                .flatMap(Optional::stream)
+                .min(Comparator.naturalOrder());
+    }
+
+    /** A job may take longer than its limit, so a run hangs only if it also takes twice as long as each success. */
+    private boolean hangs(Duration limit) {
         Duration age = running.get(0).age().abs();
         return age.compareTo(limit) > 0
                 && age.compareTo(SHORTEST_HANG) > 0
                 && runs.stream()
                         .filter(JobRun::succeeded)
                         .allMatch(run -> age.compareTo(run.timing().duration().multipliedBy(2)) > 0);
+    }
+
+    /** A run from far in the future was recorded with a wrong clock, and must not keep the job from being late. */
+    private boolean restsLongerThan(Duration limit) {
+        return !runs.isEmpty()
+                && runs.get(0).timing().sinceEnd().abs().compareTo(limit) > 0
+                && status.sinceResume().map(time -> time.compareTo(limit) > 0).orElse(true);
+    }
+
+    /** Returns the next tick, or when an interval is due again. A run in progress may still move the latter. */
+    public Optional<Instant> nextRun() {
+        return Stream.of(status.info().nextTick(), status.intervalRun().filter(due -> running.isEmpty()))
+                .flatMap(Optional::stream)
+                .min(Comparator.naturalOrder());
     }
 
     /** Returns this history as programs see it. */
@@ -119,21 +141,12 @@ public record JobHistory(
         return new JobInfo(job, state(), all);
     }
 
-    /**
-     * Returns whether a lock with this name can store a history or an announced schedule.
-     *
-     * @param name the name of any lock
-     * @return true if the name has the suffix of such a record
-     */
+    /** Returns whether a name has the suffix of a history or of an announced schedule. */
     public static boolean mayBeStoredIn(String name) {
         return name.endsWith(JobRecordKind.RUNS.suffix()) || name.endsWith(JobRecordKind.SCHEDULE.suffix());
     }
 
-    /**
-     * Returns the most recent successful run.
-     *
-     * @return the run, or empty if none is recorded
-     */
+    /** Returns the most recent successful run, if one is recorded. */
     public Optional<JobRun> lastSuccess() {
         return runs.stream().filter(JobRun::succeeded).findFirst();
     }
@@ -141,9 +154,6 @@ public record JobHistory(
     /**
      * Returns whether a successful run ended within the given time. A run from further in the future was recorded with
      * a wrong clock, and does not count.
-     *
-     * @param limit the maximum time since the end of the run
-     * @return true if there is such a run
      */
     public boolean hasSucceededWithin(Duration limit) {
         return runs.stream()
@@ -208,12 +218,20 @@ public record JobHistory(
                 .anyMatch(each -> each.value() == token);
     }
 
-    /** Returns a copy without old runs. The last success outlasts any number of failures, up to the maximum age. */
+    /**
+     * Returns a copy without old runs. The last success outlasts any number of failures, up to the maximum age, and a
+     * recent death any number of runs.
+     */
     public JobHistory trimmed(Duration maxAge) {
         List<JobRun> all = runs.stream()
                 .filter(each -> each.timing().sinceEnd().compareTo(maxAge) <= 0)
                 .toList();
         List<JobRun> kept = new ArrayList<>(all.subList(0, Math.min(MAX_RUNS, all.size())));
+        all.stream()
+                .filter(run -> run.ending() == JobRun.Ending.DIED)
+                .findFirst()
+                .filter(dead -> !kept.contains(dead) && dead.timing().age().compareTo(MEMORY_OF_DEATH) < 0)
+                .ifPresent(dead -> kept.set(MAX_RUNS - 1, dead));
         if (kept.stream().noneMatch(JobRun::succeeded)) {
             all.stream().filter(JobRun::succeeded).findFirst().ifPresent(kept::add);
         }
@@ -257,11 +275,8 @@ public record JobHistory(
     }
 
     /**
-     * Returns the history in an attached value, with the ages of its runs brought up to date.
-     *
-     * @param value the value of any lock
-     * @param backendHasClock whether the value's age is known; if not, the ages come from the hosts' wall clocks
-     * @return the history, or empty if the value is something else
+     * Returns the history in an attached value, or empty if it is something else. The ages of its runs are brought up
+     * to date, by the hosts' wall clocks if the backend has none.
      */
     public static Optional<JobHistory> from(LockInfo.AttachedValue value, boolean backendHasClock) {
         return decode(value.text())

@@ -42,12 +42,10 @@ public final class JobHistoryStore {
     }
 
     /**
-     * Records the start of a run. The caller must hold the job's lock.
+     * Records the start of a run, and returns the preceding one. The caller must hold the job's lock.
      *
      * @param start the start, with its age at the time of this call
      * @param schedule the job's schedule, or empty to keep the recorded one
-     * @return the preceding run, if there is one
-     * @throws InterruptedException if interrupted while another client updates the history
      */
     Optional<JobRun> addStart(JobStart start, Optional<JobSchedule> schedule) throws InterruptedException {
         long calledAt = client.time().nanos();
@@ -64,7 +62,6 @@ public final class JobHistoryStore {
      *
      * @param run creates the run, with its age at the time of this call; a run without a grant uses the given token
      * @param schedule the job's schedule, or empty to keep the recorded one
-     * @throws InterruptedException if interrupted while another client updates the history
      */
     void addEnd(Function<FencingToken, JobRun> run, Optional<JobSchedule> schedule) throws InterruptedException {
         long calledAt = client.time().nanos();
@@ -80,12 +77,7 @@ public final class JobHistoryStore {
         });
     }
 
-    /**
-     * Records the schedule of a job that has runs, unless it is recorded already. An earlier version drops it.
-     *
-     * @param schedule the job's schedule
-     * @throws InterruptedException if interrupted while another client updates the history
-     */
+    /** Records the schedule of a job that has runs, unless it is recorded already. An earlier version drops it. */
     public void updateSchedule(JobSchedule schedule) throws InterruptedException {
         if (decode(record.inspect().value())
                 .filter(history -> !history.schedule().equals(Optional.of(schedule)))
@@ -140,12 +132,7 @@ public final class JobHistoryStore {
         return JobRecord.retention(due);
     }
 
-    /**
-     * Deletes the history of a job.
-     *
-     * @return whether the job had recorded runs
-     * @throws InterruptedException if interrupted while another client updates the history
-     */
+    /** Deletes the history, and returns whether it had runs. */
     public boolean delete() throws InterruptedException {
         return record.change(draft -> {
             boolean existed = current(draft).state() != JobState.UNKNOWN;

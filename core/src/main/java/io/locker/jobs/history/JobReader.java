@@ -35,11 +35,8 @@ public final class JobReader {
     }
 
     /**
-     * Returns the jobs among locks that were just read, with the status of their schedules. Reads their other records
-     * unless those are among the locks.
-     *
-     * @param locks any locks
-     * @return each job under the name of the lock that stores its history or, if it has none, its schedule
+     * Returns the jobs among locks that were just read, each under the name of the lock that stores its history or, if
+     * it has none, its schedule. Reads their other records unless those are among the locks.
      */
     public Map<LockName, JobHistory> jobsIn(List<LockInfo> locks) {
         Map<LockName, JobHistory> jobs = historiesIn(locks);
@@ -106,11 +103,8 @@ public final class JobReader {
     }
 
     /**
-     * Returns the histories among locks that were just read. Reads the backend once more if a job has an unfinished
-     * run, and twice if such a run has lost its lock.
-     *
-     * @param locks any locks
-     * @return the histories by the names of the locks that store them
+     * Returns the histories among locks that were just read, by the names of those locks. Reads the backend once more
+     * if a job has an unfinished run, and twice if such a run has lost its lock.
      */
     Map<LockName, JobHistory> historiesIn(List<LockInfo> locks) {
         Map<LockName, JobHistory> histories = new HashMap<>();

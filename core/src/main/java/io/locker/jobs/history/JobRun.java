@@ -46,11 +46,7 @@ public record JobRun(
      * @param duration how long the command ran
      */
     public record Timing(Instant startedAt, Duration age, Duration duration) {
-        /**
-         * Returns the time since the command ended.
-         *
-         * @return the time; negative if the backend has no clock and the host's clock was ahead
-         */
+        /** Returns the time since the end, which is negative if it comes from a host's clock that was ahead. */
         public Duration sinceEnd() {
             return age.minus(duration);
         }
@@ -66,11 +62,6 @@ public record JobRun(
         this(holder, token, exitCode, timing, Ending.EXITED);
     }
 
-    /**
-     * Returns whether the run succeeded.
-     *
-     * @return true if its exit code is 0
-     */
     public boolean succeeded() {
         return exitCode == 0;
     }
@@ -100,6 +91,11 @@ public record JobRun(
             case STOPPED -> "failed with exit code " + exitCode + " (told to stop)";
             case DIED -> "died";
         };
+    }
+
+    /** Returns where a client runs, for people. The name of a Spring application already ends in "on HOST". */
+    public static String place(String client) {
+        return (client.contains(" on ") ? "in " : "on ") + client;
     }
 
     /** Returns a copy of this run with the given age. */

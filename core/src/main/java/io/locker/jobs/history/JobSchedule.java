@@ -17,11 +17,6 @@ public record JobSchedule(Duration period, Duration overdueAfter) {
     private static final Duration SHORTEST_GRACE = Duration.ofMinutes(1);
     private static final Duration LONGEST_GRACE = Duration.ofHours(1);
 
-    /** Returns the schedule of a job whose next run is due after the given time, and may be late by as much again. */
-    public static JobSchedule dueIn(Duration time) {
-        return dueIn(time, graceFor(time));
-    }
-
     /** Returns the schedule of a job whose next run is due after the given time. */
     public static JobSchedule dueIn(Duration time, Duration grace) {
         return new JobSchedule(
@@ -36,7 +31,7 @@ public record JobSchedule(Duration period, Duration overdueAfter) {
 
     /** Returns the schedule of a job that has no further tick. */
     public static JobSchedule neverDue() {
-        return dueIn(JobRecord.UNTIL_REPLACED);
+        return dueIn(JobRecord.UNTIL_REPLACED, LONGEST_GRACE);
     }
 
     private static Duration clamp(Duration time, Duration least, Duration most) {

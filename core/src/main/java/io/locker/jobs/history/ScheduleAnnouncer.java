@@ -43,9 +43,9 @@ public final class ScheduleAnnouncer {
         /** Called with the fields of a message, after the instance has replaced a different schedule. */
         default void replacedSchedule(String fields) {}
 
-        /** Returns why ticks were probably missed, for people. */
-        default String causeOfMisses() {
-            return ScheduleStore.UNKNOWN_CAUSE;
+        /** Returns what is known to have kept this instance from starting a tick, for people. */
+        default Optional<String> causeOfMiss(Tick tick) {
+            return Optional.empty();
         }
     }
 
@@ -59,10 +59,20 @@ public final class ScheduleAnnouncer {
         agreedAt = upSince;
     }
 
-    /** Returns the write of a starting instance, which also stores the name of its application. */
+    /** Returns the write of a starting instance, which also stores its application's name and its initial delay. */
     public JobWrite announcement() {
-        return reviewUnless(
+        JobWrite review = reviewUnless(
                 schedule -> witness.application().stream().allMatch(name -> name.equals(schedule.application)));
+        return () -> {
+            review.send();
+            Duration delay = timetable
+                    .interval()
+                    .map(every -> Duration.between(timetable.now(), every.firstCall()))
+                    .orElse(Duration.ZERO);
+            if (delay.compareTo(Duration.ZERO) > 0) {
+                update((schedule, evidence) -> schedule.awaitFirstCall(delay, evidence));
+            }
+        };
     }
 
     /** Returns the write that announces the ticks from the present time on, unless the record has them. */
@@ -115,7 +125,7 @@ public final class ScheduleAnnouncer {
             return true;
         });
         return () -> {
-            boolean unused = store.updateAfterRun(witness::causeOfMisses, change);
+            boolean unused = store.updateAfterRun(witness, change);
             agreedAt = client.time().nanos();
         };
     }
@@ -167,7 +177,7 @@ public final class ScheduleAnnouncer {
     }
 
     private void update(BiPredicate<AnnouncedSchedule, TickEvidence> change) throws InterruptedException {
-        boolean unused = store.update(witness::causeOfMisses, signed(change));
+        boolean unused = store.update(witness, signed(change));
         agreedAt = client.time().nanos();
     }
 

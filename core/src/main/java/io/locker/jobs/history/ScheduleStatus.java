@@ -15,13 +15,22 @@ import java.util.function.UnaryOperator;
  * @param setsDeadline whether the record knows when a run is due; if not, the history's own schedule applies
  * @param overdueRun when the run was due for which the job is overdue
  * @param sinceResume the time since the last pause ended
+ * @param intervalRun when the next run of a fixed rate or delay is due, if that lies ahead
+ * @param graceOfRun the grace period of the run in progress
  */
 public record ScheduleStatus(
-        JobScheduleInfo info, boolean setsDeadline, Optional<Instant> overdueRun, Optional<Duration> sinceResume) {
+        JobScheduleInfo info,
+        boolean setsDeadline,
+        Optional<Instant> overdueRun,
+        Optional<Duration> sinceResume,
+        Optional<Instant> intervalRun,
+        Optional<Duration> graceOfRun) {
     /** The status of a job without such a record. */
     static final ScheduleStatus NONE = new ScheduleStatus(
             new JobScheduleInfo(Optional.empty(), 0, List.of(), Optional.empty()),
             false,
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty());
 

@@ -5,23 +5,22 @@ import io.locker.api.LockException;
 import io.locker.api.LockInfo.AttachedValue;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
+import io.locker.jobs.history.ScheduleAnnouncer.Witness;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the {@link AnnouncedSchedule} of a job. All I/O throws a {@link LockException} if it fails. */
 public final class ScheduleStore {
     private static final Logger LOG = System.getLogger("io.locker.jobs");
-
-    /** The advice for missed ticks whose cause this client does not know. */
-    static final String UNKNOWN_CAUSE = "no instance was up and could start them";
 
     private final JobClient client;
     private final LockName job;
@@ -64,7 +63,7 @@ public final class ScheduleStore {
 
     /** Pauses the job, or resumes it if the pause is null, and returns whether that has changed anything. */
     public boolean setPause(@Nullable Pause pause) throws InterruptedException {
-        return update(() -> UNKNOWN_CAUSE, (schedule, evidence) -> {
+        return update(Witness.SILENT, (schedule, evidence) -> {
             if ((pause != null) == (schedule.pause != null)) {
                 return false;
             }
@@ -111,7 +110,7 @@ public final class ScheduleStore {
 
     /** Notes a run that is not in the history and has no announced tick. It may be early by the given time. */
     public void noteUnrecordedRun(Duration skew) throws InterruptedException {
-        boolean unused = update(() -> UNKNOWN_CAUSE, (schedule, evidence) -> {
+        boolean unused = update(Witness.SILENT, (schedule, evidence) -> {
             schedule.settle(evidence);
             Duration halfGap =
                     schedule.horizon == null ? skew : schedule.horizon.gap().dividedBy(2);
@@ -121,19 +120,31 @@ public final class ScheduleStore {
     }
 
     /** Applies a change under the record's lock, and writes the result if the change returns true. */
-    boolean update(Supplier<String> causeOfMisses, BiPredicate<AnnouncedSchedule, TickEvidence> change)
-            throws InterruptedException {
-        return warnOfMisses(record.change(countingMisses(change)), causeOfMisses);
+    boolean update(Witness witness, BiPredicate<AnnouncedSchedule, TickEvidence> change) throws InterruptedException {
+        return warnOfMisses(record.change(countingMisses(change)), witness);
     }
 
     /** Like {@link #update}, but cheaper if no other client writes at the same time. The change may run twice. */
-    boolean updateAfterRun(Supplier<String> causeOfMisses, BiPredicate<AnnouncedSchedule, TickEvidence> change)
+    boolean updateAfterRun(Witness witness, BiPredicate<AnnouncedSchedule, TickEvidence> change)
             throws InterruptedException {
-        return warnOfMisses(record.readAndChange(countingMisses(change)), causeOfMisses);
+        return warnOfMisses(record.readAndChange(countingMisses(change)), witness);
     }
 
-    /** The result is the number of ticks that the write newly counts as missed, or empty if there is no write. */
-    private JobRecord.Change<Optional<Long>> countingMisses(BiPredicate<AnnouncedSchedule, TickEvidence> change) {
+    /** How many ticks a write newly counts as missed, and the latest of them. */
+    private record Missed(long count, List<Tick> latest) {
+        String fields(Witness witness) {
+            Optional<Instant> last = latest.stream().map(Tick::at).max(Comparator.naturalOrder());
+            String causes = latest.stream()
+                    .flatMap(tick -> witness.causeOfMiss(tick).stream())
+                    .distinct()
+                    .collect(Collectors.joining(", and "));
+            return "count=" + count + last.map(tick -> " last=" + tick).orElse("")
+                    + (causes.isEmpty() ? "" : " likelyCause=" + causes);
+        }
+    }
+
+    /** The result is empty if there is no write. */
+    private JobRecord.Change<Optional<Missed>> countingMisses(BiPredicate<AnnouncedSchedule, TickEvidence> change) {
         return draft -> {
             AnnouncedSchedule schedule = draft.value()
                     .filter(value -> !value.text().isEmpty())
@@ -143,21 +154,25 @@ public final class ScheduleStore {
             TickEvidence evidence = evidence();
             schedule.now = schedule.now.plus(client.since(readAt));
             long missedBefore = schedule.missedCount;
+            List<Tick> listedBefore = schedule.missedTicks().toList();
             if (!change.test(schedule, evidence)) {
                 return Optional.empty();
             }
             schedule.settle(evidence);
             draft.write(AnnouncedScheduleCodec.encode(schedule), schedule.retention());
-            return Optional.of(schedule.missedCount - missedBefore);
+            return Optional.of(new Missed(
+                    schedule.missedCount - missedBefore,
+                    schedule.missedTicks()
+                            .filter(tick -> !listedBefore.contains(tick))
+                            .toList()));
         };
     }
 
-    private boolean warnOfMisses(Optional<Long> missed, Supplier<String> causeOfMisses) {
-        missed.filter(count -> count > 0)
-                .ifPresent(count -> LOG.log(
+    private boolean warnOfMisses(Optional<Missed> missed, Witness witness) {
+        missed.filter(ticks -> ticks.count > 0)
+                .ifPresent(ticks -> LOG.log(
                         Level.WARNING,
-                        "The job has missed ticks; locker jobs lists them. name=" + job + " count=" + count
-                                + " likelyCause=" + causeOfMisses.get()));
+                        "The job has missed ticks; locker jobs lists them. name=" + job + " " + ticks.fields(witness)));
         return missed.isPresent();
     }
 }

@@ -22,6 +22,10 @@ public interface Timetable {
         public Interval {
             length = length.compareTo(LONGEST) > 0 ? LONGEST : Duration.ofMillis(Math.max(1, length.toMillis()));
         }
+
+        Interval withFirstCall(Instant time) {
+            return new Interval(length, countsFromEnd, time);
+        }
     }
 
     /** Returns the time on the scheduler's clock. */

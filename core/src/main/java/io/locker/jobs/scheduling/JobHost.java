@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
  * The application that schedules a job.
  *
  * @param name its name, if it has one
- * @param poolSetting the setting that gives its scheduler more threads
+ * @param poolSetting the setting that limits its scheduler's threads
  * @param calls the calls that its shutdown waits for
  */
 public record JobHost(Optional<String> name, String poolSetting, RunningCalls calls) {

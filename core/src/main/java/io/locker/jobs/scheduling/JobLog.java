@@ -7,13 +7,18 @@ import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.failure.LogThrottle;
 import io.locker.jobs.OutageListener;
 import io.locker.jobs.history.JobClient;
+import io.locker.jobs.history.JobSchedule;
 import io.locker.jobs.history.ScheduleAnnouncer;
 import io.locker.jobs.history.Tick;
+import io.locker.jobs.history.Timetable;
+import io.locker.jobs.scheduling.Hindrances.Cause;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -38,14 +43,10 @@ final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
     /** A shorter delay of a call may be Locker's own wait for the backend. */
     private static final Duration SHORTEST_LATENESS = Duration.ofMinutes(1);
 
-    /** The review after a tick has expired finds it missed. */
-    private static final Duration MEMORY_OF_CAUSE =
-            Tick.LONGEST_DELAY.plus(ScheduleAnnouncer.REVIEW_PERIOD.multipliedBy(2));
-
     private final LockName job;
     private final JobClient client;
     private final JobHost host;
-    private final long upSince;
+    private final Hindrances hindrances;
     private final LogThrottle strayTicks = new LogThrottle(HOUR);
     private final LogThrottle lateCalls = new LogThrottle(HOUR);
     private final LogThrottle disagreements = new LogThrottle(HOUR);
@@ -58,11 +59,11 @@ final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
     /** The first and the latest sighting of something, on the client's clock. */
     private record Period(long first, long latest) {}
 
-    JobLog(LockName job, JobClient client, JobHost host) {
+    JobLog(LockName job, JobClient client, JobHost host, Hindrances hindrances) {
         this.job = job;
         this.client = client;
         this.host = host;
-        upSince = nanos();
+        this.hindrances = hindrances;
     }
 
     // Outages.
@@ -102,6 +103,7 @@ final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
 
     private boolean beginsOutage(RuntimeException failure) {
         failedAt = nanos();
+        hindrances.met(Cause.OUTAGE);
         boolean begins = outageSince.compareAndSet(null, nanos());
         if (begins) {
             LOG.log(Level.DEBUG, "The backend has failed a job. name=" + job, failure);
@@ -127,6 +129,9 @@ final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
                 Level.DEBUG,
                 () -> "The job does not run here. name=" + job + " run=" + describe(tick) + " reason="
                         + finding.reason());
+        if (finding == Finding.HELD_BY_STRANGER) {
+            hindrances.met(Cause.STRANGER);
+        }
         if (finding != Finding.OUTAGE && finding != Finding.EXPIRED && finding != Finding.HELD_IDLY) {
             endOutage(describe(tick) + " is skipped here, because " + finding.reason());
         }
@@ -134,7 +139,9 @@ final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
 
     /** A review only reads, so it ends an outage only if the delayed run has expired, and nothing fails any more. */
     void reviewed(Instant now) {
-        if (now.isAfter(offeredUntil) && !hasFailedWithin(ScheduleAnnouncer.REVIEW_PERIOD)) {
+        Long last = failedAt;
+        if (now.isAfter(offeredUntil)
+                && (last == null || client.since(last).compareTo(ScheduleAnnouncer.REVIEW_PERIOD) >= 0)) {
             endOutage("no run is waiting any more");
         }
     }
@@ -147,11 +154,6 @@ final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
         }
     }
 
-    private boolean hasFailedWithin(Duration time) {
-        Long last = failedAt;
-        return last != null && client.since(last).compareTo(time) < 0;
-    }
-
     private static String describe(Optional<Instant> tick) {
         return tick.map(at -> "the tick " + at).orElse("the due run");
     }
@@ -160,13 +162,32 @@ final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
 
     /** Warns if the scheduler's own call comes so late that it has passed over a tick, or that its own has expired. */
     void called(Tick tick, Instant now) {
-        Duration late = Duration.between(tick.at(), now);
-        if (now.isAfter(tick.expiresAt()) && late.compareTo(SHORTEST_LATENESS) > 0 && lateCalls.tryAcquire(nanos())) {
+        if (!now.isBefore(tick.next())) {
+            hindrances.add(Cause.SCHEDULER, tick.next(), now);
+        }
+        if (now.isAfter(tick.expiresAt())) {
+            warnIfLate(tick.at(), now);
+        }
+    }
+
+    /** Warns if the scheduler's call at an interval has been outstanding for the default grace period. */
+    void checkCallsAt(Timetable.Interval every, Instant now) {
+        hindrances
+                .awaitsCallSince()
+                .map(since -> Collections.max(List.of(every.firstCall(), since.plus(every.length()))))
+                .filter(due ->
+                        now.isAfter(due.plus(JobSchedule.graceFor(every.length().dividedBy(2)))))
+                .ifPresent(due -> warnIfLate(due, now));
+    }
+
+    private void warnIfLate(Instant due, Instant now) {
+        Duration late = Duration.between(due, now);
+        if (late.compareTo(SHORTEST_LATENESS) > 0 && lateCalls.tryAcquire(nanos())) {
             warn(
-                    "The scheduler has called the job late, most likely because other tasks kept all its threads busy."
-                            + " Ticks that pass meanwhile are missed unless another instance runs them; raise "
-                            + host.poolSetting() + ".",
-                    "tick=" + tick.at() + " late=" + DurationText.of(late.truncatedTo(ChronoUnit.SECONDS)));
+                    "The scheduler is late in calling the job, most likely because other tasks keep all its threads"
+                            + " busy. Unless another instance runs the job, it misses runs; see " + host.poolSetting()
+                            + ".",
+                    "due=" + due + " late=" + DurationText.of(late.truncatedTo(ChronoUnit.SECONDS)));
         }
     }
 
@@ -188,13 +209,17 @@ final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
     }
 
     @Override
-    public String causeOfMisses() {
-        if (hasFailedWithin(MEMORY_OF_CAUSE)) {
-            return "the backend was unavailable";
-        }
-        return client.since(upSince).compareTo(ScheduleAnnouncer.REVIEW_PERIOD) < 0
-                ? "no instance was up, or the scheduler had no free thread; see " + host.poolSetting()
-                : "the scheduler had no free thread, or another program held the lock; see " + host.poolSetting();
+    public Optional<String> causeOfMiss(Tick tick) {
+        return hindrances
+                .causeAt(tick)
+                .filter(cause -> cause != Cause.SCHEDULER || !host.calls().isStopping())
+                .map(cause -> switch (cause) {
+                    case NOT_UP -> "this instance was not up yet";
+                    case OUTAGE -> "the backend was unavailable";
+                    case STRANGER -> "another program held the lock";
+                    case SCHEDULER ->
+                        "the scheduler did not call the job, as when it has no free thread; see " + host.poolSetting();
+                });
     }
 
     // Other instances.
@@ -210,7 +235,8 @@ final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
         if (!own.equals(other) && otherApplications.add(other)) {
             warn(
                     "An application with another name also schedules this job, so each tick runs in only one of the"
-                            + " two. Unless it was renamed, give each its own locker.namespace or job name.",
+                            + " two. Unless it was renamed, give each its own job name, or its own locker.namespace."
+                            + " Setting that is a migration; see docs/guide/guards.md#moving-the-locks.",
                     "application=" + own + " other=" + other);
         }
     }

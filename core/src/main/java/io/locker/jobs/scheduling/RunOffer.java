@@ -276,6 +276,7 @@ public final class RunOffer {
         backlog.later(OfferLifecycle.SHORTEST_PATIENCE, () -> {
             boolean stopped = hasStopped();
             if (decide(offer -> claimed == ready && offer.tryWithdraw(now(), stopped))) {
+                scheduled.hindrances().met(Hindrances.Cause.SCHEDULER);
                 withdraw(ready);
             } else if (decide(offer -> claimed == ready && offer.awaitsHandOver())) {
                 watchHandOver(ready);
@@ -296,7 +297,7 @@ public final class RunOffer {
             return Optional.empty();
         }
         // The shutdown must know the thread of the work, which may itself stop the application.
-        Call call = scheduled.beginAttempt().orElse(ready.call);
+        Call call = scheduled.beginCall().orElse(ready.call);
         if (!call.equals(ready.call)) {
             ready.call.close();
         }
@@ -322,13 +323,13 @@ public final class RunOffer {
                     .ifPresent(delay -> scheduler.moveNextCall(delay.length()));
         }
         return () -> {
-            scheduled.protectBacklog();
+            scheduled.attemptEnded();
             offerOvertakenTick(inTurn, endedAt);
         };
     }
 
     private void endAttempt(Call call) {
-        scheduled.protectBacklog();
+        scheduled.attemptEnded();
         call.close();
     }
 

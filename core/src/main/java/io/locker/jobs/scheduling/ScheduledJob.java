@@ -43,6 +43,7 @@ public final class ScheduledJob {
     private final LockJob job;
     private final Timetable timetable;
     private final RunningCalls calls;
+    private final Hindrances hindrances;
     private final JobLog log;
     private final ScheduleAnnouncer announcer;
     private final AtomicBoolean triesInBackground = new AtomicBoolean();
@@ -57,7 +58,8 @@ public final class ScheduledJob {
                 ? job.withOptions(job.options().purpose("scheduled job"))
                 : job;
         this.timetable = timetable;
-        log = new JobLog(job.name(), job.client(), host);
+        hindrances = new Hindrances(timetable);
+        log = new JobLog(job.name(), job.client(), host, hindrances);
         announcer = new ScheduleAnnouncer(job.client(), job.schedules(), timetable, log);
     }
 
@@ -82,6 +84,10 @@ public final class ScheduledJob {
         return log;
     }
 
+    Hindrances hindrances() {
+        return hindrances;
+    }
+
     ScheduleAnnouncer announcer() {
         return announcer;
     }
@@ -101,11 +107,23 @@ public final class ScheduledJob {
 
     /** Begins an attempt, unless the instance is shutting down. */
     Optional<RunningCalls.Call> beginAttempt() {
+        Optional<RunningCalls.Call> call = beginCall();
+        call.ifPresent(begun -> hindrances.attemptBegan());
+        return call;
+    }
+
+    Optional<RunningCalls.Call> beginCall() {
         return calls.beginTick(job.name().value());
     }
 
+    /** Must precede the end of the attempt's call. */
+    void attemptEnded() {
+        hindrances.attemptEnded();
+        protectBacklog();
+    }
+
     /** Keeps a shutdown from dropping the records that an outage has delayed. */
-    void protectBacklog() {
+    private void protectBacklog() {
         if (job.client().recoversFromOutages()) {
             calls.awaitAtShutdown(job.client().backlog().whenSent());
         }
@@ -118,6 +136,7 @@ public final class ScheduledJob {
      */
     public void announce(JobScheduler scheduler, Duration catchUp) {
         Instant startedAt = timetable.now();
+        hindrances.scheduled();
         timetable
                 .interval()
                 .map(Timetable.Interval::length)
@@ -136,9 +155,17 @@ public final class ScheduledJob {
         JobBacklog backlog = job.client().backlog();
         backlog.retry(job.name(), unlessStopped(scheduler, write), () -> {
             if (!hasStopped(scheduler)) {
+                checkCallsAtInterval(scheduler);
                 backlog.later(ScheduleAnnouncer.REVIEW_PERIOD, () -> sendAndKeepReviewing(scheduler, this::review));
             }
         });
+    }
+
+    /** A scheduler that has a thread for each call omits one only on purpose. */
+    private void checkCallsAtInterval(JobScheduler scheduler) {
+        if (scheduler.sharesThreads()) {
+            timetable.interval().ifPresent(every -> log.checkCallsAt(every, timetable.now()));
+        }
     }
 
     private JobWrite unlessStopped(JobScheduler scheduler, JobWrite write) {
@@ -223,13 +250,18 @@ public final class ScheduledJob {
     }
 
     /** Returns the offer for a call at the timetable's fixed rate or delay. No I/O. */
-    public synchronized RunOffer offerInterval(JobScheduler scheduler) {
+    public RunOffer offerInterval(JobScheduler scheduler) {
+        checkCallsAtInterval(scheduler);
         Timetable.Interval every = timetable.interval().orElseThrow();
+        Instant deadline = new Tick(timetable.now(), every.length()).expiresAt();
+        return new RunOffer(this, conditionOf(every), new RunOffer.Terms(deadline, false), scheduler);
+    }
+
+    private synchronized IntervalCondition conditionOf(Timetable.Interval every) {
         if (interval == null) {
             interval = job.every(every.length(), every.countsFromEnd());
         }
-        Instant deadline = new Tick(timetable.now(), every.length()).expiresAt();
-        return new RunOffer(this, interval, new RunOffer.Terms(deadline, false), scheduler);
+        return interval;
     }
 
     /** Runs and records a direct call, under a hold that the caller has acquired and will release. */

@@ -37,6 +37,7 @@ import org.springframework.context.support.SimpleThreadScope;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 
 /** Reads the whole log of applications with jobs, and fails on any warning that it does not expect. */
 @Isolated
@@ -196,7 +197,7 @@ class LockedJobLogTest {
         start("billing", "0 0 * * * *");
         awaitNextTick(1, 0);
         start("shipping", "0 0 * * * *");
-        expectWarnings("locker.namespace");
+        expectWarnings("locker.namespace. Setting that is a migration");
     }
 
     @Test
@@ -230,6 +231,18 @@ class LockedJobLogTest {
                 .fire();
         assertThat(cluster.reports.minutes).hasSize(1);
         expectWarnings("use @Locked");
+    }
+
+    @Test
+    void aLateFixedDelayIsBlamedOnTheOneThreadOfItsKind() {
+        ManualScheduler scheduler = cluster.start(
+                        START, Map.of("delay", "PT10M"), AtEachStart.class, SimpleAsyncTaskScheduler.class)
+                .scheduler();
+        cluster.runUntil(30);
+        expectWarnings();
+        cluster.skip(30);
+        scheduler.runDue();
+        expectWarnings("all fixedDelay tasks share one thread");
     }
 
     static class Tenant {

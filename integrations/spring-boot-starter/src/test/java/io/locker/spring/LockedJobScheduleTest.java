@@ -224,6 +224,27 @@ class LockedJobScheduleTest {
         assertThat(runs).containsExactly(0L, 80L, 160L, 240L);
     }
 
+    static class StartsSlowly extends Reporter {
+        @Scheduled(fixedDelay = 1, initialDelay = 5, timeUnit = TimeUnit.HOURS)
+        @LockedJob("job")
+        public void run() {
+            reports.sendAll();
+        }
+    }
+
+    /** Spring counts an initial delay on the system's clock, so the second instance's clock lags the record's. */
+    @Test
+    void anInitialDelayIsAwaitedAfterADeploy() {
+        Instance first = cluster.start(Instant.now(), StartsSlowly.class);
+        cluster.runUntil(330);
+        first.context().close();
+        cluster.start(Instant.now(), StartsSlowly.class);
+        cluster.skip(280);
+        assertThat(cluster.inspect("job").state()).isEqualTo(JobState.SUCCEEDED);
+        cluster.skip(80);
+        assertThat(cluster.inspect("job").state()).isEqualTo(JobState.OVERDUE);
+    }
+
     @Test
     void slowWritesBeforeARunDoNotShortenTheInterval() throws InterruptedException {
         RunCondition hourly = LockJob.of(cluster.locks.locker().job("job")).every(Duration.ofHours(1), false);

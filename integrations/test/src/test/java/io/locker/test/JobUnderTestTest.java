@@ -2,6 +2,7 @@ package io.locker.test;
 
 import static java.time.Duration.ofDays;
 import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -46,6 +47,19 @@ class JobUnderTestTest {
         assertThat(job.inspect().state()).isEqualTo(JobState.SUCCEEDED);
         locks.advance(ofHours(2));
         assertThat(job.inspect().state()).isEqualTo(JobState.OVERDUE);
+    }
+
+    @Test
+    void aRunOfATickHangsAfterTheGracePeriod(TestLocker locks) throws Exception {
+        DistributedJob job = locks.locker().job("report");
+        job.runOnceFor(FRIDAY, FRIDAY.plus(ofDays(1)), Hold::check);
+        locks.advance(ofDays(1));
+        job.runOnceFor(FRIDAY.plus(ofDays(1)), FRIDAY.plus(ofDays(2)), hold -> {
+            locks.advance(ofMinutes(40));
+            assertThat(job.inspect().state()).isEqualTo(JobState.RUNNING);
+            locks.advance(ofMinutes(40));
+            assertThat(job.inspect().state()).isEqualTo(JobState.OVERDUE);
+        });
     }
 
     @Test

@@ -33,6 +33,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
@@ -157,9 +158,17 @@ public final class JobMethod {
                 new JobHost(
                         Optional.ofNullable(beans.resolveEmbeddedValue("${spring.application.name:}"))
                                 .filter(application -> !application.startsWith("${")),
-                        "spring.task.scheduling.pool.size",
+                        poolSetting(),
                         context.threads().runningCalls()));
         return new BeanJob(this, jobName, timetable, SingletonSupplier.of(scheduled)::obtain);
+    }
+
+    /** Spring Boot uses this scheduler for virtual threads. */
+    private String poolSetting() {
+        return beans.getBeanNamesForType(SimpleAsyncTaskScheduler.class, false, false).length == 0
+                ? "spring.task.scheduling.pool.size"
+                : "spring.threads.virtual.enabled, with which all fixedDelay tasks share one thread whatever the pool's"
+                        + " size, so give long tasks a fixedRate or cron";
     }
 
     /** Spring names a task after its method, or after the declaration in an interface if the proxy has only that. */

@@ -2,6 +2,8 @@ package io.locker.jobs.scheduling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.api.AcquireOptions;
+import io.locker.api.Hold;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +34,8 @@ final class JobEpisodes {
         OUTAGE_WITH_BUSY_SCHEDULERS,
         BUSY_SCHEDULERS,
         LONG_RUN,
+        KILLED_RUN,
+        STRANGER,
         SHEDLOCK
     }
 
@@ -86,6 +90,8 @@ final class JobEpisodes {
             }
             case BUSY_SCHEDULERS -> world.pass(occupy(upTo(14)));
             case LONG_RUN -> longRun();
+            case KILLED_RUN -> killRun();
+            case STRANGER -> holdAsStranger(upTo(3));
             case SHEDLOCK -> visitShedLock();
         }
     }
@@ -133,7 +139,7 @@ final class JobEpisodes {
         world.gap = before;
     }
 
-    private void downtime(Runnable meanwhile) {
+    void downtime(Runnable meanwhile) {
         List.copyOf(world.up).forEach(world::stop);
         world.readersLag = true;
         meanwhile.run();
@@ -147,27 +153,56 @@ final class JobEpisodes {
     }
 
     /** Begins with a tick, at one of its requests. */
-    private void outage(Runnable meanwhile) {
+    void outage(Runnable meanwhile) {
         world.passUntilJustBeforeTick();
         SimulatedStore.Outage outage = new SimulatedStore.Outage(random.nextBoolean());
         int afterWrites = random.nextBoolean() ? 0 : random.nextInt(10);
         world.after(Duration.ofSeconds(39), () -> world.store.fail(outage, afterWrites));
         world.errorsOfOutage.clear();
+        Duration from = world.now();
         meanwhile.run();
-        world.store.recover();
+        recoverFromOutageSince(from);
         world.pass(3);
         assertThat(world.errorsOfOutage.values()).as("errors of one outage").allMatch(count -> count == 1);
     }
 
     private void pauseInOutage() {
         world.passUntilJustBeforeTick();
+        Duration from = world.now();
         world.store.fail(new SimulatedStore.Outage(false), 0);
         world.pass(1 + upTo(2));
         world.setPaused(true);
         world.pass(upTo(2));
-        world.store.recover();
+        recoverFromOutageSince(from);
         world.pass(upTo(2));
         world.setPaused(false);
+    }
+
+    private void recoverFromOutageSince(Duration from) {
+        world.causes.held(CauseLedger.Cause.OUTAGE, from, world.now());
+        world.store.recover();
+    }
+
+    /** Another program holds the job's lock. */
+    void holdAsStranger(int minutes) {
+        world.causes.held(CauseLedger.Cause.STRANGER, world.now(), world.now().plusMinutes(minutes));
+        Hold hold = world.operator
+                .client()
+                .lock(JobWorld.JOB)
+                .tryAcquire(AcquireOptions.defaults().purpose("repair"))
+                .orElseThrow();
+        world.pass(minutes);
+        hold.close();
+    }
+
+    /** The job then runs undisturbed for more than an hour. */
+    private void killRun() {
+        world.passUntilJustBeforeTick();
+        world.longRun = Optional.of(Duration.ofMinutes(1));
+        world.pass(1);
+        world.killRunner();
+        world.newInstance().startWithLockedJob(Duration.ZERO);
+        world.pass(65);
     }
 
     /** Occupies the scheduler of some instances, or of all, and returns for how many minutes. */

@@ -3,6 +3,7 @@ package io.locker.jobs.scheduling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.AcquireOptions;
+import io.locker.api.Hold;
 import io.locker.api.JobScheduleInfo;
 import io.locker.api.JobState;
 import io.locker.api.LockName;
@@ -36,6 +37,8 @@ final class JobWorld {
     final VirtualTime time = new VirtualTime();
     final SimulatedStore store = new SimulatedStore(time);
     final TickLedger ledger = new TickLedger();
+    final CauseLedger causes = new CauseLedger();
+    final List<String> uncheckedWarnings = new ArrayList<>();
     final List<SimulatedInstance> up = new ArrayList<>();
     final Map<SimulatedInstance, Integer> errorsOfOutage = new HashMap<>();
     final Random random;
@@ -51,9 +54,12 @@ final class JobWorld {
     /** Whether a reader may know of fewer losses than there are, as it does during a change or a long downtime. */
     boolean readersLag;
 
+    /** The instance that has begun the latest run. */
+    private Optional<SimulatedInstance> runner = Optional.empty();
+
     private int instances;
 
-    /** A fault that is planted to test the checks. Most drop a line of the schedule's record. */
+    /** A fault that is planted to test the checks. Most drop a line of a record. */
     enum Bug {
         NONE(""),
         RETRIES_ON_THE_SCHEDULER(""),
@@ -61,7 +67,9 @@ final class JobWorld {
         PAUSE_HAS_NO_BEGINNING("paused-since"),
         EXEMPT_TIMES_ARE_FORGOTTEN("exempt"),
         LAST_ANNOUNCED_TICK_IS_FORGOTTEN("horizon"),
-        OVERDUE_TICK_IS_FORGOTTEN("unserved");
+        OVERDUE_TICK_IS_FORGOTTEN("unserved"),
+        GRACE_PERIOD_IS_FORGOTTEN("overdue-after"),
+        DEATH_IS_FORGOTTEN("ending");
 
         private final String droppedLine;
 
@@ -103,6 +111,7 @@ final class JobWorld {
     SimulatedInstance newInstance() {
         SimulatedInstance instance = new SimulatedInstance(this, "instance-" + ++instances, gap);
         up.add(instance);
+        causes.held(CauseLedger.Cause.NOT_UP, Duration.ZERO, now());
         return instance;
     }
 
@@ -116,14 +125,26 @@ final class JobWorld {
         ledger.setPaused(paused);
     }
 
-    void work(Instant tick, Runnable atEnd) {
-        ledger.runBegan(Duration.between(START, tick));
+    /** Does the work of a run, which succeeds if it keeps its hold. */
+    void work(SimulatedInstance instance, Instant tick, Hold hold, Runnable atEnd) {
+        ledger.runBegan(Duration.between(START, tick), new TickLedger.Run(now(), instance.gap, instance.recordsRuns));
+        runner = Optional.of(instance);
         Duration length = longRun.orElse(Duration.ofSeconds(2 + random.nextInt(6)));
         longRun = Optional.empty();
         after(length, () -> {
-            ledger.runEnded(now());
-            atEnd.run();
+            if (!instance.isKilled) {
+                ledger.runEnded(now(), hold.isValid());
+                atEnd.run();
+            }
         });
+    }
+
+    /** Kills the instance whose run is in progress. */
+    void killRunner() {
+        SimulatedInstance victim = runner.orElseThrow();
+        victim.kill();
+        up.remove(victim);
+        ledger.runDied(now());
     }
 
     /** Lets whole minutes pass, from 20 seconds after one minute to 20 seconds after another. */
@@ -164,6 +185,12 @@ final class JobWorld {
         if (!lost.containsAll(listed) || info.missedCount() > lost.size()) {
             throw failure("A tick counts as missed although it was not lost.", seen);
         }
+        if (ledger.isRunning()) {
+            checkRun(seen);
+        }
+        if (!store.isDown()) {
+            checkDeathsAndCauses(seen);
+        }
         if (overdue && !ledger.isOverdue(now()) && !ledger.isRunning()) {
             throw failure("The job is overdue although no run is owed.", seen);
         }
@@ -176,6 +203,27 @@ final class JobWorld {
                 && !seen.state().needsAttention()) {
             throw failure("The job raises no alarm although a run is owed.", seen);
         }
+    }
+
+    /** A history has the last nine or ten runs, and sometimes one more. */
+    private void checkRun(JobHistory seen) {
+        if (seen.state() == JobState.OVERDUE && !ledger.hangs(now(), 9) && !ledger.isRunningUnrecorded()) {
+            throw failure("The job is overdue although its run does not hang.", seen);
+        }
+        if (ledger.hangs(now(), 11) && !seen.state().needsAttention()) {
+            throw failure("The job raises no alarm although its run hangs.", seen);
+        }
+    }
+
+    /** In an outage, a run that has ended may seem dead. */
+    private void checkDeathsAndCauses(JobHistory seen) {
+        boolean showsDeath = seen.info().runs().stream()
+                .anyMatch(run -> run.state() == JobState.DIED && run.age().toHours() == 0);
+        if (showsDeath != ledger.hasDiedWithinAnHour(now())) {
+            throw failure("Monitoring is wrong about a death in the last hour. showsDeath=" + showsDeath, seen);
+        }
+        uncheckedWarnings.forEach(warning -> causes.check(warning, ledger));
+        uncheckedWarnings.clear();
     }
 
     private AssertionError failure(String what, JobHistory seen) {

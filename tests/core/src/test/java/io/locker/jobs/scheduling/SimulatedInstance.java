@@ -25,12 +25,19 @@ final class SimulatedInstance implements Timetable, JobScheduler {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
     final Duration gap;
+    boolean recordsRuns = true;
+    boolean isKilled;
     private final JobWorld world;
     private final SimulatedStore.Client client;
     private final RunningCalls calls;
     private final ScheduledJob job;
     private final Deque<Runnable> queue = new ArrayDeque<>();
     private final Set<RunOffer> waitedFor = new HashSet<>();
+    private Optional<Interval> interval = Optional.empty();
+
+    /** Counts the schedules of a fixed delay, of which only the latest calls the job. */
+    private int schedules;
+
     private boolean busy;
     private boolean stopped;
 
@@ -50,13 +57,40 @@ final class SimulatedInstance implements Timetable, JobScheduler {
         awaitTick((tick, done) -> call(job.offerTick(tick, this), done));
     }
 
+    /** Takes the gap for a fixed delay. */
+    void startWithFixedDelay(Duration initialDelay) {
+        interval = Optional.of(new Interval(gap, true, now().plus(initialDelay)));
+        job.announce(this, Duration.ZERO);
+        moveNextCall(initialDelay);
+    }
+
+    @Override
+    public void moveNextCall(Duration delay) {
+        int schedule = ++schedules;
+        world.after(delay, () -> submit(() -> callAtInterval(schedule)));
+    }
+
+    private void callAtInterval(int schedule) {
+        if (schedule != schedules) {
+            taskEnded();
+            return;
+        }
+        call(job.offerInterval(this), () -> {
+            if (schedule == schedules) {
+                moveNextCall(gap);
+            }
+            taskEnded();
+        });
+    }
+
     void startWithShedLock() {
+        recordsRuns = false;
         awaitTick((tick, done) -> {
             Hold hold = client.lock(JobWorld.JOB)
                     .tryAcquire(AcquireOptions.defaults().purpose(UnrecordedRuns.PURPOSE))
                     .orElse(null);
             if (hold != null && JobWorld.uninterrupted(() -> UnrecordedRuns.admit(job.job(), Duration.ZERO))) {
-                world.work(tick, () -> {
+                world.work(this, tick, hold, () -> {
                     hold.close();
                     done.run();
                 });
@@ -73,9 +107,19 @@ final class SimulatedInstance implements Timetable, JobScheduler {
         calls.stop(Duration.ofHours(9));
     }
 
+    void kill() {
+        stop();
+        isKilled = true;
+        client.kill();
+    }
+
     /** Lets another task of the application occupy the thread. */
     void occupy(Duration time) {
-        submit(() -> world.after(time, this::taskEnded));
+        submit(() -> {
+            world.causes.held(
+                    CauseLedger.Cause.BUSY_SCHEDULER, world.now(), world.now().plus(time));
+            world.after(time, this::taskEnded);
+        });
     }
 
     private void awaitTick(BiConsumer<Instant, Runnable> call) {
@@ -104,7 +148,7 @@ final class SimulatedInstance implements Timetable, JobScheduler {
         }
         Duration waited = chargeWait(offer, failuresBefore);
         run.ifPresentOrElse(
-                begun -> world.work(offer.tick().orElseThrow(), () -> end(offer, begun, done)),
+                begun -> world.work(this, offer.tick().orElse(now()), begun.hold(), () -> end(offer, begun, done)),
                 () -> world.after(waited, done));
     }
 
@@ -157,6 +201,16 @@ final class SimulatedInstance implements Timetable, JobScheduler {
     @Override
     public Optional<Instant> timeAfter(Instant time) {
         long passed = Math.floorDiv(time.toEpochMilli() - JobWorld.START.toEpochMilli(), gap.toMillis());
-        return Optional.of(JobWorld.START.plus(gap.multipliedBy(passed + 1)));
+        return Optional.of(JobWorld.START.plus(gap.multipliedBy(passed + 1))).filter(tick -> interval.isEmpty());
+    }
+
+    @Override
+    public Optional<Interval> interval() {
+        return interval;
+    }
+
+    @Override
+    public Optional<Duration> overdueAfter() {
+        return world.ledger.overdueAfter;
     }
 }

@@ -70,6 +70,10 @@ final class SimulatedStore {
         });
     }
 
+    boolean isDown() {
+        return outage != null;
+    }
+
     void recover() {
         outage = null;
         releasedInOutage.forEach(Grant::free);
@@ -219,6 +223,13 @@ final class SimulatedStore {
 
         Client(String name) {
             this.name = name;
+        }
+
+        /** Ends the process. Its grants last for one more lease. */
+        void kill() {
+            backlog.close();
+            TimeSource.Timer unused = time.at(
+                    time.nanos() + LEASE.toNanos(), () -> grants.values().removeIf(grant -> equals(grant.client)));
         }
 
         private boolean isCutOff(boolean writes) {
