@@ -208,3 +208,42 @@ tests:
           - exp_labels: {job: shop, lock: export, severity: warning}
             exp_annotations:
               summary: No instance can read the state of the job export. Check the backend with locker doctor.
+  # No scrape sees "sync" dead. "late" only seems dead until an outage ends, and "old" lacks the gauge of the age.
+  - interval: 1m
+    input_series:
+      - {series: 'locker_job_state{job="shop",instance="a",lock="sync",state="died"}', values: 0x120}
+      - {series: 'locker_job_died_age_seconds{job="shop",instance="a",lock="sync"}', values: _x29 NaN 70+60x89}
+      - {series: 'locker_job_state{job="shop",instance="a",lock="late",state="died"}', values: 0x30 1 0x89}
+      - {series: 'locker_job_died_age_seconds{job="shop",instance="a",lock="late"}', values: _x30 NaN 40 NaN}
+      - {series: 'locker_job_state{job="shop",instance="a",lock="old",state="died"}', values: 0x30 1 0x89}
+    alert_rule_test:
+      - {alertname: LockerJobRunDied, eval_time: 20m, exp_alerts: []}
+      - alertname: LockerJobRunDied
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: shop, lock: sync, severity: warning}
+            exp_annotations:
+              summary: A run of the job sync has died within the last hour. locker jobs shows its runs.
+          - exp_labels: {job: shop, lock: old, severity: warning}
+            exp_annotations:
+              summary: A run of the job old has died within the last hour. locker jobs shows its runs.
+      - {alertname: LockerJobRunDied, eval_time: 100m, exp_alerts: []}
+  # "shop" goes down for good. "mail" restarts under another name and with another job, and "docs" loses its only job.
+  - interval: 1m
+    input_series:
+      - {series: 'locker_job_state{job="shop",instance="a",lock="export",state="died"}', values: 0x20 stale}
+      - {series: 'locker_job_state{job="shop",instance="b",lock="export",state="died"}', values: 0x10 stale}
+      - {series: 'up{job="shop",instance="a"}', values: 1x20 0x39}
+      - {series: 'locker_job_state{job="mail",instance="a",lock="send",state="died"}', values: 0x16 stale}
+      - {series: 'locker_job_state{job="mail",instance="b",lock="post",state="died"}', values: _x21 0x1500}
+      - {series: 'locker_job_state{job="docs",instance="a",lock="index",state="died"}', values: 0x10 stale}
+      - {series: 'up{job="docs",instance="a"}', values: 1x1500}
+    alert_rule_test:
+      - {alertname: LockerJobsNotReported, eval_time: 20m, exp_alerts: []}
+      - alertname: LockerJobsNotReported
+        eval_time: 45m
+        exp_alerts: &down
+          - exp_labels: {job: shop, severity: warning}
+            exp_annotations:
+              summary: No instance of shop reports its jobs, so they may not be running. Check that it is up.
+      - {alertname: LockerJobsNotReported, eval_time: 25h, exp_alerts: *down}

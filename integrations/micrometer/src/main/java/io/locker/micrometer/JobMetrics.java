@@ -26,6 +26,7 @@ import java.util.function.Function;
  *   <li>{@code locker.job.state} is 1 for the job's present {@code state}, and 0 for the others.
  *   <li>{@code locker.job.success.age} is the time in seconds since the last success ended.
  *   <li>{@code locker.job.failure} is 1 while the job has failed; its tag {@code exception} has the class name.
+ *   <li>{@code locker.job.died.age} is the time in seconds since the last run that has died was started.
  *   <li>{@code locker.job.missed} is the number of missed ticks.
  *   <li>{@code locker.job.missed.age} is the time in seconds since a tick was last missed.
  *   <li>{@code locker.job.paused} is 1 while the job is paused, and otherwise 0.
@@ -102,6 +103,11 @@ public final class JobMetrics {
                     .baseUnit("seconds")
                     .tags(tags)
                     .register(registry);
+            Gauge.builder("locker.job.died.age", this::secondsSinceDeadRun)
+                    .description("Time since the start of the job's last dead run")
+                    .baseUnit("seconds")
+                    .tags(tags)
+                    .register(registry);
             pauseStart = MultiGauge.builder("locker.job.pause.start")
                     .description("When the job was paused")
                     .baseUnit("seconds")
@@ -146,6 +152,15 @@ public final class JobMetrics {
             return current()
                     .flatMap(JobInfo::lastSuccess)
                     .map(run -> run.age().minus(run.duration()).toMillis() / 1000.0)
+                    .orElse(Double.NaN);
+        }
+
+        private double secondsSinceDeadRun() {
+            return current().stream()
+                    .flatMap(known -> known.runs().stream())
+                    .filter(run -> run.state() == JobState.DIED)
+                    .findFirst()
+                    .map(run -> run.age().toMillis() / 1000.0)
                     .orElse(Double.NaN);
         }
 

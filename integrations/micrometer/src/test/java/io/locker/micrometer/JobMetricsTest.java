@@ -55,6 +55,27 @@ class JobMetricsTest {
     }
 
     @Test
+    void aDeadRunShowsHoweverManyRunsFollowIt() throws InterruptedException {
+        try (Locker locker = Locker.open("memory:" + UUID.randomUUID())) {
+            DistributedJob job = locker.job("report");
+            new JobMetrics(registry).watch(job);
+            awaitState("unknown", 1.0);
+            Gauge age = registry.get("locker.job.died.age").gauge();
+            assertThat(age.value()).isNaN();
+
+            try (Hold hold = locker.lock("report~runs").acquire()) {
+                hold.attach("locker runs/1 report\nstarted 0 90000 1 killed", Duration.ofHours(1));
+            }
+            for (int run = 0; run < 25; run++) {
+                job.runNow(Hold::check);
+            }
+            awaitState("succeeded", 1.0);
+
+            assertThat(age.value()).isBetween(90.0, 900.0);
+        }
+    }
+
+    @Test
     void theGaugesShowMissedTicksAndWhoPausedTheJob() throws InterruptedException {
         try (Locker locker = Locker.open(
                 "memory:" + UUID.randomUUID(), LockerOptions.defaults().withHolder("ann"))) {
