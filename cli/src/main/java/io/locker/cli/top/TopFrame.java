@@ -191,7 +191,8 @@ public final class TopFrame {
 
     private String job(JobStatus job) {
         String detail = job.detail(view, holder -> HolderText.who(holder, ""));
-        return job.state() + " job " + job.history().job() + (detail.isEmpty() ? "" : ": " + detail);
+        String state = job.state() == JobState.UNKNOWN ? "NEW" : job.state().name();
+        return state + " job " + job.history().job() + (detail.isEmpty() ? "" : ": " + detail);
     }
 
     private static <T> void addList(List<String> lines, List<T> items, String noun, Function<T, String> format) {
