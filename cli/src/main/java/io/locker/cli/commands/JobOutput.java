@@ -24,14 +24,15 @@ import java.util.Optional;
 final class JobOutput {
     private JobOutput() {}
 
-    /** Returns one line with the state, any current run and, unless the state says it, the last success. */
+    /**
+     * Returns one line with the state, any current run, the last success unless the state says it, and the next run.
+     */
     static String line(JobHistory history) {
         List<String> parts = new ArrayList<>();
         JobState state = history.state();
         history.status().describePause(holder -> HolderText.who(holder, "")).ifPresent(parts::add);
         if (state == JobState.UNKNOWN) {
             parts.add("no recorded runs");
-            history.status().info().nextTick().ifPresent(tick -> parts.add("next tick at " + tick));
         } else if (state == JobState.OVERDUE) {
             parts.add("overdue: " + history.whyOverdue(Durations::describe));
         } else if (state != JobState.RUNNING) {
@@ -46,17 +47,23 @@ final class JobOutput {
                     history.lastSuccess().map(run -> "last success " + ago(run)).orElse("no recorded success"));
         }
         history.status().describeMisses().ifPresent(parts::add);
+        String next = history.nextRun().equals(history.status().info().nextTick()) ? "next tick at " : "next run at ";
+        history.nextRun().ifPresent(time -> parts.add(next + time.truncatedTo(ChronoUnit.SECONDS)));
         return SafeText.of(history.job().value()) + "  " + String.join("; ", parts);
     }
 
     private static String result(JobRun run) {
         String separator = run.ending() == JobRun.Ending.DIED ? ", started " : run.succeeded() ? " " : ", ";
-        return run.result() + separator + ago(run) + " on " + HolderText.who(run.holder(), "");
+        return run.result() + separator + ago(run) + place(run.holder());
+    }
+
+    private static String place(String holder) {
+        return " " + JobRun.place(HolderText.who(holder, ""));
     }
 
     private static String running(JobStart start) {
-        return "running for " + Durations.describe(start.age().isNegative() ? Duration.ZERO : start.age()) + " on "
-                + HolderText.who(start.holder(), "")
+        return "running for " + Durations.describe(start.age().isNegative() ? Duration.ZERO : start.age())
+                + place(start.holder())
                 + (start.liveness() == Liveness.UNKNOWN ? ", liveness unknown" : "");
     }
 
@@ -68,15 +75,15 @@ final class JobOutput {
             page.append(row(start.startedAt(), running(start), start.token()));
         }
         for (JobRun run : history.runs()) {
-            String exit =
-                    run.outcome() + " after " + Durations.describe(run.timing().duration());
+            String exit = (run.succeeded() ? "succeeded" : run.outcome()) + " after "
+                    + Durations.describe(run.timing().duration());
             String end = switch (run.ending()) {
                 case EXITED -> exit;
                 case STOPPED -> "stopped, " + exit;
                 case NOT_STARTED -> "not started, exit code " + run.exitCode();
                 case DIED -> "died";
             };
-            page.append(row(run.timing().startedAt(), end + " on " + HolderText.who(run.holder(), ""), run.token()));
+            page.append(row(run.timing().startedAt(), end + place(run.holder()), run.token()));
         }
         history.status().info().missedTicks().forEach(missed -> page.append("\n  " + missed.tick() + "  missed"));
         return page.toString();

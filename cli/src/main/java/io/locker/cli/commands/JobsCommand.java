@@ -78,6 +78,9 @@ final class JobsCommand implements Callable<Integer> {
                 succeededWithin == null ? null : Durations.parsePositive("--succeeded-within", succeededWithin);
         List<JobHistory> histories = read(jobs);
         print(histories, jobs.isEmpty() || check || limit != null);
+        if (!jobs.isEmpty() && histories.stream().allMatch(JobsCommand::hasNoRecords)) {
+            where.reportNone("runs or schedules of the named jobs");
+        }
         if (check || limit != null) {
             // A job that only waits for its first tick fails no check, unless it is named.
             return check(
@@ -86,10 +89,14 @@ final class JobsCommand implements Callable<Integer> {
                             .toList(),
                     limit);
         }
-        if (histories.isEmpty() && Terminal.isTerminal()) {
+        if (histories.isEmpty()) {
             where.reportNone("recorded jobs");
         }
         return ExitCode.OK;
+    }
+
+    private static boolean hasNoRecords(JobHistory job) {
+        return job.state() == JobState.UNKNOWN && !job.status().setsDeadline();
     }
 
     /** A check stays until it knows whether each running job is alive. */
@@ -187,8 +194,9 @@ final class JobsCommand implements Callable<Integer> {
         Terminal.say((paused ? "The job is paused." : "The job was already paused.")
                 + " A run in progress goes on, and older clients (version 5 and earlier) ignore the pause. name="
                 + job.name());
-        if (before.state() == JobState.UNKNOWN && !before.status().setsDeadline()) {
-            Terminal.say("The job has no recorded runs and no schedule; check its name. name=" + job.name());
+        if (hasNoRecords(before)) {
+            Terminal.say("The job has no recorded runs and no schedule; check its name. If that is mistyped, remove the"
+                    + " job with locker jobs --forget NAME. name=" + job.name());
         }
     }
 

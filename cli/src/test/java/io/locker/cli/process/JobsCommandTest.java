@@ -50,7 +50,10 @@ final class JobsCommandTest extends CommandTest {
 
         assertThat(output(0, "jobs", "--forget", "b")).isEmpty();
 
-        assertThat(output(0, "jobs", "--json")).isEqualTo("[]\n");
+        TestProcess none = locker("jobs", "--json");
+        assertThat(none.exitCode()).isZero();
+        assertThat(none.out()).isEqualTo("[]\n");
+        assertThat(none.err()).contains("No recorded jobs were found. place=file:");
     }
 
     @Test
@@ -78,18 +81,25 @@ final class JobsCommandTest extends CommandTest {
     }
 
     @Test
-    void aJavaRunIsListedWithExitCodeZeroOrItsException() throws InterruptedException {
-        try (Locker locker = Locker.open(at(), LockerOptions.defaults().withRequestTimeout(Await.SOON))) {
+    void aJavaJobIsDescribedInItsOwnWordsWithItsNextTick() throws InterruptedException {
+        LockerOptions options = LockerOptions.defaults().withRequestTimeout(Await.SOON);
+        try (Locker locker = Locker.open(at(), options.withHolder("shop on vm:1282"))) {
             DistributedJob job = locker.job("job");
             assertThat(job.runOnceFor(Instant.EPOCH, Hold::check)).isTrue();
-            assertThatThrownBy(() -> job.runOnceFor(Instant.EPOCH.plusSeconds(60), hold -> {
+            Instant tick = Instant.EPOCH.plusSeconds(60);
+            assertThatThrownBy(() -> job.runOnceFor(tick, tick.plus(Duration.ofDays(1)), hold -> {
                         throw new ArithmeticException();
                     }))
                     .isInstanceOf(ArithmeticException.class);
         }
 
         assertThat(output(0, "jobs", "job"))
-                .containsSubsequence("  java.lang.ArithmeticException after ", "  exit code 0 after ");
+                .containsSubsequence(
+                        " ago in shop on vm (pid 1282); ",
+                        "; next tick at 1970-01-02T00:01:00Z\n",
+                        "  java.lang.ArithmeticException after ",
+                        "  succeeded after ")
+                .doesNotContain("exit code", "on shop");
     }
 
     @Test
@@ -97,13 +107,13 @@ final class JobsCommandTest extends CommandTest {
         assertThat(output(0, "run", "--history", "other", "--", "true")).isEmpty();
         TestProcess pause = locker("jobs", "--pause", "job");
         assertThat(pause.exitCode()).isZero();
-        assertThat(pause.err()).contains("older clients", "check its name");
+        assertThat(pause.err()).contains("older clients", "check its name", "locker jobs --forget");
 
         assertThat(output(0, "run", "--once-per", "1h", "job", "--", "echo", "ran"))
                 .isEmpty();
         assertThat(output(0, "jobs", "--check")).startsWith("job  paused by " + System.getProperty("user.name"));
         assertThat(output(0, "jobs", "--json", "job")).contains("\"missedCount\":0", "\"paused\":{\"by\":");
-        assertThat(output(0, "top", "--once")).contains("paused by").doesNotContain("~schedule");
+        assertThat(output(0, "top", "--once")).contains("paused by").doesNotContain("~schedule", "UNKNOWN");
 
         assertThat(output(0, "jobs", "--resume", "job")).isEmpty();
         assertThat(output(0, "run", "--once-per", "1h", "job", "--", "echo", "ran"))
