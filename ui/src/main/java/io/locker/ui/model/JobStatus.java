@@ -58,17 +58,17 @@ public record JobStatus(JobHistory history, boolean running, long readAt) {
     public String detail(View view, UnaryOperator<String> holder) {
         List<String> parts = new ArrayList<>();
         history.status().describePause(holder).ifPresent(parts::add);
-        if (state() == JobState.UNKNOWN) {
-            history.status().info().nextTick().ifPresent(tick -> parts.add("next tick at " + tick));
-        } else if (state() == JobState.OVERDUE) {
+        if (state() == JobState.OVERDUE) {
             parts.add(history.whyOverdue(DurationText::of));
         } else if (state() == JobState.FAILED || state() == JobState.DIED) {
             JobRun last = history.runs().get(0);
-            parts.add(failure(last) + " " + elapsed(view, endOf(last)) + " ago on " + holder.apply(last.holder()));
+            parts.add(failure(last) + " " + elapsed(view, endOf(last)) + " ago "
+                    + JobRun.place(holder.apply(last.holder())));
         }
         if (!history.running().isEmpty()) {
             JobStart oldest = history.running().get(0);
-            parts.add("running for " + elapsed(view, before(oldest.age())) + " on " + holder.apply(oldest.holder())
+            parts.add("running for " + elapsed(view, before(oldest.age())) + " "
+                    + JobRun.place(holder.apply(oldest.holder()))
                     + (oldest.liveness() == Liveness.UNKNOWN ? ", liveness unknown" : ""));
         }
         history.status().describeMisses().ifPresent(parts::add);

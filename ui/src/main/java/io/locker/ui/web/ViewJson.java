@@ -20,6 +20,7 @@ import io.locker.ui.model.View;
 import io.locker.ui.model.WaitGraph;
 import io.locker.ui.model.WaiterHistory;
 import io.locker.ui.text.JsonObject;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -270,6 +271,7 @@ final class ViewJson {
                                 .map(run -> run(run, job.endOf(run)))
                                 .toList())
                 .put("paused", job.isPaused())
+                .put("nextRunAt", job.history().nextRun().map(Instant::toEpochMilli))
                 .put("missedCount", job.history().status().info().missedCount());
     }
 

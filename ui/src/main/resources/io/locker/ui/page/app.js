@@ -24,6 +24,8 @@ const search = byId('search', HTMLInputElement);
 let status = null;
 /** Identifies what the content shows: a view, and for one lock its name. */
 let subject = '';
+/** The view that the navigation marks. For one lock, only an answer tells. */
+let section = currentRoute().name;
 
 const refresh = poller(read, show);
 
@@ -48,11 +50,13 @@ function show({ name, query, hadToken, answer, error }) {
     }
     const isRefused = error?.isRefusal ?? false;
     status = error?.status === 401 ? null : answer?.status ?? status;
-    showHeader(status, error && (isRefused ? 'refused' : 'disconnected'));
+    const view = VIEWS.get(name);
+    section = view?.section ? (answer ? view.section(answer) : section) : name;
+    showHeader(status, error && (isRefused ? 'refused' : 'disconnected'), section);
     showBanners(status, error);
     content.classList.toggle('stale', error !== null || (status?.state === 'unavailable' && name !== 'nodes'));
     if (answer || isRefused) {
-        patch(content, answer && VIEWS.get(name)?.render(answer, query));
+        patch(content, answer && view?.render(answer, query));
     }
     if (isRefused) {
         // Repeating the request would only fill the server's audit log.
@@ -117,5 +121,5 @@ search.addEventListener('input', () => {
 });
 byId('skip', HTMLElement).addEventListener('click', () => title.focus());
 addEventListener('hashchange', navigate);
-showHeader(null, null);
+showHeader(null, null, section);
 navigate();

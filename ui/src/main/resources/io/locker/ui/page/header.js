@@ -2,7 +2,7 @@
 
 import { hasToken } from './api.js';
 import { byId, h, patch } from './dom.js';
-import { currentRoute, href } from './route.js';
+import { href } from './route.js';
 import { count, number, userText } from './text.js';
 
 /** @import { Status } from './types.js' */
@@ -18,14 +18,15 @@ const STATES = {
 /**
  * @param {Status | null} status the last known status
  * @param {'disconnected' | 'refused' | null} failure how the last request failed
+ * @param {string} section the view to mark as the current one
  */
-export function showHeader(status, failure) {
+export function showHeader(status, failure, section) {
     const state = STATES[failure ?? status?.state ?? 'starting'];
     patch(byId('connection', HTMLElement),
         h('code.address', {}, status && userText(status.address)),
         h(`span.state.${state.tone}`, {}, state.label),
         status && viewer(status.viewer));
-    patch(byId('views', HTMLElement), links(status));
+    patch(byId('views', HTMLElement), links(status, section));
 }
 
 /** @param {Status['viewer']} rights */
@@ -38,9 +39,22 @@ function viewer({ user, breaking }) {
     ];
 }
 
-/** @param {Status | null} status */
-function links(status) {
+/**
+ * @param {Status | null} status
+ * @param {string} section
+ */
+function links(status, section) {
     const counts = status?.counts;
+    /**
+     * @param {string} view
+     * @param {string} label
+     * @param {number} total
+     * @param {string | null} alarm replaces the total
+     * @param {string} tone of the alarm
+     */
+    const link = (view, label, total = 0, alarm = null, tone = 'bad') => (
+        h('a', { 'href': href(view), 'aria-current': view === section && 'page' }, label, ' ',
+            alarm ? h(`span.badge.${tone}`, {}, alarm) : total > 0 && h('span.badge', {}, number(total))));
     return [
         link('locks', 'Locks', counts?.locks),
         link('blocking', 'Blocking', counts?.waiters, counts?.cycles ? count(counts.cycles, 'cycle')
@@ -53,18 +67,4 @@ function links(status) {
         link('timeline', 'Timeline'),
         status?.hasNodes && link('nodes', 'Nodes'),
     ];
-}
-
-/**
- * @param {string} view
- * @param {string} label
- * @param {number} total
- * @param {string | null} alarm replaces the total
- * @param {string} tone of the alarm
- */
-function link(view, label, total = 0, alarm = null, tone = 'bad') {
-    const { name } = currentRoute();
-    const isCurrent = name === view || (name === 'lock' && view === 'locks');
-    return h('a', { 'href': href(view), 'aria-current': isCurrent && 'page' }, label, ' ',
-        alarm ? h(`span.badge.${tone}`, {}, alarm) : total > 0 && h('span.badge', {}, number(total)));
 }

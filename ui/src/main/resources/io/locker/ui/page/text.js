@@ -98,3 +98,8 @@ export function dateAndTime(epochMillis) {
     const day = [date.getFullYear(), date.getMonth() + 1, date.getDate()].map(part => `${part}`.padStart(2, '0'));
     return `${day.join('-')} ${timeOfDay(epochMillis)}`;
 }
+
+/** @param {string} text from the server, whose times are in UTC */
+export function withLocalTimes(text) {
+    return text.replace(/(?<=\bat )\d{4}-\d\d-\d\dT[\d:.]+Z/g, time => dateAndTime(Date.parse(time)));
+}

@@ -90,7 +90,7 @@
  */
 /**
  * @typedef {{name: string, running: boolean, failed: boolean, sinceSuccessMillis: number | null, runs: Run[],
- *     state?: string, detail?: string, paused?: boolean}} Job
+ *     state?: string, detail?: string, paused?: boolean, nextRunAt?: number | null}} Job
  */
 
 /**
@@ -111,6 +111,7 @@
  * @property {string} title
  * @property {string} subtitle
  * @property {string} [search] what the search field matches, if the view has one
+ * @property {(answer: T) => string} [section] the view that the navigation marks, if it is another one
  * @property {(answer: T, query: URLSearchParams) => import('./dom.js').Child} render
  */
 

@@ -2,9 +2,9 @@
 
 import { h } from './dom.js';
 import { listing } from './listing.js';
-import { badge, lockLink, note, row } from './parts.js';
+import { badge, card, facts, lockLink, note, row } from './parts.js';
 import { table } from './table.js';
-import { ago, dateAndTime, runTime, userText } from './text.js';
+import { ago, dateAndTime, runTime, userText, withLocalTimes } from './text.js';
 
 /** @import { Job, Listing, Run, View } from './types.js' */
 
@@ -16,12 +16,12 @@ export const jobs = {
     render: answer => listing(answer, 'jobs',
         [h('code', {}, 'locker run --once-per'), ' and Java jobs record their runs here.'],
         items => table('Jobs', items, job => job.name, [
-            ['Job', job => lockLink(job.name), 'medium', 'name'],
+            ['Job', job => lockLink(job.name), undefined, 'name'],
             ['State', jobState, undefined, 'state'],
-            ['Last run', ({ runs: [last] }) => last && lastSeen(last), 'medium', 'run'],
-            ['Last success', ({ sinceSuccessMillis: millis }) => (millis === null ? 'none recorded' : ago(millis)),
-                'time', 'success'],
-            ['Durations', job => job.runs.length > 0 && history(job.runs), 'time'],
+            ['Last run', lastRun, 'time', 'run'],
+            ['Last success', lastSuccess, 'time', 'success'],
+            ['Next run', nextRun, 'time'],
+            ['Durations', job => job.runs.length > 0 && history(job.runs), 'bars'],
         ])),
 };
 
@@ -33,14 +33,32 @@ export const jobs = {
 export function jobState(job) {
     const state = job.state ?? (job.failed ? 'failed' : 'succeeded');
     const tone = job.failed ? 'bad' : state === 'running' ? 'info' : state === 'unknown' ? 'neutral' : 'good';
-    const detail = job.detail || (job.runs[0] && !job.running && `on ${job.runs[0].client}`);
-    return row(badge(state, tone), job.running && state !== 'running' && badge('running', 'info'),
-        job.paused ? badge('paused', 'warn') : null, detail ? note(userText(detail)) : null);
+    return row(badge(state === 'unknown' ? 'not run yet' : state, tone),
+        job.running && state !== 'running' && badge('running', 'info'),
+        job.paused ? badge('paused', 'warn') : null, job.detail ? note(userText(withLocalTimes(job.detail))) : null);
 }
 
-/** @param {Run} run the end of a run that died is unknown */
-function lastSeen(run) {
-    return run.ending === 'died' ? `started ${ago(run.sinceEndMillis)}` : ago(run.sinceEndMillis);
+/** @param {Job} job */
+function lastSuccess({ sinceSuccessMillis: millis }) {
+    return millis === null ? 'none recorded' : ago(millis);
+}
+
+/** @param {Job} job */
+function nextRun({ nextRunAt, paused }) {
+    return typeof nextRunAt === 'number' && row(dateAndTime(nextRunAt), paused && note('if resumed'));
+}
+
+/** @param {Job} job */
+export function runCard(job) {
+    const next = nextRun(job);
+    return card('runs', 'Runs', facts([next !== false && ['Next run', next], ['Last success', lastSuccess(job)]]),
+        job.runs.length > 0 && runTable(job.runs));
+}
+
+/** @param {Job} job the end of a run that died is unknown, and the state of a failed one names its client */
+function lastRun({ runs: [last] }) {
+    return last && row(`${last.ending === 'died' ? 'started ' : ''}${ago(last.sinceEndMillis)}`,
+        last.exitCode === 0 && note(userText(last.client)));
 }
 
 /** @param {Run} run */
@@ -69,7 +87,7 @@ function history(runs) {
 }
 
 /** @param {Run[]} runs */
-export function runTable(runs) {
+function runTable(runs) {
     return table('Runs', runs, run => run.token, [
         ['Started', run => row(dateAndTime(run.at), run.ending !== 'died'
             && note(`ended ${ago(run.sinceEndMillis)}`))],

@@ -7,7 +7,7 @@ import {
 } from './parts.js';
 import { table } from './table.js';
 import { ago, count, userText } from './text.js';
-import { jobState, runTable } from './view-jobs.js';
+import { jobState, runCard } from './view-jobs.js';
 import { eventTable } from './view-timeline.js';
 
 /** @import { Job, Lock, LockEvent, Status, View } from './types.js' */
@@ -17,18 +17,19 @@ import { eventTable } from './view-timeline.js';
 export const lock = {
     title: 'Lock',
     subtitle: '',
+    section: ({ job }) => (job ? 'jobs' : 'locks'),
     render({ status, lock: shown, mayBreak, job, events }) {
         if (!shown) {
             return placeholder('This lock has not been read yet.');
         }
         const { value } = shown;
         return [
-            summary(shown, mayBreak || status.viewer.breaking === 'login'),
+            summary(shown, job, mayBreak || status.viewer.breaking === 'login'),
             shown.holderCount > 0 && holders(shown),
             shown.waiterCount > 0 && queue(shown),
             value && card('value', ['Value ', note(`attached ${ago(value.ageMillis)}`)],
                 h('p.value', {}, h('code', {}, userText(value.text)), value.truncated && note(' (shortened)'))),
-            job && card('runs', row('Runs', jobState(job)), job.runs.length > 0 && runTable(job.runs)),
+            job && runCard(job),
             events.length > 0 && card('events', 'Observed', eventTable(events, false)),
         ];
     },
@@ -36,12 +37,13 @@ export const lock = {
 
 /**
  * @param {Lock} shown
+ * @param {Job | null} job its state replaces that of the lock, which is free between runs however they end
  * @param {boolean} offersBreak
  */
-function summary(shown, offersBreak) {
+function summary(shown, job, offersBreak) {
     const [first] = shown.holders;
     return h('div.summary', { 'data-key': 'summary' },
-        row(first ? badge('held', 'info') : badge('free', 'good'),
+        row(job ? jobState(job) : first ? badge('held', 'info') : badge('free', 'good'),
             shown.waiterCount > 0 && badge(count(shown.waiterCount, 'waiter'), 'warn'),
             lockBadges(shown), note(`Read ${shown.readAgoMillis < 2000 ? 'just now' : ago(shown.readAgoMillis)}`)),
         first && offersBreak && h('button.risky', {

@@ -18,7 +18,10 @@ import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.remote.RemoteWebDriver;
 
-/** The machine's Chromium, headless and with one tab. Elements are named by CSS selectors. Not thread-safe. */
+/**
+ * The machine's Chromium, headless, with one tab, and five and a half hours ahead of UTC. Elements are named by CSS
+ * selectors. Not thread-safe.
+ */
 final class Chromium implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
@@ -47,6 +50,7 @@ final class Chromium implements AutoCloseable {
                 .usingDriverExecutable(
                         Programs.need("chromedriver", "chromedriver").toFile())
                 .usingAnyFreePort()
+                .withEnvironment(Map.of("TZ", "Asia/Kolkata"))
                 .withTimeout(START_TIMEOUT)
                 .build();
         service.start();

@@ -329,6 +329,55 @@ final class PageInBrowserTest {
     }
 
     @Test
+    void aJobHasAPageOfItsOwnThatFitsLongNames() throws Exception {
+        String name = "tenants/north-east/" + "nightlyReconciliation".repeat(4);
+        String client = "order-fulfilment-service on order-fulfilment-service-7d9f8c6b54-x2k9q:1282";
+        attach(name + "~runs", """
+                locker runs/1 %s
+                0 60000 2000 1 1838554374711552000 %s
+                exception org.springframework.transaction.CannotCreateTransactionException
+                0 90000 2000 0 1838546992279552000 %2$s""".formatted(name, client));
+        attach(name + "~schedule", """
+                locker schedule/1 %s
+                clock 86400000 0
+                tick 97200000 86400000
+                missed 1
+                miss 10800000 86400000 14400000""".formatted(name));
+        attach("new~schedule", "locker schedule/1 new\nclock 0 0\ndelay 60000 7200000");
+
+        open("#/jobs");
+        browser.awaitExactly("tbody .badge", "failed", "not run yet");
+        browser.awaitExactly("td[data-label='Next run']", "1970-01-02 08:30:00", "1970-01-01 07:30:00");
+        assertCellsFit();
+        browser.click(NAMES);
+
+        browser.awaitExactly(".summary .badge", "failed");
+        browser.awaitText("#views [aria-current]", "Jobs");
+        browser.awaitText(".summary", " ago in " + client + "; 1 missed tick, at 1970-01-01 08:30:00");
+        browser.awaitText("[data-key='Next run']", "1970-01-02 08:30:00");
+        assertCellsFit();
+    }
+
+    private static void assertCellsFit() {
+        for (int width : List.of(500, 920, 1280)) {
+            browser.resize(width);
+            assertThat(browser.evaluate("""
+                            return [...document.querySelectorAll('td, html')]
+                                .filter(box => box.scrollWidth > box.clientWidth + 1)
+                                .map(box => box.textContent);
+                            """))
+                    .as("overflows at %d pixels", width)
+                    .isEqualTo("[]");
+        }
+    }
+
+    private void attach(String lock, String value) throws InterruptedException {
+        try (Hold hold = page.client("alice").lock(lock).acquire()) {
+            hold.attach(value, Duration.ofDays(1));
+        }
+    }
+
+    @Test
     void anOutageIsShownWithTheLastKnownLocksUntilItEnds() throws Exception {
         Hold before = page.client("alice").lock("before").acquire();
         open("");
