@@ -106,6 +106,9 @@ class IntervalSimulationTest {
                 expectAlarmUntilRun();
             }
             case BUSY_SCHEDULERS -> {
+                // An instance warns only once in an hour.
+                restartAfter(Duration.ZERO);
+                expectNoAlarmUntilRun();
                 Duration time = limit().plus(ofMinutes(5));
                 world.up.forEach(instance -> instance.occupy(time));
                 expectAlarmAtLimit();
