@@ -1,23 +1,22 @@
 package io.locker.guards.jdbc;
 
 import io.locker.api.FencingToken;
+import io.locker.api.Hold;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
+import io.locker.internal.holding.HoldOrigin;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations on the guard's table, within the transaction of one connection.
+ * The operations on the guard's table, within the transaction of one connection. Not public API.
  *
  * <p>The row of a resource is changed, and so locked, by every check until its transaction ends. A row that is missing
  * is added, and then the floor is read. The clean-up removes rows first and raises the floor then, in one transaction.
@@ -31,35 +30,49 @@ import org.jspecify.annotations.Nullable;
  * write or under a row lock, with a locking read on PostgreSQL and MySQL. Any read may show that a token is stale,
  * because tokens only rise. If reads and writes keep disagreeing, a locking read decides on PostgreSQL.
  */
-final class GuardTable {
+@SuppressWarnings("doclint:missing")
+public final class GuardTable {
     /**
      * Other transactions can add or remove the row between two attempts, but each such change takes a whole
      * transaction.
      */
     private static final int TRIES = 10;
 
-    private final Connection connection;
+    /** The beginning of the rows of stores in memory. No resource begins with a space. */
+    private static final String IN_MEMORY = " memory ";
+
+    private final Statements statements;
     private final Dialect dialect;
     private final String table;
-    private final int timeoutSeconds;
 
-    GuardTable(Connection connection, String table, int timeoutSeconds) throws SQLException {
-        this.connection = connection;
-        this.dialect = Dialect.of(connection);
-        this.table = table;
-        this.timeoutSeconds = timeoutSeconds;
+    /** The store in memory whose rows this instance uses; null for the ordinary rows. */
+    private final @Nullable String memoryId;
+
+    public GuardTable(JdbcGuard guard, Statements statements) throws SQLException {
+        this(guard.table(), statements, null);
     }
 
-    void create() throws SQLException {
+    private GuardTable(String table, Statements statements, @Nullable String memoryId) throws SQLException {
+        this.statements = statements;
+        dialect = Dialect.of(statements);
+        this.table = table;
+        this.memoryId = memoryId;
+    }
+
+    public String script() {
+        return String.join(";\n", dialect.schema(table)) + ";\n";
+    }
+
+    public void create() throws SQLException {
         for (String sql : dialect.schema(table)) {
-            create(connection, sql);
+            create(statements, sql);
         }
     }
 
     /** Runs a statement that creates a table, which may exist. */
-    static void create(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
+    static void create(Statements statements, String sql) throws SQLException {
+        try {
+            statements.execute(sql);
         } catch (SQLException e) {
             if (!SqlFailure.isExistingTable(e)) {
                 throw e;
@@ -82,6 +95,52 @@ final class GuardTable {
         }
     }
 
+    /**
+     * Accepts holds of one client for the resources that are named after their locks. Each store in memory has rows of
+     * its own, which neither obey nor raise the floor, so that a test can share the table with an application.
+     */
+    public void admitHolds(List<Hold> holds) throws SQLException {
+        String id = holds.stream()
+                .findFirst()
+                .flatMap(HoldOrigin::of)
+                .flatMap(HoldOrigin::memoryId)
+                .orElse(null);
+        try {
+            new GuardTable(table, statements, id)
+                    .admitWithSnapshot(holds.stream().map(Offer::of).toList());
+        } catch (StaleTokenException e) {
+            throw holds.stream()
+                    .filter(hold -> hold.name().value().equals(e.resource()))
+                    .findFirst()
+                    .map(hold -> explain(e, hold, table))
+                    .orElse(e);
+        }
+    }
+
+    /** Returns a refusal unchanged, unless the hold's backend confirms that there has been no later holder. */
+    static StaleTokenException explain(StaleTokenException refusal, Hold hold, String table) {
+        if (HoldOrigin.of(hold).filter(origin -> origin.confirms(hold)).isEmpty()) {
+            return refusal;
+        }
+        return new StaleTokenException(
+                "The hold is valid, but the guard has a greater token that the backend never issued for this lock, so"
+                        + " nothing was changed; if the locks have moved to another backend or namespace, stop all"
+                        + " instances that use the old one, and then run the reset once. table=" + table
+                        + " reset=\"update " + table + " set token = 0\"",
+                new Offer(refusal.resource(), refusal.offered()),
+                refusal.seen());
+    }
+
+    /** A long name is hashed, because a resource may already fill the column. */
+    private String rowOf(Offer offer) {
+        String name = offer.resource();
+        if (memoryId == null) {
+            return name;
+        }
+        return IN_MEMORY + memoryId + " "
+                + (name.length() <= 200 ? name : UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)));
+    }
+
     /** Accepts offers only if the transaction's snapshot contains the last check of each resource. */
     void admitWithSnapshot(List<Offer> offers) throws SQLException {
         if (dialect.product() != SqlProduct.MYSQL) {
@@ -92,10 +151,8 @@ final class GuardTable {
         // The comparison may start the snapshot, so it follows the wait for all earlier transactions.
         forEach(
                 offers,
-                offer -> run(
-                        dialect.addOrLock(table),
-                        offer.resource(),
-                        offer.token().value()));
+                offer -> statements.update(
+                        dialect.addOrLock(table), rowOf(offer), offer.token().value()));
         forEach(offers, this::admitByComparing);
     }
 
@@ -122,20 +179,20 @@ final class GuardTable {
      */
     private void admitByComparing(Offer offer) throws SQLException {
         long token = offer.token().value();
-        Rows committed = rows(offer.resource(), true);
+        Rows committed = rows(rowOf(offer), true);
         Row row = committed.resource();
         Row floor = committed.floor();
         if (row == null || floor == null) {
             throw incomplete();
         }
-        long greatest = Math.max(row.token(), floor.token());
+        long greatest = memoryId == null ? Math.max(row.token(), floor.token()) : row.token();
         if (token < greatest) {
             throw new StaleTokenException(offer, new FencingToken(greatest));
         }
-        if (!row.equals(rows(offer.resource(), false).resource())) {
+        if (!row.equals(rows(rowOf(offer), false).resource())) {
             throw new StaleSnapshotException(offer.resource(), null);
         }
-        run(dialect.advance(table), token, token, offer.resource());
+        statements.update(dialect.advance(table), token, token, rowOf(offer));
     }
 
     private record Row(long token, long seenAt) {}
@@ -143,33 +200,30 @@ final class GuardTable {
     private record Rows(@Nullable Row resource, @Nullable Row floor) {}
 
     private Rows rows(String resource, boolean committedNow) throws SQLException {
-        try (PreparedStatement query = prepare(dialect.rows(table, committedNow), resource);
-                ResultSet result = query.executeQuery()) {
-            Rows rows = new Rows(null, null);
-            while (result.next()) {
-                Row row = new Row(result.getLong(2), result.getLong(3));
-                rows = Dialect.FLOOR.equals(result.getString(1))
-                        ? new Rows(rows.resource(), row)
-                        : new Rows(row, rows.floor());
-            }
-            return rows;
+        Rows rows = new Rows(null, null);
+        for (List<String> columns : statements.query(3, dialect.rows(table, committedNow), resource)) {
+            Row row = new Row(Long.parseLong(columns.get(1)), Long.parseLong(columns.get(2)));
+            rows = Dialect.FLOOR.equals(columns.get(0)) ? new Rows(rows.resource(), row) : new Rows(row, rows.floor());
         }
+        return rows;
     }
 
     private void admitByRaising(Offer offer) throws SQLException {
         long token = offer.token().value();
         for (int tries = 0; tries < TRIES; tries++) {
-            if (change(dialect.raise(table), token, offer.resource(), token)) {
+            if (change(dialect.raise(table), token, rowOf(offer), token)) {
                 return;
             }
             // A standby may have answered the earlier looks, which take no lock.
             String look = dialect.look(table) + (tries == TRIES - 1 ? dialect.onlyAtPrimary() : "");
-            OptionalLong seen = find(look, offer.resource());
+            OptionalLong seen = find(look, rowOf(offer));
             if (seen.isPresent() && seen.getAsLong() > token) {
                 throw new StaleTokenException(offer, new FencingToken(seen.getAsLong()));
             }
             if (seen.isEmpty() && add(offer)) {
-                refuseBelow(find(dialect.floor(table)), offer);
+                if (memoryId == null) {
+                    refuseBelow(find(dialect.floor(table)), offer);
+                }
                 return;
             }
         }
@@ -179,7 +233,7 @@ final class GuardTable {
 
     private boolean add(Offer offer) throws SQLException {
         try {
-            return change(dialect.add(table), offer.resource(), offer.token().value());
+            return change(dialect.add(table), rowOf(offer), offer.token().value());
         } catch (SQLException e) {
             boolean isThere = !dialect.ignoresDuplicates() && SqlFailure.of(e) == SqlFailure.DUPLICATE_KEY;
             if (!isThere) {
@@ -214,7 +268,7 @@ final class GuardTable {
      */
     private void admitByAdding(Offer offer) throws SQLException {
         long token = offer.token().value();
-        run(dialect.addOrRaise(table), offer.resource(), token, token);
+        statements.update(dialect.addOrRaise(table), offer.resource(), token, token);
         List<Long> seen = all(dialect.read(table), offer.resource());
         if (seen.size() < 2) {
             throw incomplete();
@@ -238,39 +292,30 @@ final class GuardTable {
     int clean(long seconds, int limit) throws SQLException {
         if (dialect.product() == SqlProduct.SQLITE) {
             // The first statement must write, because a read-only transaction cannot start to write later.
-            run(dialect.raiseFloor(table), 0L, 0L);
+            statements.update(dialect.raiseFloor(table), 0L, 0L);
         }
-        List<String> old = new ArrayList<>();
-        try (PreparedStatement query = prepare(dialect.old(table), seconds, limit);
-                ResultSet rows = query.executeQuery()) {
-            while (rows.next()) {
-                old.add(rows.getString(1));
-            }
-        }
+        List<String> old = statements.query(1, dialect.old(table), seconds, limit).stream()
+                .map(row -> row.get(0))
+                .toList();
         long greatest = 0;
         for (String resource : old) {
             if (!dialect.locksByReading()) {
-                run(dialect.touch(table), resource);
+                statements.update(dialect.touch(table), resource);
             }
             OptionalLong token = find(dialect.lock(table), resource);
             // With SQL Server's NOCOUNT the count is -1, and the row may be gone.
-            if (token.isPresent() && run(dialect.remove(table), resource, seconds) != 0) {
+            boolean removed = token.isPresent() && statements.update(dialect.remove(table), resource, seconds) != 0;
+            if (removed && !resource.startsWith(IN_MEMORY)) {
                 greatest = Math.max(greatest, token.getAsLong());
             }
         }
-        run(dialect.raiseFloor(table), greatest, greatest);
+        statements.update(dialect.raiseFloor(table), greatest, greatest);
         return old.size();
     }
 
     /** Runs an update, and returns whether it matched a row. */
     private boolean change(String sql, Object... parameters) throws SQLException {
-        return dialect.answersWithRows() ? !all(sql, parameters).isEmpty() : run(sql, parameters) > 0;
-    }
-
-    private int run(String sql, Object... parameters) throws SQLException {
-        try (PreparedStatement statement = prepare(sql, parameters)) {
-            return statement.executeUpdate();
-        }
+        return dialect.answersWithRows() ? !all(sql, parameters).isEmpty() : statements.update(sql, parameters) > 0;
     }
 
     private OptionalLong find(String sql, Object... parameters) throws SQLException {
@@ -279,29 +324,8 @@ final class GuardTable {
     }
 
     private List<Long> all(String sql, Object... parameters) throws SQLException {
-        try (PreparedStatement query = prepare(sql, parameters);
-                ResultSet rows = query.executeQuery()) {
-            List<Long> all = new ArrayList<>();
-            while (rows.next()) {
-                all.add(rows.getLong(1));
-            }
-            return all;
-        }
-    }
-
-    private PreparedStatement prepare(String sql, Object... parameters) throws SQLException {
-        PreparedStatement statement = connection.prepareStatement(sql);
-        try {
-            if (timeoutSeconds > 0) {
-                statement.setQueryTimeout(timeoutSeconds);
-            }
-            for (int at = 0; at < parameters.length; at++) {
-                dialect.bind(statement, at + 1, parameters[at]);
-            }
-            return statement;
-        } catch (SQLException | RuntimeException | Error e) {
-            statement.close();
-            throw e;
-        }
+        return statements.query(1, sql, parameters).stream()
+                .map(row -> Long.valueOf(row.get(0)))
+                .toList();
     }
 }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 
@@ -82,6 +83,14 @@ public final class JdbcGuard {
         this.table = checkName(table);
     }
 
+    String table() {
+        return table;
+    }
+
+    private GuardTable tableOn(Connection connection) throws SQLException {
+        return new GuardTable(this, Statements.of(connection));
+    }
+
     /** Validates a table name, because it becomes part of SQL statements. */
     static String checkName(String table) {
         if (!NAME.matcher(table).matches()) {
@@ -100,7 +109,7 @@ public final class JdbcGuard {
      * @throws SQLException if the table cannot be created
      */
     public void createTable(Connection connection) throws SQLException {
-        new GuardTable(connection, table, 0).create();
+        tableOn(connection).create();
     }
 
     /**
@@ -112,7 +121,7 @@ public final class JdbcGuard {
      * @throws SQLException if the database is not supported
      */
     public String script(Connection connection) throws SQLException {
-        return String.join(";\n", Dialect.of(connection).schema(table)) + ";\n";
+        return tableOn(connection).script();
     }
 
     /**
@@ -122,15 +131,20 @@ public final class JdbcGuard {
      * @param connection a connection with auto-commit disabled
      * @param resource the name of the resource to change; usually the name of the lock
      * @param hold the hold of the lock, which must not be shared. The guard checks only its token, not its validity
-     * @throws StaleTokenException if a later holder has accessed the resource; nothing was changed, and the caller must
-     *     roll back
+     * @throws StaleTokenException if a later holder has accessed the resource, or the table has a token of another
+     *     store; nothing was changed, and the caller must roll back. To tell which, the guard reads the lock of a valid
+     *     hold from its backend
      * @throws IllegalStateException if the connection is in auto-commit mode; nothing was changed
      * @throws IllegalArgumentException if the resource name is invalid or the hold is shared; see
      *     {@link Offer#of(String, Hold)}
      * @throws SQLException if a database error occurs; the caller must roll back, and may retry the transaction
      */
     public void check(Connection connection, String resource, Hold hold) throws SQLException {
-        check(connection, Offer.of(resource, hold));
+        try {
+            check(connection, Offer.of(resource, hold));
+        } catch (StaleTokenException e) {
+            throw GuardTable.explain(e, hold, table);
+        }
     }
 
     /**
@@ -150,7 +164,7 @@ public final class JdbcGuard {
 
     void check(Connection connection, Offer offer, int timeoutSeconds) throws SQLException {
         requireTransaction(connection, offer);
-        new GuardTable(connection, table, timeoutSeconds).admit(offer);
+        new GuardTable(this, new JdbcStatements(connection, timeoutSeconds)).admit(offer);
     }
 
     /**
@@ -173,7 +187,7 @@ public final class JdbcGuard {
         for (Offer offer : offers) {
             requireTransaction(connection, offer);
         }
-        new GuardTable(connection, table, 0).admitWithSnapshot(offers);
+        tableOn(connection).admitWithSnapshot(offers);
     }
 
     private static void requireTransaction(Connection connection, Offer offer) throws SQLException {
@@ -193,7 +207,7 @@ public final class JdbcGuard {
      * @throws SQLException if a database error occurs
      */
     public Optional<FencingToken> seen(Connection connection, String resource) throws SQLException {
-        OptionalLong seen = new GuardTable(connection, table, 0).seen(resource);
+        OptionalLong seen = tableOn(connection).seen(resource);
         return seen.isPresent() ? Optional.of(new FencingToken(seen.getAsLong())) : Optional.empty();
     }
 
@@ -217,7 +231,7 @@ public final class JdbcGuard {
      *     {@link Offer#of(String, Hold)}
      */
     public DataSource guard(DataSource connections, String resource, Hold hold) {
-        return new GuardedDataSource(connections, this, Offer.of(resource, hold));
+        return new GuardedDataSource(connections, guarding(resource, hold));
     }
 
     /**
@@ -232,7 +246,12 @@ public final class JdbcGuard {
      *     {@link Offer#of(String, Hold)}
      */
     public Connection guard(Connection connection, String resource, Hold hold) {
-        return GuardedConnection.of(connection, this, Offer.of(resource, hold));
+        return guarding(resource, hold).apply(connection);
+    }
+
+    private UnaryOperator<Connection> guarding(String resource, Hold hold) {
+        String valid = Offer.of(resource, hold).resource();
+        return connection -> GuardedConnection.of(connection, valid, inner -> check(inner, valid, hold));
     }
 
     /**
@@ -275,6 +294,6 @@ public final class JdbcGuard {
     }
 
     int clean(Connection connection, long seconds, int limit) throws SQLException {
-        return new GuardTable(connection, table, 0).clean(seconds, limit);
+        return tableOn(connection).clean(seconds, limit);
     }
 }

@@ -76,7 +76,7 @@ final class LockedInterceptor {
             }
             throw busy;
         }
-        return runAndLeave(rest, method, hold, joins);
+        return runAndLeave(call, rest, method, hold, joins);
     }
 
     private static boolean runsOutsideCallersTransaction(InvocationContext call) {
@@ -103,10 +103,7 @@ final class LockedInterceptor {
         if (joins) {
             transaction.warnOfOlderTransaction(method);
         }
-        boolean job = call.getInterceptorBinding(LockedJob.class) != null;
-        return new CountedHold(
-                method.acquire(locker.get(), name),
-                current.begin(name, call.getMethod().getDeclaringClass(), job));
+        return new CountedHold(method.acquire(locker.get(), name), current.begin(name, call));
     }
 
     private static void checkMode(CountedHold held, LockMode wanted) {
@@ -118,7 +115,12 @@ final class LockedInterceptor {
     }
 
     private @Nullable Object runAndLeave(
-            Callable<@Nullable Object> rest, LockedMethod method, CountedHold hold, boolean joins) throws Exception {
+            InvocationContext call,
+            Callable<@Nullable Object> rest,
+            LockedMethod method,
+            CountedHold hold,
+            boolean joins)
+            throws Exception {
         Object result = null;
         Exception failure = null;
         LossCheck check;
@@ -135,6 +137,7 @@ final class LockedInterceptor {
         } finally {
             current.remove(hold);
             check = LossCheck.atEndOfWork(List.of(hold));
+            current.methodEnded(call); // before the next call can get the lock
             hold.leave();
         }
         if (check.failureOf(result, failure).orElse(null) instanceof Exception thrown) {

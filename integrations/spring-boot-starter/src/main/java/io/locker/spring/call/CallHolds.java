@@ -180,6 +180,9 @@ public final class CallHolds {
             ReentrantHold held = threadHolds.acquire(request);
             awaited = null;
             method.tellShutdown(held.call());
+            if (entered.size() + 1 < requests.size()) {
+                held.call().setMethod(null); // a further lock may be busy
+            }
             acquired++;
             own.add(held.hold());
             return held;
@@ -192,6 +195,11 @@ public final class CallHolds {
 
     private static boolean isConnected() {
         return CallersTransaction.isActive() || PersistenceContexts.isConnected();
+    }
+
+    /** Tells the shutdown that the method has ended, which a hold that it only re-entered does not. */
+    void methodEnded() {
+        threadHolds.runningCalls().methodEnded(method);
     }
 
     void leaveAll() {
