@@ -51,6 +51,7 @@ public final class Checkup {
         final Set<Question> claims = EnumSet.noneOf(Question.class);
         boolean setUp = true;
         boolean replica;
+        String encryptionField = "";
     }
 
     /** The outcome of a check. */
@@ -481,6 +482,16 @@ public final class Checkup {
         return evidence.replica;
     }
 
+    /**
+     * Records whether the examination's connections are encrypted. A sound result of {@link Check#CONNECTION} then ends
+     * with the field {@code encrypted}. Plain text is no finding, because it weakens no {@link Guarantee}.
+     *
+     * @param isEncrypted whether the connections use TLS
+     */
+    public void reportEncryption(boolean isEncrypted) {
+        evidence.encryptionField = " encrypted=" + isEncrypted;
+    }
+
     /** Records that the first acquire would create persistent resources, such as tables or a topic. */
     public void reportNotSetUp() {
         evidence.setUp = false;
@@ -502,8 +513,20 @@ public final class Checkup {
      */
     public List<Result> results() {
         return evidence.results.stream()
+                .map(this::withEncryption)
                 .sorted(Comparator.comparing(Result::check))
                 .toList();
+    }
+
+    private Result withEncryption(Result result) {
+        return result.check() == Check.CONNECTION && result.status() == Status.SOUND
+                ? new Result(
+                        Check.CONNECTION,
+                        Status.SOUND,
+                        result.detail() + evidence.encryptionField,
+                        Optional.empty(),
+                        "")
+                : result;
     }
 
     /**

@@ -116,14 +116,14 @@ public final class StoreTls {
     }
 
     /**
-     * Checks the certificates of an address and of its servers, for {@code locker doctor}.
+     * Checks the certificates of an address and of its servers, for {@code locker doctor}, and reports that the
+     * connections are encrypted.
      *
      * @param request the address, and the timeout for each connect and each read
      * @param servers the servers, whose connections begin with a TLS handshake
      * @param checkup the checkup that receives the results
      */
     public static void examine(OpenRequest request, List<HostPort> servers, Checkup checkup) {
-        new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
-                .examine(servers, CertificateExaminer.Preamble.NONE);
+        CertificateExaminer.examine(request, true, servers, checkup);
     }
 }

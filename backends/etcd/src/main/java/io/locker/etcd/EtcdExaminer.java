@@ -23,10 +23,7 @@ final class EtcdExaminer {
         checkup.claim(Question.MEMBER_LOSS, Question.SPACE);
         checkup.notExamined(Question.SPACE, "The disks, and members outside the address, were not examined.");
         EtcdAddress address = EtcdAddress.of(request.uri(), PasswordSource.of(request));
-        if (address.tls() != null) {
-            new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
-                    .examine(address.members(), CertificateExaminer.Preamble.NONE);
-        }
+        CertificateExaminer.examine(request, address.tls() != null, address.members(), checkup);
         try (EtcdClient client = EtcdClient.connect(address, request.requestTimeout(), request.time())) {
             checkup.sound(Check.CONNECTION, "A member accepts the login.");
             new EtcdMembers(address, request, client, checkup).examine();

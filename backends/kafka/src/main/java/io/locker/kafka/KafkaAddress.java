@@ -3,6 +3,7 @@ package io.locker.kafka;
 import io.locker.internal.credentials.Authority;
 import io.locker.internal.credentials.PasswordSource;
 import io.locker.internal.text.UserFile;
+import io.locker.internal.tls.UnenforcedTls;
 import io.locker.spi.BackendUri;
 import java.io.IOException;
 import java.io.StringReader;
@@ -72,6 +73,13 @@ record KafkaAddress(String servers, String topic, TopicRequirements shape, Clien
             this.uri = uri;
             this.security = security;
             settings = security.addTo(access(uri));
+            if (!usesTls()) {
+                UnenforcedTls.warn(uri, settings, "security.protocol=SSL or SASL_SSL");
+            }
+        }
+
+        boolean usesTls() {
+            return KafkaSecurity.usesTls(settings);
         }
 
         String loginHint() {

@@ -15,7 +15,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -33,12 +32,8 @@ final class KafkaExaminer {
         checkup.claim(Question.SPACE, Question.DELETION);
         KafkaAddress address = KafkaAddress.of(request.uri(), PasswordSource.of(request));
         try (KafkaClientFactory clients = new KafkaClientFactory(address, request.requestTimeout(), request.time())) {
-            Object protocol = clients.common().get(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG);
-            if (String.valueOf(protocol).strip().matches("(?i).*SSL")) {
-
-                new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
-                        .examine(named(address).toList(), CertificateExaminer.Preamble.NONE);
-            }
+            CertificateExaminer.examine(
+                    request, address.access().usesTls(), named(address).toList(), checkup);
             KafkaTopics topics = new KafkaTopics(address, clients, false);
             List<String> names = List.of(address.topic(), address.snapshots());
             Collection<TopicDescription> found = topics.describe(names).values();

@@ -86,13 +86,15 @@ final class KafkaSecurity {
                     given.keySet().stream().noneMatch(name -> name.matches("ssl\\.(keystore|truststore|engine)\\..*")),
                     "The parameters ca, cert and key cannot be combined with Kafka's own key store or trust store.");
             settings.putIfAbsent(PROTOCOL, "SSL");
-            require(
-                    hasProtocol(settings, ".*SSL"),
-                    "The parameters ca, cert and key need a security.protocol with SSL.");
+            require(usesTls(settings), "The parameters ca, cert and key need a security.protocol with SSL.");
             settings.put(SslConfigs.SSL_ENGINE_FACTORY_CLASS_CONFIG, EngineFactory.class);
             settings.put(TLS_SETTING, tls);
         }
         return Map.copyOf(settings);
+    }
+
+    static boolean usesTls(Map<String, Object> settings) {
+        return hasProtocol(settings, ".*SSL");
     }
 
     private static boolean hasProtocol(Map<String, Object> settings, String pattern) {

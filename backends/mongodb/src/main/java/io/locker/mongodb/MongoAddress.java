@@ -8,6 +8,7 @@ import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoCompressor;
 import com.mongodb.MongoNamespace;
+import io.locker.internal.tls.UnenforcedTls;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
@@ -16,6 +17,7 @@ import io.locker.versioned.StorePassword;
 import io.locker.versioned.StoreTls;
 import java.net.URLEncoder;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -65,6 +67,9 @@ record MongoAddress(
                 uri.parameters().getOrDefault("collection", DEFAULT_NAME));
         MongoAddress address = new MongoAddress(uri, namespace, authority, usesTls(uri) ? StoreTls.of(normal) : null);
         address.validate();
+        if (address.tls == null) {
+            UnenforcedTls.warn(uri, uri.parameters(), "tls=true");
+        }
         return address;
     }
 
@@ -84,6 +89,25 @@ record MongoAddress(
 
     private static boolean isSrv(BackendUri uri) {
         return uri.scheme().equals("mongodb+srv");
+    }
+
+    /** Returns whether the driver uses the only host without discovering the other members. */
+    boolean isDirect() {
+        String setting = uri.parameters().get("directConnection");
+        return setting != null
+                ? setting.matches("(?i)true|yes|1")
+                : !isSrv(uri)
+                        && !uri.parameters().containsKey("replicaSet")
+                        && authority.hosts(PORT).size() == 1;
+    }
+
+    /** Returns the address of one member, with the same TLS and proxy but without a login. */
+    MongoAddress ofMember(String member, OpenRequest request) {
+        Map<String, String> parameters = new HashMap<>(uri.parameters());
+        parameters.keySet().removeIf(name -> !name.matches("(tls|ssl|proxy).*"));
+        BackendUri direct = new BackendUri("mongodb", "//" + member, parameters);
+        OpenRequest anonymous = new OpenRequest(direct, request.requestTimeout(), request.time());
+        return new MongoAddress(direct, namespace, StoreAddress.of(anonymous, EXAMPLE), tls);
     }
 
     /** Validates the names of a database and a collection. */

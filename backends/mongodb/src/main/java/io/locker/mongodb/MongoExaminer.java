@@ -1,17 +1,20 @@
 package io.locker.mongodb;
 
+import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
+import io.locker.internal.tls.CertificateExaminer;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
 import io.locker.spi.HostPort;
 import io.locker.spi.Question;
-import io.locker.versioned.StoreTls;
 import io.locker.versioned.VersionedBackend;
 import java.util.List;
+import org.bson.BsonArray;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
+import org.bson.Document;
 
 /** Examines MongoDB for {@code locker doctor}. It does not create the collection. */
 final class MongoExaminer {
@@ -37,6 +40,12 @@ final class MongoExaminer {
                         "The server is a secondary, which grants no lock.",
                         Guarantee.PROGRESS,
                         "Name several members in the address, or add replicaSet.");
+            } else if (hello.containsKey("isreplicaset")) {
+                checkup.finding(
+                        Check.CONNECTION,
+                        "The server belongs to no initiated replica set, so it grants no lock.",
+                        Guarantee.PROGRESS,
+                        "Run rs.initiate() on it, or rs.add() on the primary.");
             }
             boolean exists = MongoStore.checkCollection(connection);
             checkup.sound(Check.CONNECTION, "The server accepts the login. collection=" + address.namespace());
@@ -51,9 +60,10 @@ final class MongoExaminer {
                 checkup.notChecked(Check.REPLICATION, "A router does not show the members of its shards.");
                 checkup.notChecked(Check.DURABILITY, "A router does not show the settings of its shards.");
             } else {
-                checkup.sound(Check.REPLICATION, "The server is standalone, so there is no failover.");
-                checkup.leaveOpen(Question.MEMBER_LOSS, "The server is standalone, so there is no failover to check.");
-                checkup.sound(Check.DURABILITY, "Locker asks the server to journal each write before it responds.");
+                examineStandalone(connection, checkup);
+            }
+            if (checkup.isReplica()) {
+                return;
             }
             if (exists) {
                 new MongoCapacity(connection, checkup).examine(hello);
@@ -69,13 +79,38 @@ final class MongoExaminer {
 
     private static void examineCertificates(
             MongoAddress address, MongoConnection connection, OpenRequest request, Checkup checkup) {
-        if (address.tls() != null) {
-            List<HostPort> servers = connection.servers().stream()
-                    .map(server -> new HostPort(
-                            server.getAddress().getHost(), server.getAddress().getPort()))
-                    .toList();
-            StoreTls.examine(
-                    new OpenRequest(address.uri(), request.requestTimeout(), request.time()), servers, checkup);
+        List<HostPort> servers = connection.servers().stream()
+                .map(server -> new HostPort(
+                        server.getAddress().getHost(), server.getAddress().getPort()))
+                .toList();
+        OpenRequest normal = new OpenRequest(address.uri(), request.requestTimeout(), request.time());
+        CertificateExaminer.examine(normal, address.tls() != null, servers, checkup);
+    }
+
+    /** A member that is started without its replica set claims to be standalone, but keeps the set's configuration. */
+    private static void examineStandalone(MongoConnection connection, Checkup checkup) {
+        checkup.leaveOpen(Question.MEMBER_LOSS, "The server is standalone, so there is no failover to check.");
+        checkup.sound(Check.DURABILITY, "Locker asks the server to journal each write before it responds.");
+        BsonArray configs;
+        try {
+            configs = connection
+                    .runner()
+                    .read(attempt -> connection.send("local", new Document("find", "system.replset"), attempt))
+                    .getDocument("cursor")
+                    .getArray("firstBatch");
+        } catch (LockException e) {
+            checkup.notChecked(
+                    Check.REPLICATION,
+                    "The server runs alone, but did not show whether it belongs to a replica set. role=clusterMonitor");
+            return;
+        }
+        if (configs.isEmpty()) {
+            checkup.sound(Check.REPLICATION, "The server is standalone, so there is no failover.");
+        } else {
+            checkup.reportReplica(
+                    "replicaSet=" + configs.get(0).asDocument().getString("_id").getValue() + " runsAs=standalone",
+                    "Restart it with --replSet, and resynchronize it if it has accepted writes. If it has left the"
+                            + " replica set for good, drop its database local.");
         }
     }
 

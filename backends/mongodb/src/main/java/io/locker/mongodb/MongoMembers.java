@@ -44,12 +44,13 @@ final class MongoMembers {
         status.ifPresent(known -> down.addAll(downForPrimary(known)));
         Optional<Voters> voters = status.flatMap(known -> read("replSetGetConfig")
                 .map(response -> new MongoVoters(response.getDocument("config"), known).count(addressed())));
+        examineOutsiders(down, request, checkup);
         int members = count("hosts") + count("passives");
         int arbiters = count("arbiters");
         String name = hello.getString("setName").getValue();
         String fields = " replicaSet=" + name + " members=" + members + " arbiters=" + arbiters;
         checkup.membersDown(List.copyOf(down));
-        if (members > 1 && connection.servers().size() == 1) {
+        if (members > 1 && address.isDirect()) {
             checkup.finding(
                     Check.REPLICATION,
                     "The client uses only the member in the address, and will not follow a failover." + fields,
@@ -110,16 +111,53 @@ final class MongoMembers {
                 && request.time().nanos() - deadline < 0) {
             boolean unused = request.time().await(request.time().nanos() + POLL.toNanos(), new CompletableFuture<>());
         }
-        return dataMembers()
-                .filter(server -> !server.isPrimary() && !server.isSecondary())
-                .map(server -> server.getAddress().toString())
+        List<ServerDescription> known = dataMembers().toList();
+        List<ServerAddress> working = known.stream()
+                .filter(server -> server.isPrimary() || server.isSecondary())
+                .map(ServerDescription::getAddress)
+                .toList();
+        // The driver forgets a member that responds from outside the replica set.
+        Stream<ServerAddress> expected = address.isDirect()
+                ? known.stream().map(ServerDescription::getAddress)
+                : Stream.concat(listed("hosts"), listed("passives"));
+        return expected.filter(member -> !working.contains(member))
+                .map(ServerAddress::toString)
                 .toList();
     }
 
+    /** Asks each member that seems to be down, unless the driver has failed to reach it. */
+    private void examineOutsiders(Set<String> down, OpenRequest request, Checkup checkup) {
+        Set<String> suspects = new TreeSet<>(address.isDirect() ? Set.of() : down);
+        connection.servers().stream()
+                .filter(server -> server.getException() != null)
+                .forEach(server -> suspects.remove(server.getAddress().toString()));
+        suspects.removeIf(member -> !isStandalone(member, request));
+        if (!suspects.isEmpty()) {
+            checkup.finding(
+                    Check.EXCLUSION,
+                    "A member runs without its replica set, and grants separate locks to a client that names only this"
+                            + " member. members=" + suspects,
+                    Guarantee.LINEARIZABLE,
+                    "Restart it with --replSet, and resynchronize it if it has accepted writes.");
+        }
+    }
+
+    private boolean isStandalone(String member, OpenRequest request) {
+        try (MongoConnection direct = MongoConnection.to(address.ofMember(member, request), request)) {
+            BsonDocument response = direct.readAdmin("hello");
+            return !response.containsKey("setName") && !response.containsKey("isreplicaset");
+        } catch (LockException | IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private Stream<ServerAddress> listed(String role) {
+        return hello.getArray(role, new BsonArray()).stream()
+                .map(host -> new ServerAddress(host.asString().getValue()));
+    }
+
     private Stream<ServerDescription> dataMembers() {
-        List<ServerAddress> arbiters = hello.getArray("arbiters", new BsonArray()).stream()
-                .map(host -> new ServerAddress(host.asString().getValue()))
-                .toList();
+        List<ServerAddress> arbiters = listed("arbiters").toList();
         return connection.servers().stream().filter(server -> !arbiters.contains(server.getAddress()));
     }
 

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.CreateCollectionOptions;
 import com.mongodb.client.model.IndexOptions;
+import io.locker.api.LockException;
 import io.locker.spi.Check;
+import io.locker.spi.Checkup;
 import io.locker.spi.Checkup.Status;
 import io.locker.spi.Question;
 import io.locker.testkit.Await;
@@ -13,14 +15,19 @@ import io.locker.testsupport.health.HealthContract;
 import io.locker.testsupport.health.Plants;
 import io.locker.testsupport.health.SmallDisk;
 import io.locker.testsupport.server.MongoLaunchConfig;
+import io.locker.testsupport.server.MongoLaunchConfig.Topology;
 import io.locker.testsupport.server.ServerLaunchConfig;
 import io.locker.testsupport.server.TestCluster;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.bson.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -115,6 +122,91 @@ final class MongoExaminerTest extends HealthContract {
 
             secondaries.forEach(member -> member.append("priority", 0).append("secondaryDelaySecs", 0));
             reconfigureAndAwait(store, config, "no failover is possible");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aMemberThatWasRestartedWithoutItsReplicaSetIsFound() {
+        Detachable member = new Detachable(new AtomicBoolean());
+        try (TestServer primary = TestServers.own(MongoLaunchConfig.PLAIN);
+                TestServer other = TestServers.own(member);
+                MongoTestStore store = new MongoTestStore(primary.url())) {
+            Await.until(
+                    Await.EVENTUALLY,
+                    "the member lacks a replica set",
+                    () -> findingsDespiteFailure(other.url()).stream().anyMatch(text -> text.contains("no initiated")));
+            String host = "127.0.0.1:" + other.port();
+            Document config =
+                    store.administer(new Document("replSetGetConfig", 1)).get("config", Document.class);
+            List<Document> members = new ArrayList<>(config.getList("members", Document.class));
+            members.add(new Document("_id", 1)
+                    .append("host", host)
+                    .append("priority", 0)
+                    .append("votes", 0));
+            store.administer(new Document("replSetReconfig", config.append("members", members)).append("force", true));
+            Await.until(
+                    Await.EVENTUALLY,
+                    "the member has the data",
+                    () -> findingsDespiteFailure(other.url()).stream().anyMatch(text -> text.contains("a secondary")));
+
+            other.terminate();
+            Await.until(Await.EVENTUALLY, "the member has stopped", () -> !other.isAlive());
+            member.isDetached().set(true);
+            other.restart();
+
+            assertThat(examine(other.url()).findings())
+                    .singleElement()
+                    .asString()
+                    .matches("REPLICATION LINEARIZABLE .* replicaSet=locks runsAs=standalone");
+            for (String address : List.of(primary.url() + "," + host, primary.url() + "/?replicaSet=locks")) {
+                assertThat(examine(address).findings())
+                        .anyMatch(finding -> finding.matches("EXCLUSION .* without its replica set.*" + host + ".*"));
+            }
+            assertThat(examine(primary.url()).checks(Status.FINDING)).doesNotContain(Check.EXCLUSION);
+        }
+    }
+
+    private static List<String> findingsDespiteFailure(String address) {
+        Checkup checkup = new Checkup(Clock.systemUTC());
+        try {
+            MongoExaminer.examine(MongoTestStore.request(address, Duration.ofSeconds(3)), checkup);
+        } catch (LockException e) {
+            // A member without data refuses the commands that follow the finding.
+        }
+        return checkup.results().stream()
+                .filter(result -> result.status() == Status.FINDING)
+                .map(Checkup.Result::detail)
+                .toList();
+    }
+
+    /** A member of a replica set that starts as a standalone server once it is detached. */
+    private record Detachable(AtomicBoolean isDetached) implements ServerLaunchConfig {
+        private static final MongoLaunchConfig MEMBER = new MongoLaunchConfig(Topology.MEMBER, List.of());
+
+        @Override
+        public String name() {
+            return MEMBER.name();
+        }
+
+        @Override
+        public List<String> programs() {
+            return MEMBER.programs();
+        }
+
+        @Override
+        public List<String> command(ServerInstance instance) {
+            return (isDetached.get() ? MongoLaunchConfig.STANDALONE : MEMBER).command(instance);
+        }
+
+        @Override
+        public String url(int port) {
+            return MEMBER.url(port);
+        }
+
+        @Override
+        public boolean isReady(int port) {
+            return MEMBER.isReady(port);
         }
     }
 

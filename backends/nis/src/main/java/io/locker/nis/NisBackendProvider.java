@@ -5,6 +5,7 @@ import io.locker.nis.rpc.NisAddress;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.BackendUri;
+import io.locker.spi.Checkup;
 import java.nio.file.Path;
 import java.util.Set;
 
@@ -17,6 +18,11 @@ public final class NisBackendProvider implements BackendProvider {
     @Override
     public Set<String> schemes() {
         return Set.of("nis");
+    }
+
+    @Override
+    public void examine(OpenRequest request, Checkup checkup) {
+        checkup.reportEncryption(false);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.locker.internal.credentials.Authority;
 import io.locker.internal.credentials.Credentials;
 import io.locker.internal.credentials.PasswordSource;
 import io.locker.internal.tls.TlsOptions;
+import io.locker.internal.tls.UnenforcedTls;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
 import java.util.List;
@@ -49,13 +50,17 @@ record RabbitAddress(
         boolean tls = uri.scheme().equals("rabbitmqs");
         String vhost = authority.pathName();
         Map<String, String> parameters = uri.parameters();
-        return new RabbitAddress(
+        RabbitAddress address = new RabbitAddress(
                 authority.hosts(tls ? TLS_PORT : PORT),
                 authority.userAndPassword(password).orElse(new Credentials("guest", "guest")),
                 vhost.isEmpty() ? "/" : vhost,
                 stream(parameters.getOrDefault("stream", "locker")),
                 maxBytes(parameters.get("maxBytes")),
                 TlsOptions.toleratingCa(uri, tls, "rabbitmqs"));
+        if (!tls) {
+            UnenforcedTls.warn(uri, parameters, "rabbitmqs://");
+        }
+        return address;
     }
 
     private static String stream(String name) {

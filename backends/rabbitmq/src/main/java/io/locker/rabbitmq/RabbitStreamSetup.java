@@ -71,6 +71,7 @@ final class RabbitStreamSetup {
                 channel.abort();
                 return checkedBytes();
             } catch (IOException e) {
+                requireRoom(e);
                 switch (RabbitErrors.codeOf(e)) {
                     case AMQP.PRECONDITION_FAILED -> adopt(RabbitErrors.why(e), e);
                     case AMQP.ACCESS_REFUSED -> {
@@ -95,14 +96,29 @@ final class RabbitStreamSetup {
         }
     }
 
-    /** Throws if this user may not create the stream. RabbitMQ checks that before it refuses the negative length. */
+    /**
+     * Throws if the stream could not be created. RabbitMQ checks the user's permission and the limit on queues before
+     * it refuses an exclusive stream.
+     */
     static void rehearse(Connection connection, RabbitAddress location) throws IOException {
         try {
-            connection.createChannel().queueDeclare(location.stream(), false, true, true, Map.of(MAX_BYTES, -1));
+            connection.createChannel().queueDeclare(location.stream(), false, true, true, Map.of(TYPE, "stream"));
         } catch (IOException e) {
+            RabbitStreamSetup setup = new RabbitStreamSetup(connection, location);
+            setup.requireRoom(e);
             if (RabbitErrors.codeOf(e) == AMQP.ACCESS_REFUSED) {
-                new RabbitStreamSetup(connection, location).requireExisting(e);
+                setup.requireExisting(e);
             }
+        }
+    }
+
+    private void requireRoom(IOException refused) {
+        String why = RabbitErrors.why(refused);
+        if (why.contains("queue limit in ")) {
+            throw BackendUnavailableException.lasting(
+                    "RabbitMQ has no room for the stream; raise its limit on queues, or delete a queue. "
+                            + location.shown() + " why=\"" + why + '"',
+                    refused);
         }
     }
 

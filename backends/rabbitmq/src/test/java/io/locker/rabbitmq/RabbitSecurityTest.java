@@ -11,6 +11,7 @@ import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.spi.LogBackend;
 import io.locker.testkit.Await;
+import io.locker.testkit.Examination;
 import io.locker.testsupport.outage.NamedHost;
 import io.locker.testsupport.outage.ProxiedAddress;
 import io.locker.testsupport.server.FaultProxy;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests encrypted connections, and users with minimal permissions. */
 @Tag("ci")
 final class RabbitSecurityTest {
-    private static final String PASSWORD = "for-this-test";
+    static final String PASSWORD = "for-this-test";
 
     @TempDir
     static Path folder;
@@ -72,11 +73,13 @@ final class RabbitSecurityTest {
         }
     }
 
-    private static String definitions() throws GeneralSecurityException {
+    static String definitions() throws GeneralSecurityException {
         return "{\"vhosts\":[{\"name\":\"/\"}],\"users\":[" + user("guest", "guest", "administrator") + ','
-                + user("locker", PASSWORD, "") + ',' + user("reader", PASSWORD, "") + "],\"permissions\":["
+                + user("locker", PASSWORD, "") + ',' + user("reader", PASSWORD, "") + ','
+                + user("creator", PASSWORD, "") + "],\"permissions\":["
                 + permission("guest", ".*", ".*", ".*") + ','
                 + permission("locker", "^locker$", "^amq\\\\.default$", "^locker$") + ','
+                + permission("creator", ".*", "^$", "^$") + ','
                 + permission("reader", "^$", "^$", "^locker$") + "]}";
     }
 
@@ -235,5 +238,21 @@ final class RabbitSecurityTest {
     @Tag("slow")
     void tlsVerifiesTheHostNameAtEachOfItsAddresses() throws Exception {
         NamedHost.assertVerifiesName(folder, secure("named", trusted));
+    }
+
+    @Test
+    void doctorFindsMissingPermissionsBeforeTheFirstUse() {
+        assertThat(Examination.of(new RabbitBackendProvider(), as("creator", "unused"))
+                        .findings())
+                .satisfiesExactly(
+                        read -> assertThat(read).matches("RIGHTS PROGRESS .*queue 'unused'.*"),
+                        write -> assertThat(write).matches("RIGHTS PROGRESS .*exchange 'amq.default'.*"));
+    }
+
+    @Test
+    void doctorSaysThatAConnectionIsEncrypted() {
+        assertThat(Examination.of(new RabbitBackendProvider(), secure("unused", trusted))
+                        .results())
+                .anyMatch(result -> result.detail().endsWith(" encrypted=true"));
     }
 }

@@ -55,13 +55,10 @@ final class RemoteExaminer {
         }
         examineClusterId(address, request.requestTimeout(), foreign, checkup);
         checkup.notChecked(Check.CLOCK, "A lock server does not reveal its wall clock; leases do not depend on it.");
-        if (address.security() != null) {
-            List<HostPort> nodes = Stream.concat(address.nodes().stream(), members.stream())
-                    .distinct()
-                    .toList();
-            new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
-                    .examine(nodes, CertificateExaminer.Preamble.NONE);
-        }
+        List<HostPort> nodes = Stream.concat(address.nodes().stream(), members.stream())
+                .distinct()
+                .toList();
+        CertificateExaminer.examine(request, address.security() != null, nodes, checkup);
     }
 
     private static void examineClusterId(

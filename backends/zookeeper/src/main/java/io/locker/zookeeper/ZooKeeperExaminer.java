@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
+import org.apache.zookeeper.client.ZKClientConfig;
 
 /** Examines an ensemble for {@code locker doctor}. It creates no znode. */
 final class ZooKeeperExaminer {
@@ -40,9 +41,10 @@ final class ZooKeeperExaminer {
                 "The servers' disks and heaps, their limits on connections"
                         + " (maxClientCnxns, maxCnxns), and the size of requests (jute.maxbuffer) were not examined.");
         ZooKeeperAddress address = ZooKeeperAddress.of(request.uri(), PasswordSource.of(request));
-        if (address.tls() != null) {
-            new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
-                    .examine(address.servers(), CertificateExaminer.Preamble.NONE);
+        // ZooKeeper's client also takes its switch for TLS from the system properties.
+        boolean usesTls = address.tls() != null || Boolean.getBoolean(ZKClientConfig.SECURE_CLIENT);
+        CertificateExaminer.examine(request, usesTls, address.servers(), checkup);
+        if (usesTls) {
             checkup.membersDown(SilentHosts.among(address.servers(), request.requestTimeout()));
         } else {
             address.servers().forEach(server -> examineServer(server, request.requestTimeout(), checkup));

@@ -3,8 +3,12 @@ package io.locker.cli.commands;
 import io.locker.cli.doctor.Doctor;
 import io.locker.cli.doctor.DoctorReport;
 import io.locker.cli.support.Terminal;
+import io.locker.internal.tls.UnenforcedTls;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.logging.Logger;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,7 +37,12 @@ final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        // Each client of the run would repeat the warning.
+        Set<String> warnings = ConcurrentHashMap.newKeySet();
+        Logger tlsLog = Logger.getLogger(UnenforcedTls.LOGGER);
+        tlsLog.setFilter(warning -> warnings.add(warning.getMessage()));
         DoctorReport report = new Doctor(where.at).run(LockNames.checked(prefix + UUID.randomUUID()), create);
+        tlsLog.setFilter(null);
         if (json) {
             Terminal.out().println(report.json());
         } else {

@@ -3,7 +3,12 @@ package io.locker.cli.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.TestProcess;
+import io.locker.testsupport.server.PostgresLaunchConfig;
 import io.locker.testsupport.server.TestServers;
+import java.lang.ProcessBuilder.Redirect;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -31,5 +36,18 @@ final class DoctorCommandTest extends CommandTest {
         assertThat(doctor.out() + doctor.err())
                 .startsWith("FINDING      connection")
                 .doesNotContain("hunter2", "sound");
+    }
+
+    @Test
+    void aPlainConnectionIsNamedAndAnIgnoredVariableGetsOneWarning() {
+        List<String> command = new ArrayList<>(Installation.shared().command());
+        String address = TestServers.shared(PostgresLaunchConfig.PLAIN).url() + "?schema=doctor_plain";
+        command.addAll(List.of("doctor", "--create", "--at", address));
+
+        TestProcess doctor = start(command, Map.of("PGSSLMODE", "require"), Redirect.PIPE);
+
+        assertThat(doctor.exitCode()).as(doctor::err).isIn(0, 1);
+        assertThat(doctor.out()).containsPattern("sound +connection .* encrypted=false");
+        assertThat(doctor.err()).containsOnlyOnce("settings=[PGSSLMODE]");
     }
 }

@@ -2,6 +2,7 @@ package io.locker.internal.tls;
 
 import io.locker.internal.hosts.HostAddress;
 import io.locker.internal.text.UserFile;
+import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -46,37 +46,27 @@ public final class CertificateExaminer {
 
     /** The plain-text exchange that a protocol performs before the TLS handshake. */
     public interface Preamble {
-        /** For a protocol that starts with the handshake. */
-        Preamble NONE = socket -> {};
-
-        /**
-         * Asks the server to start TLS.
-         *
-         * @param socket a new connection
-         * @throws IOException if the server refuses or does not respond
-         */
+        /** Asks the server to start TLS on a new connection, and throws if it refuses or does not respond. */
         void exchange(Socket socket) throws IOException;
     }
 
-    /**
-     * Creates an examiner.
-     *
-     * @param uri the address, whose parameters may name files
-     * @param timeout the limit for each connect and each read
-     * @param checkup receives the results
-     */
-    public CertificateExaminer(BackendUri uri, Duration timeout, Checkup checkup) {
-        this.uri = uri;
-        timeoutMillis = (int) Math.max(1, Math.min(Integer.MAX_VALUE, timeout.toMillis()));
+    /** Creates an examiner, for which the request timeout limits each connect and each read. */
+    public CertificateExaminer(OpenRequest request, Checkup checkup) {
+        uri = request.uri();
+        timeoutMillis = (int)
+                Math.max(1, Math.min(Integer.MAX_VALUE, request.requestTimeout().toMillis()));
         this.checkup = checkup;
     }
 
-    /**
-     * Examines the servers and the files. A certificate that cannot be read is reported as not checked.
-     *
-     * @param servers the servers of the address
-     * @param preamble the exchange that precedes the handshake
-     */
+    /** Reports whether a protocol without a preamble is encrypted, and if so examines its certificates. */
+    public static void examine(OpenRequest request, boolean usesTls, List<HostPort> servers, Checkup checkup) {
+        checkup.reportEncryption(usesTls);
+        if (usesTls) {
+            new CertificateExaminer(request, checkup).examine(servers, socket -> {});
+        }
+    }
+
+    /** Examines the servers and the files. A certificate that cannot be read is reported as not checked. */
     public void examine(List<HostPort> servers, Preamble preamble) {
         servers.forEach(server -> examineServer(server, preamble));
         for (String parameter : uri.parameters().keySet()) {

@@ -37,7 +37,6 @@ public final class Pem {
     /**
      * Parses the certificates in a file, and skips its other blocks. Also accepts DER and PKCS #7.
      *
-     * @param file the contents of the file
      * @return at least one certificate, in the order of the file
      * @throws IllegalArgumentException if the file has no certificate, or a malformed one
      */
@@ -67,9 +66,6 @@ public final class Pem {
     /**
      * Parses the first private key in a file: PKCS #8, or the RSA and EC formats that cfssl and kubeadm write.
      *
-     * @param file the contents of the file
-     * @param certificate the certificate that the key belongs to
-     * @return the key
      * @throws IllegalArgumentException if the key is missing, encrypted, malformed, or belongs to another certificate
      */
     public static PrivateKey key(byte[] file, X509Certificate certificate) {

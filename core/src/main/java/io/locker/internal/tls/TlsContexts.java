@@ -20,13 +20,7 @@ public final class TlsContexts {
 
     private TlsContexts() {}
 
-    /**
-     * Creates trust managers.
-     *
-     * @param authorities the only certificates to trust
-     * @return an initialized factory
-     * @throws GeneralSecurityException if the JDK rejects a certificate
-     */
+    /** Returns an initialized factory that trusts only the given certificates. */
     public static TrustManagerFactory trustManagers(List<X509Certificate> authorities) throws GeneralSecurityException {
         KeyStore store = emptyStore();
         for (X509Certificate authority : authorities) {
@@ -37,14 +31,7 @@ public final class TlsContexts {
         return factory;
     }
 
-    /**
-     * Creates key managers.
-     *
-     * @param chain the certificate to present, followed by its issuers
-     * @param key the private key of that certificate
-     * @return an initialized factory
-     * @throws GeneralSecurityException if the JDK rejects the chain or the key
-     */
+    /** Returns an initialized factory that presents a certificate, which its issuers follow in the chain. */
     public static KeyManagerFactory keyManagers(List<X509Certificate> chain, PrivateKey key)
             throws GeneralSecurityException {
         KeyStore store = emptyStore();
@@ -54,14 +41,7 @@ public final class TlsContexts {
         return factory;
     }
 
-    /**
-     * Creates a context.
-     *
-     * @param keys the certificate to present, or null for none
-     * @param trust the certificates to trust, or null for the JVM's trust store
-     * @return an initialized context
-     * @throws GeneralSecurityException if the JDK cannot create it
-     */
+    /** Returns an initialized context. Null means no certificate to present, or the JVM's trust store. */
     public static SSLContext create(@Nullable KeyManagerFactory keys, @Nullable TrustManagerFactory trust)
             throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");

@@ -31,8 +31,6 @@ public final class TlsOptions {
     /** The names of the address parameters. */
     public static final Set<String> PARAMETERS = Set.of("ca", "cert", "key");
 
-    private static final String LOGGER = "io.locker.internal.TlsOptions";
-
     private final @Nullable Path ca;
     private final @Nullable Path cert;
     private final @Nullable Path key;
@@ -72,9 +70,7 @@ public final class TlsOptions {
     /**
      * Returns the options of an address, without reading the files.
      *
-     * @param uri the address
-     * @param enabled whether the address asks for TLS
-     * @param tlsScheme the scheme to suggest if it does not, such as {@code etcds}
+     * @param tlsScheme the scheme to suggest if the address does not enable TLS, such as {@code etcds}
      * @return the options, or null if TLS is not enabled
      * @throws IllegalArgumentException if files are given without TLS, or only one of {@code cert} and {@code key}
      */
@@ -93,21 +89,13 @@ public final class TlsOptions {
     }
 
     /**
-     * Returns the options of an address as {@link #of} does, but only logs a warning if it has a lone {@code ca}
-     * without TLS. This is for the schemes on which programs rely on such an address being accepted.
+     * Returns the options of an address as {@link #of} does, but accepts a lone {@code ca} without TLS, on which
+     * programs rely. The caller {@linkplain UnenforcedTls#warn warns} of it.
      */
     public static @Nullable TlsOptions toleratingCa(BackendUri uri, boolean enabled, String tlsScheme) {
-        if (enabled || uri.parameters().containsKey("cert") || uri.parameters().containsKey("key")) {
-            return of(uri, enabled, tlsScheme);
-        }
-        if (uri.parameters().containsKey("ca")) {
-            System.getLogger(LOGGER)
-                    .log(
-                            Level.WARNING,
-                            "The client connects without TLS, and ignores the parameter ca; use " + tlsScheme
-                                    + "://, or remove it. address=" + uri);
-        }
-        return null;
+        boolean hasIdentity =
+                uri.parameters().containsKey("cert") || uri.parameters().containsKey("key");
+        return enabled || hasIdentity ? of(uri, enabled, tlsScheme) : null;
     }
 
     /**
@@ -131,7 +119,7 @@ public final class TlsOptions {
                 throw e;
             }
             if (warned.compareAndSet(false, true)) {
-                System.getLogger(LOGGER)
+                System.getLogger(UnenforcedTls.LOGGER)
                         .log(Level.WARNING, "The client will keep using its previous certificates. " + e.getMessage());
             }
         }

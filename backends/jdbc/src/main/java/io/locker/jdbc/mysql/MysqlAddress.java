@@ -25,6 +25,7 @@ final class MysqlAddress {
     private static final String EXAMPLE = "mysql://user:password@host/database";
     private static final String SSL_MODE = "sslMode";
     private static final String CREATE_DATABASE = "createDatabaseIfNotExist";
+    private static final String DISABLED = "disable";
     private static final String PREFERRED = "preferred";
     private static final String VERIFY_FULL = "verify-full";
 
@@ -184,7 +185,7 @@ final class MysqlAddress {
     /** Returns the driver's name of the mode, or {@link #PREFERRED}, which the driver lacks. */
     private String readSslMode(boolean hasFiles) {
         String mode = switch (plain(uri.parameters().getOrDefault(SSL_MODE, modeOfSwitches(hasFiles)))) {
-            case "disabled", "disable", "false" -> "disable";
+            case "disabled", "disable", "false" -> DISABLED;
             case "preferred", "prefer" -> PREFERRED;
             case "required", "require", "trust", "skipverify", "acceptinvalidcerts", "rejectunauthorizedfalse" ->
                 uri.parameters().containsKey("ca") ? "verify-ca" : "trust";
@@ -194,7 +195,7 @@ final class MysqlAddress {
                 throw new IllegalArgumentException("The parameter 'sslMode' must be DISABLED, PREFERRED, REQUIRED,"
                         + " VERIFY_CA or VERIFY_IDENTITY. address=" + uri);
         };
-        if (hasFiles && (mode.equals("disable") || mode.equals(PREFERRED))) {
+        if (hasFiles && (mode.equals(DISABLED) || mode.equals(PREFERRED))) {
             throw new IllegalArgumentException(
                     "The parameter 'sslMode' must be REQUIRED or stronger if ca, cert or key is set. address=" + uri);
         }
@@ -249,6 +250,10 @@ final class MysqlAddress {
     /** Returns whether the client may connect without TLS to a server that offers none. */
     boolean isTlsOptional() {
         return sslMode.equals(PREFERRED);
+    }
+
+    boolean enforcesTls() {
+        return !isTlsOptional() && !sslMode.equals(DISABLED);
     }
 
     @Nullable

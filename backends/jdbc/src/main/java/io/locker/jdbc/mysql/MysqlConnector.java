@@ -5,6 +5,7 @@ import io.locker.internal.hosts.HostAddress;
 import io.locker.internal.hosts.HostRotation;
 import io.locker.internal.hosts.HostRotation.Failure;
 import io.locker.internal.hosts.SeparateServers;
+import io.locker.internal.tls.UnenforcedTls;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.connection.ConnectionOpener;
 import io.locker.jdbc.connection.ConnectionPool;
@@ -33,12 +34,14 @@ final class MysqlConnector implements ConnectionOpener {
     /** The hosts without TLS, if the driver cannot use a {@link GreetedSocket}. A host that was down is asked again. */
     private final Set<String> withoutTls = ConcurrentHashMap.newKeySet();
 
+    private volatile boolean wasEncrypted;
+
     MysqlConnector(MysqlAddress address) {
         this.address = address;
         hosts = new AddressRotation(hostsOf(address), System::nanoTime);
     }
 
-    private static List<HostPort> hostsOf(MysqlAddress address) {
+    static List<HostPort> hostsOf(MysqlAddress address) {
         return address.hosts().stream()
                 .map(host -> HostPort.parse(host, 0).orElseThrow())
                 .toList();
@@ -49,6 +52,9 @@ final class MysqlConnector implements ConnectionOpener {
     }
 
     static SqlTarget target(MysqlAddress address, OpenRequest request) {
+        if (!address.enforcesTls()) {
+            UnenforcedTls.warn(request.uri(), request.uri().parameters(), "sslMode=VERIFY_IDENTITY");
+        }
         return new SqlTarget(
                 new MysqlConnector(address),
                 address.options().prefix(),
@@ -132,7 +138,14 @@ final class MysqlConnector implements ConnectionOpener {
 
     private Connection logIn(String host, Properties properties, long deadline) throws SQLException {
         properties.setProperty("connectTimeout", Integer.toString(Connections.millisUntil(deadline)));
-        return Objects.requireNonNull(driver.connect("jdbc:mariadb://" + host + "/", properties));
+        Connection connection = Objects.requireNonNull(driver.connect("jdbc:mariadb://" + host + "/", properties));
+        wasEncrypted = !"disable".equals(properties.getProperty("sslMode"));
+        return connection;
+    }
+
+    /** Returns whether the last login used TLS. */
+    boolean wasEncrypted() {
+        return wasEncrypted;
     }
 
     @Override

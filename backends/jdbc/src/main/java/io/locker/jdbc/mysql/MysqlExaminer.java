@@ -27,7 +27,6 @@ import java.util.List;
 
 /** Examines the server for {@code locker doctor}. It creates no table, and changes no row. */
 final class MysqlExaminer {
-    private static final int PORT = 3306;
     private static final int HEADER_BYTES = 4;
     private static final int SSL_REQUEST_BYTES = 32;
 
@@ -47,14 +46,10 @@ final class MysqlExaminer {
 
     static void examine(OpenRequest request, Checkup checkup) {
         MysqlAddress address = new MysqlAddress(request.uri(), PasswordSource.of(request));
-        List<HostPort> servers = address.hosts().stream()
-                .flatMap(host -> HostPort.parse(host, PORT).stream())
-                .toList();
+        List<HostPort> servers = MysqlConnector.hostsOf(address);
         // An expired certificate stops only a client that verifies it.
         if (address.properties().getProperty("sslMode", "").startsWith("verify-")) {
-
-            new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
-                    .examine(servers, MysqlExaminer::requestTls);
+            new CertificateExaminer(request, checkup).examine(servers, MysqlExaminer::requestTls);
         }
         SqlTarget target = MysqlConnector.target(address.withoutCreatingDatabase(), request);
         try {
@@ -63,6 +58,7 @@ final class MysqlExaminer {
             } else {
                 examine(target, checkup);
             }
+            checkup.reportEncryption(((MysqlConnector) target.opener()).wasEncrypted());
             // The logins that follow reset the count of aborted connections, for which a server blocks a client.
             checkup.membersDown(SilentHosts.among(servers, request.requestTimeout()));
             MysqlConnector.servers(address, request.requestTimeout()).examine(checkup);

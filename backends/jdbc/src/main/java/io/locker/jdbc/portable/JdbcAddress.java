@@ -2,6 +2,7 @@ package io.locker.jdbc.portable;
 
 import io.locker.internal.provider.Dependencies;
 import io.locker.internal.sql.SqlFailure;
+import io.locker.internal.tls.UnenforcedTls;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.BackgroundConnect;
@@ -12,13 +13,17 @@ import io.locker.jdbc.connection.LoginHints;
 import io.locker.jdbc.connection.SqlErrors;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
+import io.locker.spi.Check;
+import io.locker.spi.Checkup;
 import io.locker.versioned.StorePassword;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Properties;
 import java.util.ServiceLoader;
 import java.util.Set;
@@ -35,6 +40,13 @@ final class JdbcAddress implements ConnectionOpener {
 
     /** With these settings, H2's driver repeats a statement whose response was lost. */
     private static final Pattern RESENDS = Pattern.compile("(?i)^h2:.*;AUTO_(RECONNECT|SERVER)=(TRUE|1)");
+
+    private static final Pattern SETTING = Pattern.compile("(?<=[?&;:])([\\w.]++)=([^?&;]*+)");
+
+    /** The URLs with which SQL Server's driver, Db2's and a wrapped pgjdbc are known not to insist on TLS. */
+    private static final Pattern UNENFORCED_TLS = Pattern.compile("(?i)sqlserver:.*;encrypt=(false|no|optional)\\b.*"
+            + "|db2://(?!.*sslConnection=true).*"
+            + "|[\\w:-]+:postgresql:(?!.*[?&](sslmode=(require|verify)|ssl(=true|=?&|=?$))).*");
 
     private final OpenRequest request;
     private final BackendUri uri;
@@ -72,6 +84,11 @@ final class JdbcAddress implements ConnectionOpener {
             setUnlessInUrl("ifexists", true);
         }
         limitSilence(request.requestTimeout().plusSeconds(1));
+        if (UNENFORCED_TLS.matcher(uri.rest()).matches()) {
+            Map<String, String> settings = new HashMap<>();
+            SETTING.matcher(url).results().forEach(setting -> settings.put(setting.group(1), setting.group(2)));
+            UnenforcedTls.warn(uri, settings, "the driver's own switch for TLS");
+        }
     }
 
     /** Db2 requires a semicolon after its last property, but the one before Locker's parameters is cut off. */
@@ -130,6 +147,15 @@ final class JdbcAddress implements ConnectionOpener {
     private void setUnlessInUrl(String name, Object value) {
         if (!url.toLowerCase(Locale.ROOT).contains(name.toLowerCase(Locale.ROOT) + "=")) {
             properties.setProperty(name, value.toString());
+        }
+    }
+
+    /** JDBC has no call for this, but the URL of an H2 or HSQLDB server names its protocol. */
+    void examineEncryption(Checkup checkup) {
+        if (url.matches("(?i)jdbc:(h2:(tcp|ssl)|hsqldb:(hsql|http)s?):.*")) {
+            checkup.reportEncryption(url.matches("(?i)jdbc:\\w+:(ssl|hsqls|https):.*"));
+        } else if (url.contains("//") || url.contains("@")) {
+            checkup.notChecked(Check.CONNECTION, "The JDBC driver does not show whether the connection is encrypted.");
         }
     }
 

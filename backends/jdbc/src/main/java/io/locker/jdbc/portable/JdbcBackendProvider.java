@@ -76,6 +76,7 @@ public final class JdbcBackendProvider implements SqlStoreProvider {
                 SqlStoreProvider.of("mysql").examineStore(address.nativeTarget(), checkup);
             }
         }
+        address.examineEncryption(checkup);
     }
 
     @Override

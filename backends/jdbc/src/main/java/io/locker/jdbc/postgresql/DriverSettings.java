@@ -1,10 +1,12 @@
 package io.locker.jdbc.postgresql;
 
 import io.locker.internal.tls.TlsOptions;
+import io.locker.internal.tls.UnenforcedTls;
 import io.locker.spi.BackendUri;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.postgresql.PGProperty;
@@ -12,6 +14,7 @@ import org.postgresql.ssl.DefaultJavaSSLFactory;
 
 /** Translates the parameters of an address, in the spelling of pgjdbc, libpq or Locker, into pgjdbc's settings. */
 final class DriverSettings {
+    private static final String SSL = PGProperty.SSL.getName();
     private static final String SSL_MODE = PGProperty.SSL_MODE.getName();
     private static final String ROOT_CERT = PGProperty.SSL_ROOT_CERT.getName();
     private static final String SSL_FACTORY = PGProperty.SSL_FACTORY.getName();
@@ -62,6 +65,8 @@ final class DriverSettings {
             }
         });
         translation.applyPemFiles();
+        translation.applySystemTrust();
+        translation.applySslSwitch();
         translation.applyRootCertificate();
         return translation.settings;
     }
@@ -118,17 +123,37 @@ final class DriverSettings {
                 || System.getenv("APPDATA") != null;
     }
 
-    /**
-     * Applies libpq's rules. By itself, pgjdbc does not know {@code system}, and checks nothing under {@code require}.
-     */
-    private void applyRootCertificate() {
+    /** By itself, pgjdbc does not know libpq's {@code sslrootcert=system}. */
+    private void applySystemTrust() {
         if (settings.remove(ROOT_CERT, "system")) {
             settings.putIfAbsent(SSL_FACTORY, DefaultJavaSSLFactory.class.getName());
             if (!settings.computeIfAbsent(SSL_MODE, name -> VERIFY_FULL).equals(VERIFY_FULL)) {
                 throw new IllegalArgumentException(
                         "The parameter 'sslmode' must be verify-full with sslrootcert=system. address=" + uri);
             }
-        } else if ("require".equals(settings.get(SSL_MODE))) {
+        }
+    }
+
+    /**
+     * Other clients take a mode or {@code 1} for {@code ssl}, whereas pgjdbc takes any value but {@code true} for
+     * false. A mode that other parameters have selected takes precedence, as it does in the driver.
+     */
+    private void applySslSwitch() {
+        String value = settings.remove(SSL);
+        if (value == null || UnenforcedTls.allowsPlainText(value)) {
+            return;
+        }
+        String word = value.toLowerCase(Locale.ROOT).replaceAll("[-_ ]", "");
+        if (word.equals("verifyca")) {
+            settings.putIfAbsent(SSL_MODE, "verify-ca");
+        } else {
+            settings.putIfAbsent(SSL_MODE, word.matches("|true|verify.*") ? VERIFY_FULL : "require");
+        }
+    }
+
+    /** Under {@code require}, libpq verifies the server if there is a root certificate, but pgjdbc does not. */
+    private void applyRootCertificate() {
+        if ("require".equals(settings.get(SSL_MODE))) {
             uri.file(ROOT_CERT).filter(Files::isRegularFile).ifPresent(file -> {
                 settings.put(ROOT_CERT, file.toString());
                 settings.put(SSL_MODE, "verify-ca");

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -68,16 +69,6 @@ record PostgresAddress(
     private static final Map<String, String> DEFAULTS_OF_SEVERAL =
             Map.of(PGProperty.TARGET_SERVER_TYPE.getName(), PRIMARY, PGProperty.HOST_RECHECK_SECONDS.getName(), "0");
 
-    /**
-     * Creates an instance with a copy of the given collections.
-     *
-     * @param urls as above
-     * @param settings as above
-     * @param options as above
-     * @param connections as above
-     * @param shown as above
-     * @param password as above
-     */
     PostgresAddress {
         urls = List.copyOf(urls);
         settings = Map.copyOf(settings);
@@ -177,6 +168,17 @@ record PostgresAddress(
         return urls.stream()
                 .map(url -> HostPort.parse(url.split("/", -1)[2], DEFAULT_PORT).orElseThrow())
                 .toList();
+    }
+
+    /** Returns the driver's {@code sslmode}, in lower case. */
+    String sslMode() {
+        return settings.getOrDefault(PGProperty.SSL_MODE.getName(), "prefer").toLowerCase(Locale.ROOT);
+    }
+
+    PostgresAddress withSslMode(String mode) {
+        Map<String, String> changed = new LinkedHashMap<>(settings);
+        changed.put(PGProperty.SSL_MODE.getName(), mode);
+        return new PostgresAddress(urls, changed, options, connections, shown, password);
     }
 
     String urlOf(HostPort host) {

@@ -5,6 +5,7 @@ import io.locker.internal.hosts.HostAddress;
 import io.locker.internal.hosts.HostRotation;
 import io.locker.internal.hosts.HostRotation.Failure;
 import io.locker.internal.hosts.SeparateServers;
+import io.locker.internal.tls.UnenforcedTls;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.connection.ConnectionOpener;
 import io.locker.jdbc.connection.ConnectionPool;
@@ -18,7 +19,9 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import org.postgresql.Driver;
@@ -62,6 +65,12 @@ final class PostgresConnector implements ConnectionOpener {
     }
 
     static SqlTarget target(PostgresAddress address, OpenRequest request) {
+        if (UnenforcedTls.allowsPlainText(address.sslMode())) {
+            Map<String, String> settings = new HashMap<>(request.uri().parameters());
+            // Unlike libpq, the driver ignores this variable.
+            settings.computeIfAbsent("PGSSLMODE", System::getenv);
+            UnenforcedTls.warn(request.uri(), settings, "sslmode=verify-full");
+        }
         return new SqlTarget(
                 new PostgresConnector(address, new Driver()),
                 address.options().schema(),

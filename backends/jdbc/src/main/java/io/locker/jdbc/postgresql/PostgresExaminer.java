@@ -3,11 +3,13 @@ package io.locker.jdbc.postgresql;
 import io.locker.internal.credentials.PasswordSource;
 import io.locker.internal.hosts.SilentHosts;
 import io.locker.internal.tls.CertificateExaminer;
+import io.locker.internal.tls.UnenforcedTls;
 import io.locker.jdbc.choice.SqlStoreProvider;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.ConnectionSource.BorrowedConnection;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
+import io.locker.jdbc.connection.Connections;
 import io.locker.jdbc.product.PostgresServerChecks;
 import io.locker.jdbc.product.ServerQueries;
 import io.locker.spi.BackendProvider.OpenRequest;
@@ -22,14 +24,17 @@ import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import org.postgresql.Driver;
 
 /** Examines the server for {@code locker doctor}. It leaves no schema, and changes no row. */
 final class PostgresExaminer {
-    private static final int PORT = 5432;
     private static final int SSL_REQUEST = 80_877_103;
+
+    /** The states of a server without TLS, and of a login that {@code pg_hba.conf} rejects. */
+    private static final Set<String> REFUSALS = Set.of("08004", "28000");
 
     /** The oldest supported version. */
     private static final String OLDEST = "14";
@@ -73,12 +78,10 @@ final class PostgresExaminer {
 
     static void examine(OpenRequest request, Checkup checkup) {
         PostgresAddress address = PostgresAddress.of(request.uri(), PasswordSource.of(request));
-        List<HostPort> servers = address.urls().stream()
-                .flatMap(url -> HostPort.parse(url.split("/", -1)[2], PORT).stream())
-                .toList();
-        if (verifiesServer(address.settings())) {
-            new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
-                    .examine(servers, PostgresExaminer::requestTls);
+        List<HostPort> servers = address.hosts();
+        // An expired certificate stops only a client that verifies it.
+        if (address.sslMode().startsWith("verify-")) {
+            new CertificateExaminer(request, checkup).examine(servers, PostgresExaminer::requestTls);
         }
         SqlTarget target = PostgresConnector.target(address, request);
         if (StoreKind.selectsPortable(request.uri())) {
@@ -86,6 +89,7 @@ final class PostgresExaminer {
         } else {
             examine(target, address.options(), checkup);
         }
+        examineEncryption(address, request, checkup);
         checkup.membersDown(SilentHosts.among(servers, request.requestTimeout()));
         PostgresConnector.servers(address, request.requestTimeout()).examine(checkup);
     }
@@ -103,10 +107,31 @@ final class PostgresExaminer {
         }
     }
 
-    /** An expired certificate stops only a client that verifies it. */
-    private static boolean verifiesServer(Map<String, String> settings) {
-        boolean byDefault = settings.getOrDefault("ssl", "false").matches("(?i)|true");
-        return settings.getOrDefault("sslmode", byDefault ? "verify-full" : "").startsWith("verify-");
+    /**
+     * The driver does not tell what it has negotiated, and behind a pooler the server knows only the pooler's
+     * connection. So this tries a login that insists on the driver's first choice: TLS under {@code prefer}, and
+     * otherwise plain text.
+     */
+    private static void examineEncryption(PostgresAddress address, OpenRequest request, Checkup checkup) {
+        if (!UnenforcedTls.allowsPlainText(address.sslMode())) {
+            checkup.reportEncryption(true);
+            return;
+        }
+        boolean prefersTls = address.sslMode().equals("prefer");
+        PostgresConnector insisting =
+                new PostgresConnector(address.withSslMode(prefersTls ? "require" : "disable"), new Driver());
+        try {
+            long deadline = System.nanoTime() + request.requestTimeout().toNanos();
+            Connections.closeQuietly(insisting.open(deadline).connection());
+            checkup.reportEncryption(prefersTls);
+        } catch (SQLException e) {
+            if (REFUSALS.contains(String.valueOf(e.getSQLState()))) {
+                checkup.reportEncryption(!prefersTls);
+            } else {
+                checkup.notChecked(
+                        Check.CONNECTION, "The login that tests for encryption failed. sqlState=" + e.getSQLState());
+            }
+        }
     }
 
     private static void requestTls(Socket socket) throws IOException {

@@ -67,6 +67,10 @@ final class MariaDbExaminerTest extends HealthContract {
                             .checks(Status.FINDING))
                     .containsExactly(Check.CLOCK, Check.CERTIFICATE, Check.CERTIFICATE);
 
+            assertThat(isEncrypted(schema.address())).isTrue();
+            assertThat(isEncrypted(schema.address() + "?sslMode=DISABLED")).isFalse();
+            assertThat(isEncrypted(MysqlTestSchema.empty(replica).address())).isFalse();
+
             schema.run("set global sync_binlog = 0");
             assertFinds(address, "DURABILITY DURABLE .*sync_binlog=0");
             schema.run("set global sync_binlog = 1", "set global binlog_format = STATEMENT");

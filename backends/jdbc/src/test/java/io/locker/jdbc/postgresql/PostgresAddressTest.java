@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.spi.BackendUri;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.jdbc.SslMode;
 
 final class PostgresAddressTest {
     private static final Duration PATIENCE = Duration.ofMillis(1500);
@@ -139,6 +142,32 @@ final class PostgresAddressTest {
                 .containsEntry("targetServerType", "primary")
                 .containsEntry("sslmode", "verify-full")
                 .doesNotContainKeys("pgbouncer", "sslrootcert");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ssl=require                          | REQUIRE
+            ssl=Required                         | REQUIRE
+            ssl=1                                | REQUIRE
+            ssl=on                               | REQUIRE
+            ssl=no-verify                        | REQUIRE
+            ssl=verify-ca                        | VERIFY_CA
+            ssl=verify-full                      | VERIFY_FULL
+            ssl=VERIFY_IDENTITY                  | VERIFY_FULL
+            ssl=true                             | VERIFY_FULL
+            ssl                                  | VERIFY_FULL
+            ssl=require&sslrootcert=pom.xml      | VERIFY_CA
+            ssl=require&sslrootcert=system       | VERIFY_FULL
+            ssl=require&ca=ca.pem                | VERIFY_FULL
+            ssl=true&sslmode=require             | REQUIRE
+            ssl=false                            | PREFER
+            ssl=0                                | PREFER
+            ssl=disable                          | PREFER
+            ssl=prefer                           | PREFER
+            """)
+    void theDriverEnforcesWhatTheValueOfSslMeans(String parameters, SslMode expected) throws SQLException {
+        assertThat(SslMode.of(address("postgresql://db/app?" + parameters).properties(PATIENCE)))
+                .isEqualTo(expected);
     }
 
     @Test

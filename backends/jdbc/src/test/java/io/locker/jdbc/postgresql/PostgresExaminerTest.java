@@ -1,6 +1,7 @@
 package io.locker.jdbc.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
@@ -185,7 +186,7 @@ final class PostgresExaminerTest extends HealthContract {
     }
 
     @Test
-    void aCertificateThatExpiresSoonIsFound(@TempDir Path folder) throws IOException {
+    void encryptionIsReportedAndACertificateThatExpiresSoonIsFound(@TempDir Path folder) throws IOException {
         TestCertificate made = TestCertificate.make(folder, "san=ip:127.0.0.1");
         try (TestServer server = TestServers.own(PostgresLaunchConfig.PLAIN)) {
             PostgresTestSchema schema = PostgresTestSchema.on(server);
@@ -194,6 +195,9 @@ final class PostgresExaminerTest extends HealthContract {
                 schema.run("copy (select '" + Base64.getEncoder().encodeToString(Files.readAllBytes(file))
                         + "') to program 'umask 077; base64 -d >" + file.getFileName() + "'");
             }
+            assertThat(isEncrypted(schema.address("listen=false"))).isFalse();
+            assertThatThrownBy(() -> Locker.open(schema.address("ssl=require")).close())
+                    .hasMessageContaining("does not support SSL");
             set(schema, "ssl", "on");
             String address = schema.address("listen=false", "ca=" + made.certificate());
 
@@ -205,6 +209,10 @@ final class PostgresExaminerTest extends HealthContract {
                     .anyMatch(finding -> finding.matches("CERTIFICATE .*expires soon. server=127.0.0.1:.*"))
                     .anyMatch(finding -> finding.matches("CERTIFICATE .*expires soon. parameter=ca .*"))
                     .anyMatch(finding -> finding.startsWith("CLOCK LINEARIZABLE"));
+            assertThat(List.of("ssl=require", "sslmode=prefer", "store=portable"))
+                    .allMatch(parameter -> isEncrypted(schema.address(parameter)));
+            assertThat(List.of("sslmode=allow", "sslmode=disable"))
+                    .noneMatch(parameter -> isEncrypted(schema.address(parameter)));
         }
     }
 

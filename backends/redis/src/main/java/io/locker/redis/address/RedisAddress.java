@@ -5,6 +5,7 @@ import io.locker.internal.credentials.Credentials;
 import io.locker.internal.credentials.PasswordSource;
 import io.locker.internal.text.BooleanText;
 import io.locker.internal.tls.TlsOptions;
+import io.locker.internal.tls.UnenforcedTls;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
 import java.time.Duration;
@@ -86,7 +87,7 @@ public record RedisAddress(
                 login(authority.credentials().orElse(Credentials.NONE), password),
                 primary(uri, hash < 0 ? "" : rest.substring(hash + 1), sentinels),
                 sentinelLogin(uri),
-                tls(uri),
+                tls(uri, given),
                 database(authority.rawPath().replaceFirst("/", ""), uri),
                 settings(uri));
     }
@@ -117,9 +118,14 @@ public record RedisAddress(
                                 new BackendUri(uri.scheme(), uri.rest(), Map.of(PasswordSource.PARAMETER, file))));
     }
 
-    private static @Nullable TlsOptions tls(BackendUri uri) {
+    private static @Nullable TlsOptions tls(BackendUri uri, BackendUri given) {
         boolean enabled = Set.of("rediss", "rediss-sentinel", "valkeys").contains(uri.scheme());
-        return TlsOptions.toleratingCa(uri, enabled, uri.scheme().replaceFirst("redis|valkey", "$0s"));
+        String tlsScheme = uri.scheme().replaceFirst("redis|valkey", "$0s");
+        TlsOptions tls = TlsOptions.toleratingCa(uri, enabled, tlsScheme);
+        if (tls == null) {
+            UnenforcedTls.warn(given, given.parameters(), tlsScheme + "://");
+        }
+        return tls;
     }
 
     private static @Nullable String primary(BackendUri uri, String fragment, boolean sentinels) {

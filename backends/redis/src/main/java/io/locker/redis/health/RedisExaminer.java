@@ -63,10 +63,7 @@ public final class RedisExaminer {
         checkup.claim(Question.RESTART, Question.SPACE, Question.DELETION);
         RedisAddress address = RedisAddress.of(request.uri(), PasswordSource.of(request));
         Duration timeout = request.requestTimeout();
-        if (address.tls() != null) {
-            new CertificateExaminer(request.uri(), timeout, checkup)
-                    .examine(address.nodes(), CertificateExaminer.Preamble.NONE);
-        }
+        CertificateExaminer.examine(request, address.tls() != null, address.nodes(), checkup);
         Settings settings = address.settings();
         try (RedisConnector network = new RedisConnector(address.tls(), ConnectionOverrides.NONE, request.time())) {
             RedisPrimaryFinder finder = finder(relaxed(address, address.nodes(), true), network, request);

@@ -14,9 +14,6 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.logging.Logger;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,26 +34,11 @@ class TlsOptionsTest {
     }
 
     @Test
-    void onlyACaThatIsIgnoredGetsAWarning() {
-        Queue<String> warnings = new ConcurrentLinkedQueue<>();
-        Logger logger = Logger.getLogger("io.locker.internal.TlsOptions");
-        logger.setFilter(record -> !record.getMessage().contains("lone-ca") || !warnings.add(record.getMessage()));
-        try {
-            assertThat(TlsOptions.toleratingCa(BackendUri.parse("redis://lone-ca"), false, "rediss"))
-                    .isNull();
-            assertThat(TlsOptions.toleratingCa(BackendUri.parse("rediss://lone-ca?ca=a"), true, "rediss"))
-                    .isNotNull();
-            assertThat(TlsOptions.toleratingCa(BackendUri.parse("redis://:secret@lone-ca?ca=a"), false, "rediss"))
-                    .isNull();
-        } finally {
-            logger.setFilter(null);
-        }
-
-        assertThat(warnings)
-                .singleElement()
-                .asString()
-                .contains("without TLS", "use rediss://")
-                .doesNotContain("secret");
+    void onlyALoneCaIsToleratedWithoutTls() {
+        assertThat(TlsOptions.toleratingCa(BackendUri.parse("redis://a?ca=a"), false, "rediss"))
+                .isNull();
+        assertThat(TlsOptions.toleratingCa(BackendUri.parse("rediss://a?ca=a"), true, "rediss"))
+                .isNotNull();
         assertThatThrownBy(() -> TlsOptions.toleratingCa(BackendUri.parse("redis://a?cert=b&key=c"), false, "rediss"))
                 .hasMessageContaining("require TLS");
     }

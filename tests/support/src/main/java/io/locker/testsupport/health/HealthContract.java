@@ -6,6 +6,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.internal.provider.BackendProviderLookup;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
+import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Checkup.Answer;
 import io.locker.spi.Checkup.Status;
@@ -91,7 +92,28 @@ public abstract class HealthContract {
         Checkup checkup = new Checkup(Clock.systemUTC());
         BackendProviderLookup.forScheme(uri).examine(new OpenRequest(uri, Await.SOON, TimeSource.system()), checkup);
         observe(checkup);
+        if (!uri.scheme().matches("file|jdbc")) {
+            assertThat(connections(checkup))
+                    .as("a connection is said to be encrypted or not")
+                    .allMatch(detail -> detail.matches(".* encrypted=(true|false)"));
+        }
         return checkup;
+    }
+
+    /**
+     * Examines a store that accepts the login.
+     *
+     * @param address the store's address
+     * @return whether the examination calls its connection encrypted
+     */
+    protected final boolean isEncrypted(String address) {
+        return connections(check(address)).findFirst().orElseThrow().endsWith(" encrypted=true");
+    }
+
+    private static Stream<String> connections(Checkup checkup) {
+        return checkup.results().stream()
+                .filter(result -> result.check() == Check.CONNECTION && result.status() == Status.SOUND)
+                .map(Checkup.Result::detail);
     }
 
     /**

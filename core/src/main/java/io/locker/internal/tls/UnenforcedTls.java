@@ -1,0 +1,63 @@
+package io.locker.internal.tls;
+
+import io.locker.spi.BackendUri;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Warns of settings for TLS in an address whose client may connect without it. Whoever wrote them expects encryption,
+ * but programs rely on such an address being accepted.
+ */
+public final class UnenforcedTls {
+    /** The name of the logger. */
+    public static final String LOGGER = "io.locker.internal.TlsOptions";
+
+    /** Matches the names of settings for TLS in all drivers' spellings, by their first words. */
+    private static final Pattern TLS_NAME = Pattern.compile("(?i)ca|keyPassword"
+            + "|(use|require|enabled|verify|trust|server|client|[-_]){0,4}(ssl|tls|cert|trustStore|keyStore).*");
+
+    /** Matches a {@code name=value} that selects TLS as a protocol, even if one word of the name is misspelt. */
+    private static final Pattern TLS_PROTOCOL = Pattern.compile("(?i)(security[^=]*|[^=]*protocol)=.*(ssl|tls).*");
+
+    private static final Pattern SWITCH = Pattern.compile("(?i)(pg|use|require)?[-_]?(ssl|tls)[-_]?(mode)?");
+    private static final Pattern NO_DEMAND = Pattern.compile("(?i)false|0|no|off|disabled?|allow|prefer(red)?");
+
+    private UnenforcedTls() {}
+
+    /** Returns whether the value of a switch such as {@code ssl} turns TLS off, or leaves it to the server. */
+    public static boolean allowsPlainText(String value) {
+        return NO_DEMAND.matcher(value).matches();
+    }
+
+    /**
+     * Logs one warning if any setting concerns TLS, other than a switch that {@linkplain #allowsPlainText allows plain
+     * text}. The warning shows no values.
+     *
+     * @param uri an address that does not enforce TLS
+     * @param settings its parameters, and settings from elsewhere that seem to apply to it
+     * @param enforcement what would enforce TLS, such as {@code rediss://}
+     */
+    public static void warn(BackendUri uri, Map<String, ?> settings, String enforcement) {
+        List<String> names = settings.keySet().stream()
+                .filter(name -> suggestsTls(name, String.valueOf(settings.get(name))))
+                .sorted()
+                .toList();
+        if (!names.isEmpty()) {
+            System.getLogger(LOGGER)
+                    .log(
+                            Level.WARNING,
+                            "The client may connect without TLS, although it has settings for TLS; use " + enforcement
+                                    + " in the address, or remove them. settings=" + names + " address=" + uri);
+        }
+    }
+
+    private static boolean suggestsTls(String name, String value) {
+        if (SWITCH.matcher(name).matches()) {
+            return !allowsPlainText(value);
+        }
+        return TLS_NAME.matcher(name).matches()
+                || TLS_PROTOCOL.matcher(name + "=" + value).matches();
+    }
+}
