@@ -44,8 +44,11 @@ public final class DynamoDbBackendProvider implements BackendProvider {
 
     @Override
     public void examine(OpenRequest request, Checkup checkup) {
-        DynamoDbAddress.of(request).examineCertificates(request, checkup);
-        try (DynamoDbStore store = DynamoDbStore.open(request)) {
+        DynamoDbAddress address = DynamoDbAddress.of(request);
+        address.examineCertificates(request, checkup);
+        DynamoDbConnection connection = DynamoDbConnection.create(address, request, System.getenv());
+        checkup.reportEncryption(connection.usesTls());
+        try (DynamoDbStore store = new DynamoDbStore(connection, address.options(), request)) {
             checkup.sound(Check.CONNECTION, "DynamoDB accepts the credentials, and the table has the right keys.");
             store.description().examine(checkup);
             VersionedBackend.examine(store, request, checkup);

@@ -3,6 +3,7 @@ package io.locker.dynamodb;
 import io.locker.dynamodb.request.RequestCredentials;
 import io.locker.internal.credentials.CredentialFetcher;
 import io.locker.internal.credentials.SpareCredentials;
+import io.locker.internal.tls.UnenforcedTls;
 import io.locker.spi.BackendProvider.OpenRequest;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,19 @@ record DynamoDbConnection(
             close.run();
             throw e;
         }
-        return new DynamoDbConnection(client, identity, http::suspend, close, http::proxyField);
+        DynamoDbConnection connection =
+                new DynamoDbConnection(client, identity, http::suspend, close, http::proxyField);
+        if (!connection.usesTls()) {
+            UnenforcedTls.warn(request.uri(), request.uri().parameters(), "an https:// endpoint");
+        }
+        return connection;
+    }
+
+    /** The SDK also takes an endpoint from the environment, and from the profile. */
+    boolean usesTls() {
+        return client.serviceClientConfiguration()
+                .endpointOverride()
+                .map(endpoint -> "https".equalsIgnoreCase(endpoint.getScheme()))
+                .orElse(true);
     }
 }

@@ -193,6 +193,7 @@ final class DynamoDbBackendProviderTest extends HealthContract {
         assertThat(examination.findings()).isEmpty();
         assertThat(examination.checks(Status.SOUND))
                 .contains(Check.CONNECTION, Check.RIGHTS, Check.CAPACITY, Check.CLOCK, Check.EXCLUSION);
+        assertThat(examination.results()).anyMatch(result -> result.detail().endsWith(" encrypted=false"));
         assertThat(Examination.of(provider, place.address(), Duration.ofHours(1))
                         .checks(Status.FINDING))
                 .containsExactly(Check.CLOCK);
