@@ -62,16 +62,25 @@ final class ApiErrors {
         if (status == 404 && response.body().text("details", "kind").equals("namespaces")) {
             return BackendUnavailableException.lasting("The namespace does not exist; create it." + fields, null);
         }
+        if (status == 403 && detail.contains("exceeded quota")) {
+            return BackendUnavailableException.lasting(
+                    "The namespace may have no more Leases; raise their count in its ResourceQuota." + fields, null);
+        }
         if (status == 429) {
-            return new BackendUnavailableException("The API server is overloaded." + fields, null);
+            return new BackendUnavailableException(
+                    "The API server is overloaded; check the limits of its API Priority and Fairness." + fields, null);
         }
         if (status == 409 || status == 410) {
             return new BackendUnavailableException("The API server asks for another attempt." + fields, null);
         }
         if (status >= 300 && status < 500 && status != 408) {
-            return BackendUnavailableException.lasting("The server refused the request." + fields, null);
+            return BackendUnavailableException.lasting(
+                    "The server refused the request; check the URL, the namespace and the admission policies." + fields,
+                    null);
         }
-        return new OutcomeUnknownException("The API server failed, or its response is not usable." + fields, null);
+        return new OutcomeUnknownException(
+                "The API server failed, or its response is not usable; check its etcd, webhooks and proxies." + fields,
+                null);
     }
 
     private LockException denied(String verb, String fields) {

@@ -323,5 +323,12 @@ final class KubernetesServerTest extends HealthContract {
         store.administer("PUT", quotas + "/few/status", status + "1900}}");
         assertThat(awaitAnswer(addressInOwnNamespace(), Question.SPACE, Status.FINDING))
                 .contains("resourceQuota=few");
+
+        store.administer("PUT", quotas + "/few/status", status + "2000}}");
+        Await.until(
+                Await.EVENTUALLY,
+                "the refusal names the quota",
+                () -> String.valueOf(catchRuntimeException(() -> examine(addressInOwnNamespace())))
+                        .contains("raise their count in its ResourceQuota"));
     }
 }

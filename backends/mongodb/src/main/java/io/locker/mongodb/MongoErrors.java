@@ -183,7 +183,10 @@ record MongoErrors(MongoNamespace namespace, List<ServerDescription> servers, Mo
                         .findFirst()
                         .orElse(null);
         if (reason == null) {
-            return new BackendUnavailableException("No primary of MongoDB responded in time." + fields, timeout);
+            return new BackendUnavailableException(
+                    "No primary of MongoDB responded in time; check that a majority of an initiated replica set runs."
+                            + fields,
+                    timeout);
         }
         return new BackendUnavailableException(
                 "MongoDB cannot be reached; check the hosts, and whether the server expects TLS." + fields + " detail="

@@ -53,7 +53,8 @@ final class RabbitErrors {
         }
         if (codeOf(failure) == AMQP.NOT_ALLOWED) {
             return BackendUnavailableException.lasting(
-                    "RabbitMQ has no such virtual host, or this user may not use it. vhost=" + location.vhost() + where,
+                    "RabbitMQ has no such virtual host, or this user may not use it. vhost=" + location.vhost() + where
+                            + " hint=create it with rabbitmqctl add_vhost, and admit the user with set_permissions",
                     failure);
         }
         LockException refused = refused(failure, location);

@@ -16,6 +16,7 @@ import io.locker.spi.Guarantee;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,11 +43,7 @@ public final class Doctor {
     private Checkup checkup = new Checkup(Clock.systemUTC());
     private Check running = Check.CONNECTION;
 
-    /**
-     * Creates a run for the given address.
-     *
-     * @param at the address that the user gave; null for the default
-     */
+    /** Creates a run for the address that the user gave; null for the default. */
     public Doctor(@Nullable String at) {
         this.at = at;
     }
@@ -56,9 +53,7 @@ public final class Doctor {
      *
      * @param scratchName the lock for the trial
      * @param mayCreate whether the trial may create tables, topics and the like, which are not removed afterwards
-     * @return the report
      * @throws io.locker.cli.support.CommandException if the address is invalid
-     * @throws InterruptedException if the thread is interrupted
      */
     public DoctorReport run(String scratchName, boolean mayCreate) throws InterruptedException {
         int failureCode = ExitCode.OK;
@@ -191,15 +186,13 @@ public final class Doctor {
     /** Returns the exit code. */
     private int reportFailure(LockException failure) {
         boolean isRefusal = FailureReporter.isNotPermitted(failure);
+        boolean hasOtherObstacles =
+                checkup.results().stream().anyMatch(result -> result.weakens().equals(Optional.of(Guarantee.PROGRESS)));
         checkup.finding(
                 isRefusal ? Check.RIGHTS : running,
                 String.valueOf(failure.getMessage()),
                 Guarantee.PROGRESS,
-                isRefusal
-                        ? "Check the login, and grant the permissions that the backend's documentation lists. If the"
-                                + " user may take only certain locks, add --prefix."
-                        : "Check the address, the login and the server. The backend's documentation explains its"
-                                + " errors.");
+                Remedy.of(failure, hasOtherObstacles));
         if (UnusableFileException.caused(failure)) {
             return ExitCode.CONFIGURATION;
         }

@@ -45,11 +45,7 @@ public final class DoctorReport {
         this.failureCode = failureCode;
     }
 
-    /**
-     * Returns the exit code.
-     *
-     * @return 0 without findings, 69 or 77 if the backend could not be used, and otherwise 1
-     */
+    /** Returns 0 without findings, 69 or 77 if the backend could not be used, and otherwise 1. */
     public int exitCode() {
         if (failureCode != ExitCode.OK) {
             return failureCode;
@@ -57,18 +53,14 @@ public final class DoctorReport {
         return count(Status.FINDING) == 0 ? ExitCode.OK : ExitCode.UNEXPECTED;
     }
 
-    /**
-     * Returns the report as human-readable lines.
-     *
-     * @return lines that are safe on a terminal
-     */
+    /** Returns the report as human-readable lines that are safe on a terminal. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         for (Result result : results) {
             lines.add(ROW.formatted(label(result.status()), word(result.check()), redacted(result.detail())));
             result.weakens().ifPresent(guarantee -> {
                 lines.add(ROW.formatted("", "", "Weakens: " + describe(guarantee)));
-                lines.add(ROW.formatted("", "", "Fix: " + result.fix()));
+                lines.add(ROW.formatted("", "", "Fix: " + redacted(result.fix())));
             });
         }
         lines.add("");
@@ -119,11 +111,7 @@ public final class DoctorReport {
         };
     }
 
-    /**
-     * Returns the report as JSON.
-     *
-     * @return one JSON object
-     */
+    /** Returns the report as one JSON object. */
     public String json() {
         return new JsonObject()
                 .put("address", shownAddress)
@@ -140,7 +128,7 @@ public final class DoctorReport {
                 .put("status", word(result.status()))
                 .put("detail", redacted(result.detail()));
         result.weakens()
-                .ifPresent(guarantee -> json.put("weakens", word(guarantee)).put("fix", result.fix()));
+                .ifPresent(guarantee -> json.put("weakens", word(guarantee)).put("fix", redacted(result.fix())));
         return json;
     }
 
@@ -149,7 +137,7 @@ public final class DoctorReport {
                 .put("question", word(answer.question()))
                 .put("status", word(answer.status()))
                 .put("detail", String.join(" ", details(answer)));
-        return answer.status() == Status.FINDING ? json.put("fix", answer.fix()) : json;
+        return answer.status() == Status.FINDING ? json.put("fix", redacted(answer.fix())) : json;
     }
 
     private String redacted(String detail) {

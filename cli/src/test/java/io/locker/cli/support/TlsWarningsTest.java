@@ -114,7 +114,7 @@ final class TlsWarningsTest {
         };
         LOG.addHandler(handler);
         try (Socket closed = new Socket()) {
-            closed.bind(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0));
+            closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             String host = "127.0.0.1:" + closed.getLocalPort();
             Driver driver = unreachableDriver(host);
             DriverManager.registerDriver(driver);
