@@ -22,8 +22,10 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 
@@ -38,6 +40,7 @@ final class PostgresConnector implements ConnectionOpener {
     private final PostgresAddress address;
     private final Driver driver;
     private final AddressRotation hosts;
+    private volatile @Nullable HostAddress lastLogin;
 
     PostgresConnector(PostgresAddress address, Driver driver) {
         this.address = address;
@@ -136,7 +139,14 @@ final class PostgresConnector implements ConnectionOpener {
         if (connection == null) {
             throw new SQLException("The driver does not accept the URL.");
         }
+        lastLogin = host;
         return connection;
+    }
+
+    /** Repeats the last successful login with another {@code sslMode}, and closes the connection. */
+    void repeatLogin(String sslMode, long deadline) throws SQLException {
+        PostgresConnector changed = new PostgresConnector(address.withSslMode(sslMode), driver);
+        Connections.closeQuietly(changed.logIn(Objects.requireNonNull(lastLogin), deadline, false));
     }
 
     /** Closes the connection if the query fails. */

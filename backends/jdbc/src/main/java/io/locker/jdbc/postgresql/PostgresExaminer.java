@@ -9,7 +9,6 @@ import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.ConnectionSource.BorrowedConnection;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
-import io.locker.jdbc.connection.Connections;
 import io.locker.jdbc.product.PostgresServerChecks;
 import io.locker.jdbc.product.ServerQueries;
 import io.locker.spi.BackendProvider.OpenRequest;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import org.postgresql.Driver;
 
 /** Examines the server for {@code locker doctor}. It leaves no schema, and changes no row. */
 final class PostgresExaminer {
@@ -89,7 +87,7 @@ final class PostgresExaminer {
         } else {
             examine(target, address.options(), checkup);
         }
-        examineEncryption(address, request, checkup);
+        examineEncryption(address, target, checkup);
         checkup.membersDown(SilentHosts.among(servers, request.requestTimeout()));
         PostgresConnector.servers(address, request.requestTimeout()).examine(checkup);
     }
@@ -112,17 +110,16 @@ final class PostgresExaminer {
      * connection. So this tries a login that insists on the driver's first choice: TLS under {@code prefer}, and
      * otherwise plain text.
      */
-    private static void examineEncryption(PostgresAddress address, OpenRequest request, Checkup checkup) {
+    private static void examineEncryption(PostgresAddress address, SqlTarget target, Checkup checkup) {
         if (!UnenforcedTls.allowsPlainText(address.sslMode())) {
             checkup.reportEncryption(true);
             return;
         }
         boolean prefersTls = address.sslMode().equals("prefer");
-        PostgresConnector insisting =
-                new PostgresConnector(address.withSslMode(prefersTls ? "require" : "disable"), new Driver());
         try {
-            long deadline = System.nanoTime() + request.requestTimeout().toNanos();
-            Connections.closeQuietly(insisting.open(deadline).connection());
+            long deadline =
+                    System.nanoTime() + target.request().requestTimeout().toNanos();
+            ((PostgresConnector) target.opener()).repeatLogin(prefersTls ? "require" : "disable", deadline);
             checkup.reportEncryption(prefersTls);
         } catch (SQLException e) {
             if (REFUSALS.contains(String.valueOf(e.getSQLState()))) {
