@@ -5,6 +5,7 @@ import io.locker.internal.hosts.HostAddress;
 import io.locker.internal.hosts.HostRotation;
 import io.locker.internal.hosts.HostRotation.Failure;
 import io.locker.internal.hosts.SeparateServers;
+import io.locker.internal.tls.UnenforcedTls;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.connection.ConnectionOpener;
 import io.locker.jdbc.connection.ConnectionPool;
@@ -18,9 +19,13 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 
@@ -35,6 +40,7 @@ final class PostgresConnector implements ConnectionOpener {
     private final PostgresAddress address;
     private final Driver driver;
     private final AddressRotation hosts;
+    private volatile @Nullable HostAddress lastLogin;
 
     PostgresConnector(PostgresAddress address, Driver driver) {
         this.address = address;
@@ -62,6 +68,12 @@ final class PostgresConnector implements ConnectionOpener {
     }
 
     static SqlTarget target(PostgresAddress address, OpenRequest request) {
+        if (UnenforcedTls.allowsPlainText(address.sslMode())) {
+            Map<String, String> settings = new HashMap<>(request.uri().parameters());
+            // Unlike libpq, the driver ignores this variable.
+            settings.computeIfAbsent("PGSSLMODE", System::getenv);
+            UnenforcedTls.warn(request.uri(), settings, "sslmode=verify-full");
+        }
         return new SqlTarget(
                 new PostgresConnector(address, new Driver()),
                 address.options().schema(),
@@ -127,7 +139,14 @@ final class PostgresConnector implements ConnectionOpener {
         if (connection == null) {
             throw new SQLException("The driver does not accept the URL.");
         }
+        lastLogin = host;
         return connection;
+    }
+
+    /** Repeats the last successful login with another {@code sslMode}, and closes the connection. */
+    void repeatLogin(String sslMode, long deadline) throws SQLException {
+        PostgresConnector changed = new PostgresConnector(address.withSslMode(sslMode), driver);
+        Connections.closeQuietly(changed.logIn(Objects.requireNonNull(lastLogin), deadline, false));
     }
 
     /** Closes the connection if the query fails. */
