@@ -44,6 +44,7 @@ import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.core.MethodClassKey;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -102,6 +103,11 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         calls = new CallContext(
                 () -> shutdown.protect(beans.getBean(Locker.class)),
                 () -> beans.getBean(CurrentHolds.class).threads());
+        if (beans instanceof DefaultSingletonBeanRegistry registry) {
+            // Destroyed after all that is registered later, and so after the beans with locked methods.
+            registry.registerDisposableBean(
+                    CallContext.class.getName(), () -> calls.closed().complete(true));
+        }
         guard = new TransactionGuard(beans);
         guardTables = new GuardTableCreator(beans, guard);
         joining = advisorOf(call -> {
@@ -297,9 +303,11 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     private @Nullable Object invoke(MethodInvocation invocation, boolean insideRetry) throws Throwable {
         ProxyMethodInvocation call = (ProxyMethodInvocation) invocation;
         AdvisedMethod method = parsed(call);
-        return method.locked().acquiresPerAttempt() == insideRetry
-                ? method.style().call(call)
-                : call.proceed();
+        if (method.locked().acquiresPerAttempt() != insideRetry) {
+            return call.proceed();
+        }
+        call.setUserAttribute(CallStyle.ADVICE, (insideRetry ? lockingPerAttempt : locking).getAdvice());
+        return method.style().call(call);
     }
 
     CallContext calls() {

@@ -6,6 +6,7 @@ import io.locker.spring.hold.PoolDeadlocks;
 import io.locker.spring.hold.ThreadHolds;
 import io.locker.spring.method.LockedMethod;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ public final class CallContext {
     private final Supplier<Locker> locker;
     private final Supplier<ThreadHolds> threads;
     private final PoolDeadlocks poolDeadlocks = new PoolDeadlocks(Stages.THREADS);
+    private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
 
     public CallContext(Supplier<Locker> locker, Supplier<ThreadHolds> threads) {
         this.locker = remembered(locker);
@@ -40,6 +42,11 @@ public final class CallContext {
 
     public ThreadHolds threads() {
         return threads.get();
+    }
+
+    /** Completes when the application context has destroyed its beans. */
+    public CompletableFuture<Boolean> closed() {
+        return closed;
     }
 
     /** Returns the locks that a call with these arguments needs, without entering them. */

@@ -7,14 +7,19 @@ import io.locker.spring.hold.LockRequest;
 import io.locker.spring.hold.PoolDeadlocks;
 import io.locker.spring.hold.ReentrantHold;
 import io.locker.spring.hold.ThreadHolds;
+import io.locker.spring.hold.Turns;
 import io.locker.spring.jpa.EntityRules;
 import io.locker.spring.jpa.PersistenceContexts;
 import io.locker.spring.method.LockedMethod;
 import io.locker.spring.transaction.CallersTransaction;
+import io.locker.spring.transaction.ThreadTransaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** The locks of one {@link BlockingCall}: waits for them, and sees to it that the wait does not block the database. */
@@ -153,8 +158,7 @@ public final class CallHolds {
     void enterAll() throws InterruptedException {
         try {
             for (LockRequest request : requests) {
-                ReentrantHold held = threadHolds.reenter(request);
-                entered.add(held != null ? held : acquire(acquired == 0 ? request : request.waitingSince(start)));
+                entered.add(enterInTurn(request));
             }
             if (entered.size() > 1) {
                 holds().forEach(Hold::check);
@@ -165,9 +169,36 @@ public final class CallHolds {
         }
     }
 
+    /** The turn need not cover the method, because no subscription shares the hold of a running call. */
+    private ReentrantHold enterInTurn(LockRequest request) throws InterruptedException {
+        Turns.Turn turn = ThreadTransaction.queueOnThisThread(request);
+        try {
+            boolean waits = turn != null && !turn.begun().isDone();
+            if (turn != null && waits) {
+                await(turn, request.waitingSince(start));
+            }
+            ReentrantHold held = threadHolds.reenter(request);
+            return held != null ? held : acquire(acquired == 0 && !waits ? request : request.waitingSince(start));
+        } finally {
+            if (turn != null) {
+                turn.end();
+            }
+        }
+    }
+
+    private void await(Turns.Turn turn, LockRequest request) throws InterruptedException {
+        awaited = request.name();
+        try {
+            long nanos = request.options().waitAtMost().map(Duration::toNanos).orElse(Long.MAX_VALUE);
+            turn.begun().get(nanos, TimeUnit.NANOSECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            throw request.missedTurn();
+        }
+        awaited = null;
+    }
+
     private ReentrantHold acquire(LockRequest request) throws InterruptedException {
-        boolean mayWait =
-                request.options().waitAtMost().map(wait -> !wait.isZero()).orElse(true);
+        boolean mayWait = request.mayWait();
         if (mayWait && method.annotation().returnConnection()) {
             PersistenceContexts.returnIdleConnections();
         }

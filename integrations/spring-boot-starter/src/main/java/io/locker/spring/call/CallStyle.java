@@ -9,6 +9,9 @@ import org.springframework.aop.ProxyMethodInvocation;
 
 /** How the calls of one method take their locks, and when their work is over. It is chosen once for each method. */
 public interface CallStyle {
+    /** The attribute of an invocation that holds the advice from which {@link #call} was called. */
+    String ADVICE = CallStyle.class.getName();
+
     /** Runs the rest of a call under its locks, or returns what will do so. */
     @Nullable
     Object call(ProxyMethodInvocation call) throws Throwable;

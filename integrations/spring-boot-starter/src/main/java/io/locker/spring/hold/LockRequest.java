@@ -5,9 +5,13 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.DistributedSemaphore;
 import io.locker.api.Hold;
+import io.locker.api.LockInfo;
 import io.locker.api.LockName;
+import io.locker.api.LockTimeoutException;
 import io.locker.spring.Locked;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** One lock or semaphore that a call of a {@link Locked} method needs. */
@@ -25,6 +29,21 @@ public record LockRequest(Locker locker, LockName name, Locked locked, AcquireOp
                 .map(left -> new LockRequest(
                         locker, name, locked, options.waitAtMost(left.isNegative() ? Duration.ZERO : left)))
                 .orElse(this);
+    }
+
+    public boolean mayWait() {
+        return options.waitAtMost().map(wait -> !wait.isZero()).orElse(true);
+    }
+
+    public LockRequest withoutWaiting() {
+        return new LockRequest(locker, name, locked, options.waitAtMost(Duration.ZERO));
+    }
+
+    /** Returns the failure of a call that has waited in vain for its turn at a hold. */
+    public LockTimeoutException missedTurn() {
+        return new LockTimeoutException(
+                new LockInfo(name, locked.limit(), List.of(), List.of(), Optional.empty()),
+                "why=A parallel call of the same subscription or transaction is using the hold.");
     }
 
     public Hold acquire() throws InterruptedException {

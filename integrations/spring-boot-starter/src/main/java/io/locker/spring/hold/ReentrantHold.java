@@ -23,6 +23,10 @@ public final class ReentrantHold {
     @GuardedBy("this")
     private int entries = 1;
 
+    /** How many of the entries are transactions. */
+    @GuardedBy("this")
+    private int transactions;
+
     @GuardedBy("this")
     private final List<CompletableFuture<?>> futures = new ArrayList<>();
 
@@ -39,6 +43,10 @@ public final class ReentrantHold {
 
     public RunningCalls.Call call() {
         return call;
+    }
+
+    public int permits() {
+        return permits;
     }
 
     boolean isSemaphore() {
@@ -60,8 +68,7 @@ public final class ReentrantHold {
                     "The thread already holds the lock in a weaker mode, so waiting would deadlock. name=" + hold.name()
                             + " held=" + hold.mode() + " wanted=" + mode);
         }
-        if ((isSemaphore() || hold.mode() != LockMode.SHARED)
-                && !futures.stream().allMatch(Future::isDone)) {
+        if (isUsedByFuture()) {
             throw new IllegalStateException(
                     "The future of an earlier call is still using this thread's hold; wait for it to complete. name="
                             + hold.name());
@@ -71,8 +78,35 @@ public final class ReentrantHold {
         return true;
     }
 
-    public synchronized void keepForTransaction() {
+    private synchronized boolean isUsedByFuture() {
+        return (isSemaphore() || hold.mode() != LockMode.SHARED)
+                && !futures.stream().allMatch(Future::isDone);
+    }
+
+    /** Returns whether the thread is inside a blocking method that has this hold. */
+    public synchronized boolean isInCall() {
+        return entries > transactions;
+    }
+
+    /** As {@link #keepFor}, but only if transactions keep the hold, and nothing uses it. */
+    public synchronized boolean lendTo(CompletableFuture<?> future) {
+        return entries > 0 && !isInCall() && !isUsedByFuture() && futures.add(future);
+    }
+
+    /** Completes when the futures that use the hold now have ended. */
+    public synchronized CompletableFuture<Boolean> futuresEnded() {
+        return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
+                .handle((results, failure) -> true);
+    }
+
+    /** Counts a transaction; false if the thread has left the hold. */
+    public synchronized boolean keepForTransaction() {
+        if (entries == 0) {
+            return false;
+        }
         entries++;
+        transactions++;
+        return true;
     }
 
     public synchronized void keepFor(CompletableFuture<?> future) {
@@ -86,9 +120,23 @@ public final class ReentrantHold {
         return entries == 0 && futures.isEmpty();
     }
 
-    /** Ends a call or a transaction, and releases if it was the last. */
+    /** Ends a call, and releases if it was the last user. */
     public void leave() {
-        if (countDown()) {
+        releaseIf(countDown());
+    }
+
+    /** Ends a transaction, and releases if it was the last user. */
+    public void leaveTransaction() {
+        releaseIf(countDownTransaction());
+    }
+
+    private synchronized boolean countDownTransaction() {
+        transactions--;
+        return countDown();
+    }
+
+    private void releaseIf(boolean unused) {
+        if (unused) {
             try (call) {
                 hold.close();
             }

@@ -17,12 +17,16 @@ public final class ThreadHolds {
 
     private final RunningCalls runningCalls = new RunningCalls(TimeSource.system());
 
-    private List<ReentrantHold> ofThisThread() {
-        return holds.getOrDefault(Thread.currentThread(), List.of());
+    public List<ReentrantHold> of(Thread thread) {
+        return holds.getOrDefault(thread, List.of());
     }
 
     public @Nullable ReentrantHold find(LockName name) {
-        return ofThisThread().stream()
+        return find(Thread.currentThread(), name);
+    }
+
+    public @Nullable ReentrantHold find(Thread thread, LockName name) {
+        return of(thread).stream()
                 .filter(held -> held.hold().name().equals(name))
                 .findAny()
                 .orElse(null);
@@ -36,12 +40,13 @@ public final class ThreadHolds {
 
     /** Acquires a hold for this thread. */
     public ReentrantHold acquire(LockRequest request) throws InterruptedException {
-        return add(DeadlockWatch.acquire(request, ofThisThread()), request.permits());
+        Thread thread = Thread.currentThread();
+        return add(thread, DeadlockWatch.acquire(request, of(thread)), request.permits());
     }
 
     /** Runs a body that can enter a hold which the caller has acquired, and will release. */
     public @Nullable Object lend(Hold hold, Body body) throws Throwable {
-        ReentrantHold held = add(hold, 0);
+        ReentrantHold held = add(Thread.currentThread(), hold, 0);
         try {
             return body.run();
         } finally {
@@ -50,8 +55,8 @@ public final class ThreadHolds {
         }
     }
 
-    private ReentrantHold add(Hold hold, int permits) {
-        Thread thread = Thread.currentThread();
+    /** Makes a hold that of a thread, as if a call of that thread had acquired it. */
+    public ReentrantHold add(Thread thread, Hold hold, int permits) {
         ReentrantHold held =
                 new ReentrantHold(hold, permits, runningCalls.begin(hold.name().value()), left -> remove(thread, left));
         holds.merge(

@@ -13,7 +13,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.web.context.request.RequestContextHolder;
 
 /** Tells whether a method is called for a schedule or for a web request. Spring Web may be missing. */
-final class CallOrigin {
+public final class CallOrigin {
     private static final boolean HAS_SERVLETS = Stream.of(
                     "org.springframework.web.context.request.RequestContextHolder", "jakarta.servlet.Servlet")
             .allMatch(name -> ClassUtils.isPresent(name, CallOrigin.class.getClassLoader()));
@@ -36,6 +36,11 @@ final class CallOrigin {
 
     /** Also returns true for a method that the calling thread runs on behalf of a servlet request. */
     boolean isJobOrRequest() {
-        return job || handler || (HAS_SERVLETS && RequestContextHolder.getRequestAttributes() != null);
+        return job || handler || isInServletRequest();
+    }
+
+    /** Returns whether the calling thread serves a servlet request. */
+    public static boolean isInServletRequest() {
+        return HAS_SERVLETS && RequestContextHolder.getRequestAttributes() != null;
     }
 }

@@ -140,7 +140,7 @@ public final class LockedMethod {
                 !locked.guard() || !returnKind.isReactive() || TransactionGuard.HAS_R2DBC,
                 "The guard of a reactive or suspending method needs an R2DBC transaction; add spring-r2dbc.");
         require(
-                !locked.interruptOnLoss() || !returnKind.isReactive() || suspending || returnKind == ReturnKind.FLOW,
+                !locked.interruptOnLoss() || !returnKind.isReactive() || hasCoroutines(),
                 "interruptOnLoss must not be set for a Mono or Flux, which is cancelled when the lock is lost.");
     }
 
@@ -247,6 +247,10 @@ public final class LockedMethod {
         return suspending;
     }
 
+    public boolean hasCoroutines() {
+        return suspending || returnKind == ReturnKind.FLOW;
+    }
+
     public LazyResults lazyResults() {
         return lazyResults;
     }
@@ -299,7 +303,7 @@ public final class LockedMethod {
         return List.copyOf(requests.values());
     }
 
-    /** Goes on with a copy of the call, so that a retry or another subscription begins at the same place. */
+    /** Goes on with a copy of the call, so that a retry begins at the same place. */
     public @Nullable Object proceed(ProxyMethodInvocation call, List<Hold> holds) throws Throwable {
         Object[] arguments = call.getArguments().clone();
         passHolds(arguments, holds);

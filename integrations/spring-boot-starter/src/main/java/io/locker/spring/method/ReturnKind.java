@@ -34,7 +34,7 @@ public enum ReturnKind {
     /** The {@code Flow} of a function that does not suspend. */
     FLOW;
 
-    private static final String KOTLIN_FLOW = "kotlinx.coroutines.flow.Flow";
+    public static final String KOTLIN_FLOW = "kotlinx.coroutines.flow.Flow";
 
     /** Types whose work goes on after the return, with no end that could be awaited. */
     private static final List<Class<?>> LAZY =

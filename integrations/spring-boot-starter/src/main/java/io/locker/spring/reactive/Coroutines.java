@@ -2,36 +2,41 @@ package io.locker.spring.reactive;
 
 import io.locker.spring.hold.InterruptScope;
 import io.locker.spring.method.LockedMethod;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import kotlin.Unit;
 import kotlin.coroutines.AbstractCoroutineContextElement;
 import kotlin.coroutines.Continuation;
+import kotlin.coroutines.ContinuationInterceptor;
 import kotlin.coroutines.CoroutineContext;
+import kotlinx.coroutines.Dispatchers;
 import kotlinx.coroutines.Job;
 import kotlinx.coroutines.ThreadContextElement;
 import kotlinx.coroutines.flow.Flow;
 import kotlinx.coroutines.flow.FlowKt;
+import kotlinx.coroutines.reactor.MonoKt;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.ProxyMethodInvocation;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
 
 /**
  * Counts the coroutines of a call as users of its scope. A cancelled coroutine runs on to its next suspension and
  * through its {@code finally} blocks, but its publisher reports nothing of that. Needs Kotlin.
  */
-final class Coroutines extends AbstractCoroutineContextElement
-        implements ThreadContextElement<Optional<InterruptScope>> {
+final class Coroutines extends AbstractCoroutineContextElement implements ThreadContextElement<Coroutines.Resumed> {
     private static final CoroutineContext.Key<Coroutines> KEY = new CoroutineContext.Key<>() {};
 
     private final HoldScope scope;
     private final boolean interruptsOnLoss;
     private final Set<Job> counted = ConcurrentHashMap.newKeySet();
     private final Set<InterruptScope> threads = ConcurrentHashMap.newKeySet();
+
+    /** What must be undone when a coroutine leaves its thread. */
+    record Resumed(@Nullable HoldScope earlier, InterruptScope thread) {}
 
     private Coroutines(HoldScope scope, boolean interruptsOnLoss) {
         super(KEY);
@@ -51,13 +56,38 @@ final class Coroutines extends AbstractCoroutineContextElement
         return coroutines;
     }
 
-    /** Returns a copy of a suspending function's call that counts all coroutines that inherit its context. */
-    static ProxyMethodInvocation counted(LockedMethod method, ProxyMethodInvocation call, HoldScope scope) {
-        Object[] arguments = call.getArguments().clone();
-        @SuppressWarnings("unchecked") // it gets only what the function returns
-        Continuation<Object> caller = (Continuation<Object>) arguments[arguments.length - 1];
+    /** Changes the arguments of a suspending function, so that all coroutines that inherit its context are counted. */
+    static void countIn(@Nullable Object[] arguments, LockedMethod method, HoldScope scope) {
+        Continuation<Object> caller = callerIn(arguments);
         arguments[arguments.length - 1] = new Caller(caller, caller.getContext().plus(of(method, scope)));
-        return (ProxyMethodInvocation) call.invocableClone(arguments);
+    }
+
+    @SuppressWarnings("unchecked") // it gets only what the function returns
+    private static Continuation<Object> callerIn(@Nullable Object[] arguments) {
+        return (Continuation<Object>) Objects.requireNonNull(arguments[arguments.length - 1]);
+    }
+
+    /** Returns the context in which a suspending function with these arguments runs. */
+    static CoroutineContext contextIn(@Nullable Object[] arguments) {
+        return callerIn(arguments).getContext().minusKey(Job.Key);
+    }
+
+    /** Returns whether the caller of a suspending function or the collector of a flow has threads of its own. */
+    static boolean isDispatched(LockedMethod method, @Nullable Object[] arguments, ContextView subscriber) {
+        CoroutineContext context = callersContext(method, arguments, subscriber);
+        return !Dispatchers.getUnconfined().equals(context.get(ContinuationInterceptor.Key));
+    }
+
+    private static CoroutineContext callersContext(
+            LockedMethod method, @Nullable Object[] arguments, ContextView subscriber) {
+        return method.isSuspending() ? contextIn(arguments) : Flows.collectorIn(subscriber);
+    }
+
+    /** Subscribes to the work on the caller's dispatcher, so that inner advice finds the caller's thread-local values. */
+    static Flux<Object> inCallersContext(LockedMethod method, @Nullable Object[] arguments, Flux<Object> work) {
+        return Flux.deferContextual(subscriber -> MonoKt.mono(callersContext(method, arguments, subscriber),
+                        (scope, continuation) -> Unit.INSTANCE)
+                .thenMany(work));
     }
 
     /** Returns a flow that counts the coroutines that run it. */
@@ -77,23 +107,25 @@ final class Coroutines extends AbstractCoroutineContextElement
 
     /** Called whenever a coroutine with this element starts or resumes, before it looks for a cancellation. */
     @Override
-    public Optional<InterruptScope> updateThreadContext(CoroutineContext context) {
+    public Resumed updateThreadContext(CoroutineContext context) {
         Job job = context.get(Job.Key);
         // Other jobs, such as NonCancellable, may never complete.
         if (job instanceof Continuation<?>) {
             count(job);
         }
-        Optional<InterruptScope> thread = interruptsOnLoss ? Optional.of(new InterruptScope()) : Optional.empty();
-        thread.ifPresent(threads::add);
-        return thread;
+        Resumed resumed = new Resumed(RunningTasks.OF_COROUTINE.get(), new InterruptScope());
+        RunningTasks.OF_COROUTINE.set(scope);
+        if (interruptsOnLoss) {
+            threads.add(resumed.thread());
+        }
+        return resumed;
     }
 
     @Override
-    public void restoreThreadContext(CoroutineContext context, Optional<InterruptScope> thread) {
-        thread.ifPresent(left -> {
-            threads.remove(left);
-            left.close();
-        });
+    public void restoreThreadContext(CoroutineContext context, Resumed resumed) {
+        RunningTasks.OF_COROUTINE.set(resumed.earlier());
+        threads.remove(resumed.thread());
+        resumed.thread().close();
     }
 
     private void count(Job job) {

@@ -3,6 +3,7 @@ package io.locker.spring.reactive;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.spring.hold.LockRequest;
+import io.locker.spring.hold.Turns;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -63,6 +65,11 @@ final class HoldScope {
 
     static boolean isAnyOpen() {
         return OPEN.get() > 0;
+    }
+
+    /** Returns the failure of work that other advice begins after its scope has ended. */
+    static CancellationException tooLate() {
+        return new CancellationException("The call has ended and released its lock, so the method does not run.");
     }
 
     /** Returns this scope and those around it, from the inside out, as far as they have not ended. */

@@ -41,8 +41,27 @@ final class LockedWork {
             return work;
         });
         return RunningTasks.track(scope, checked.contextWrite(context -> context.put(HoldScope.class, scope)))
-                .takeUntilOther(Flux.merge(
-                        scope.holds().map(hold -> hold.lost().thenReturn(true)).toList()));
+                .takeUntilOther(Flux.fromStream(scope::holds)
+                        .flatMap(hold -> hold.lost().thenReturn(true), Integer.MAX_VALUE)
+                        .concatWith(Flux.never())); // a call may have no locks at all
+    }
+
+    /**
+     * Makes each subscription by inner advice a user of the scope. A cache, for example, subscribes without the
+     * subscriber's context, and passes no cancellation on. A loss is a failure, so that it keeps no partial result.
+     */
+    static Flux<Object> asUserOf(HoldScope scope, LockedMethod method, Flux<Object> work) {
+        return Flux.deferContextual(subscriber -> {
+            if (!scope.join()) {
+                // Only advice that has left the subscription behind still waits for an answer.
+                return scope.equals(HoldScope.in(subscriber)) ? Flux.never() : Flux.error(HoldScope.tooLate());
+            }
+            LockedWork user = new LockedWork(method, scope, ReactiveThreads.stages());
+            return user.watch(work)
+                    .concatWith(Mono.fromRunnable(() -> scope.plainHolds().forEach(Hold::check)))
+                    .doOnTerminate(user::leave)
+                    .doFinally(signal -> user.leave());
+        });
     }
 
     /** A transaction rolls back what a cancelled call has sent. Without one, nothing says when a request has ended. */
@@ -99,6 +118,10 @@ final class LockedWork {
      * That keeps the lock, but the subscriber does not wait for it.
      */
     private Mono<Object> finish(@Nullable Throwable failure) {
+        if (failure != null && !begun && scope.holds().findAny().isEmpty()) {
+            leave();
+            return Mono.error(failure); // on this thread, whose user and tenant a fallback may need
+        }
         LossCheck check = LossCheck.atEndOfWork(scope.plainHolds());
         RunningTasks.leaveOnThisThread(scope);
         if (CallersTransaction.isSupported() && check.failureOf(null, failure).isPresent()) {

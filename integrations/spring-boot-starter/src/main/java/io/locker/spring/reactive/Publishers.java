@@ -2,7 +2,7 @@ package io.locker.spring.reactive;
 
 import io.locker.spring.hold.Body;
 import io.locker.spring.method.LockedMethod;
-import java.util.Objects;
+import io.locker.spring.method.ReturnKind;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.core.ReactiveAdapter;
@@ -33,16 +33,18 @@ final class Publishers {
             return Flux.empty();
         }
         ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.getClass());
-        return adapter == null ? Flux.just(result) : Flux.from(adapter.toPublisher(result));
+        if (adapter == null) {
+            return Flux.just(result);
+        }
+        return adapter.getReactiveType().getName().equals(ReturnKind.KOTLIN_FLOW)
+                ? Flows.toFlux(result)
+                : Flux.from(adapter.toPublisher(result));
     }
 
     static Object toResult(LockedMethod method, Flux<Object> work) {
         return switch (method.returnKind()) {
             case MONO -> work.singleOrEmpty();
-            case FLOW ->
-                Objects.requireNonNull(ReactiveAdapterRegistry.getSharedInstance()
-                                .getAdapter(method.method().getReturnType()))
-                        .fromPublisher(work);
+            case FLOW -> Flows.fromFlux(work);
             default -> work;
         };
     }

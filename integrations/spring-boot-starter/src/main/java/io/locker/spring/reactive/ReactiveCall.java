@@ -1,9 +1,12 @@
 package io.locker.spring.reactive;
 
+import io.locker.api.LockTimeoutException;
 import io.locker.internal.holding.RunningCalls;
 import io.locker.spring.Locked;
 import io.locker.spring.call.CallHolds;
 import io.locker.spring.hold.LockRequest;
+import io.locker.spring.hold.ReentrantHold;
+import io.locker.spring.hold.ThreadHolds;
 import io.locker.spring.method.LockedMethod;
 import io.locker.spring.method.MethodSecurity;
 import io.locker.spring.method.ReturnKind;
@@ -13,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 import reactor.core.publisher.Flux;
@@ -25,17 +29,30 @@ final class ReactiveCall {
     private final LockedMethod method;
     private final ContextView context;
     private final HoldScope scope;
+    private final @Nullable TransactionHolds ofThread;
+    private final List<ReentrantHold> ofSubscriber;
     private final ScopeLocks locks;
     private final LockedWork work;
     private volatile @Nullable ResponseBody body;
 
-    /** What all subscriptions to one result have in common. */
+    /**
+     * What all subscriptions to one result have in common.
+     *
+     * @param ofCaller the holds of the thread that called the method
+     */
     record Assembly(
             LockedMethod method,
             ProxyMethodInvocation call,
             List<LockRequest> requests,
-            RunningCalls running,
+            ThreadHolds threads,
+            List<ReentrantHold> ofCaller,
             Executor stages) {
+
+        static Assembly of(
+                LockedMethod method, ProxyMethodInvocation call, List<LockRequest> requests, ThreadHolds threads) {
+            return new Assembly(
+                    method, call, requests, threads, threads.of(Thread.currentThread()), ReactiveThreads.stages());
+        }
 
         /** Returns a publisher that takes the locks for each subscription, and runs the work under them. */
         Flux<Object> locked(Function<HoldScope, Flux<Object>> work) {
@@ -50,12 +67,19 @@ final class ReactiveCall {
         scope = CallersTransaction.isSupported()
                 ? ReactiveTransactions.newScope(method, context)
                 : new HoldScope(HoldScope.in(context), null);
-        locks = new ScopeLocks(scope, context, assembly.stages());
+        ofThread = TransactionHolds.of(context, assembly.threads());
+        ofSubscriber = assembly.threads().of(Thread.currentThread());
+        locks = new ScopeLocks(
+                scope,
+                context,
+                StartingThread.of(method, assembly.call().getArguments(), context, assembly.stages()),
+                ofThread);
         work = new LockedWork(method, scope, assembly.stages());
     }
 
     private Flux<Object> run(Function<HoldScope, Flux<Object>> source) {
         Flux<Object> results = locks.enter(assembly.requests())
+                .onErrorMap(LockTimeoutException.class, timeout -> new ScopeLocks.Busy(explained(timeout)))
                 .thenMany(Flux.defer(() -> work.watch(Flux.defer(() -> {
                     begin();
                     return source.apply(scope);
@@ -68,9 +92,22 @@ final class ReactiveCall {
                         Optional.ofNullable(body).ifPresent(unwritten -> unwritten.expectWrite(assembly.stages())));
     }
 
+    /** Nothing tells whether a blocking caller awaits this call, so only the timeout can name that cause. */
+    private LockTimeoutException explained(LockTimeoutException timeout) {
+        boolean isHeldByCaller = Stream.concat(assembly.ofCaller().stream(), ofSubscriber.stream())
+                .anyMatch(held ->
+                        held.isInCall() && held.hold().name().equals(timeout.seen().name()));
+        return isHeldByCaller
+                ? new LockTimeoutException(
+                        timeout.seen(),
+                        "why=The caller is a blocking @Locked method that holds this lock, so it waits for itself if it"
+                                + " awaits this reactive call. Call an unlocked method there, and pass it the Hold.")
+                : timeout;
+    }
+
     /** Runs as a user of the scope, once it has all its locks. */
     private void begin() {
-        RunningCalls.Call running = assembly.running().begin(method.method().getName());
+        RunningCalls.Call running = assembly.threads().runningCalls().begin(method.method().getName());
         method.tellShutdown(running);
         // WebFlux and Spring's scheduler give each request and each task an observation, even one that does nothing.
         if (context.hasKey(ScopeLocks.OBSERVATION_KEY)) {
@@ -84,6 +121,9 @@ final class ReactiveCall {
         boolean isKept = transaction != null && !locks.acquired().isEmpty();
         CompletableFuture<?> unused =
                 (transaction != null && isKept ? transaction : scope).released().thenRun(running::close);
+        if (ofThread != null && !method.suspendsTransaction()) {
+            ofThread.keep(method);
+        }
         if (transaction != null) {
             locks.passTo(transaction);
             if (isKept && !method.annotation().guard()) {

@@ -4,6 +4,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockTimeoutException;
 import io.locker.spring.call.CallContext;
 import io.locker.spring.call.CallStyle;
+import io.locker.spring.hold.Body;
 import io.locker.spring.hold.LockRequest;
 import io.locker.spring.method.LockedMethod;
 import io.locker.spring.method.MethodSecurity;
@@ -12,7 +13,6 @@ import io.locker.spring.transaction.CallersTransaction;
 import io.locker.spring.transaction.R2dbcGuard;
 import io.locker.spring.transaction.TransactionGuard;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -23,7 +23,6 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 import reactor.core.publisher.Flux;
-import reactor.util.context.ContextView;
 
 /** The style of a method whose work starts with each subscription: a Mono, a Flux, a Flow or a suspending function. */
 public final class ReactiveStyle implements CallStyle {
@@ -33,15 +32,14 @@ public final class ReactiveStyle implements CallStyle {
     public ReactiveStyle(LockedMethod method, CallContext context) {
         this.method = method;
         this.context = context;
-        SubscriptionHook.install();
+        ReactorHooks.installFor(context);
     }
 
     /** Returns the publisher. A Mono gives its value after the release, unless abandoned work delays that. */
     @Override
     public Object call(ProxyMethodInvocation call) {
         List<LockRequest> requests = method.requestsFor(call.getArguments(), context.locker());
-        Flux<Object> locked = new ReactiveCall.Assembly(
-                        method, call, requests, context.threads().runningCalls(), ReactiveThreads.stages())
+        Flux<Object> locked = ReactiveCall.Assembly.of(method, call, requests, context.threads())
                 .locked(scope -> proceed(call, scope))
                 .onErrorResume(ScopeLocks.Busy.class, busy -> whenBusy(call, busy.timeout));
         return toResult(locked);
@@ -55,15 +53,14 @@ public final class ReactiveStyle implements CallStyle {
     public Flux<Object> recorded(
             ProxyMethodInvocation call, LockRequest lock, Function<Hold, Consumer<@Nullable Throwable>> recorder) {
         Executor stages = ReactiveThreads.stages();
-        return new ReactiveCall.Assembly(
-                        method, call, List.of(lock), context.threads().runningCalls(), stages)
+        return ReactiveCall.Assembly.of(method, call, List.of(lock), context.threads())
                 .locked(scope -> {
                     AtomicReference<@Nullable Throwable> failure = new AtomicReference<>(new CancellationException());
                     CompletableFuture<Consumer<@Nullable Throwable>> begun = CompletableFuture.supplyAsync(
                             () -> recorder.apply(scope.plainHolds().get(0)), stages);
                     scope.atEnd(() -> begun.thenAcceptAsync(end -> end.accept(failure.get()), stages));
                     return ReactiveThreads.await(begun, stages)
-                            .thenMany(RunningTasks.track(scope, proceed(call, scope)))
+                            .thenMany(proceed(call, scope))
                             .doOnComplete(() -> failure.set(null))
                             .doOnError(failure::set);
                 })
@@ -93,8 +90,9 @@ public final class ReactiveStyle implements CallStyle {
     }
 
     private Flux<Object> proceed(ProxyMethodInvocation call, HoldScope scope) {
-        return Publishers.deferred(() -> method.proceed(
-                method.isSuspending() ? Coroutines.counted(method, call, scope) : call, scope.plainHolds()));
+        Flux<Object> inner = RunningTasks.track(
+                scope, Publishers.deferred(() -> new ScopedInvocation(method, call, scope).resume()));
+        return method.hasCoroutines() ? Coroutines.inCallersContext(method, call.getArguments(), inner) : inner;
     }
 
     private Flux<Object> whenBusy(ProxyMethodInvocation call, LockTimeoutException busy) {
@@ -107,11 +105,16 @@ public final class ReactiveStyle implements CallStyle {
         if (!method.isTransactional()) {
             return inner.proceed();
         }
+        HoldScope scope = ((ScopedInvocation) inner).scope();
         Flux<Object> transaction = Publishers.toFlux(inner.proceed());
         // The caller's transaction does not begin here, and its rollback must follow that of this method.
-        return toResult(Flux.deferContextual(subscriber -> scopeIn(subscriber).transaction() == null
-                ? TransactionStart.around(transaction)
-                : transaction.contextWrite(outer -> outer.delete(TransactionStart.class))));
+        return toResult(LockedWork.asUserOf(
+                scope,
+                method,
+                Flux.deferContextual(
+                        subscriber -> scope.transaction() == null || !ReactiveTransactions.isManaged(subscriber)
+                                ? TransactionStart.around(transaction)
+                                : transaction.contextWrite(outer -> outer.delete(TransactionStart.class)))));
     }
 
     @Override
@@ -119,50 +122,58 @@ public final class ReactiveStyle implements CallStyle {
         if (!method.isTransactional()) {
             return inner.proceed();
         }
+        ScopedInvocation call = (ScopedInvocation) inner;
+        HoldScope scope = call.scope();
         // A blocking transaction manager covers only the call itself, which therefore must not be deferred.
-        Flux<Object> work = CallersTransaction.isActive()
-                ? Publishers.toFlux(inner.proceed())
-                : Publishers.deferred(
-                        () -> ((ProxyMethodInvocation) inner).invocableClone().proceed());
+        boolean onThread = CallersTransaction.isActive();
+        Flux<Object> work = onThread ? Publishers.toFlux(call.proceed()) : Publishers.deferred(call::resume);
         return toResult(TransactionStart.inside(Flux.deferContextual(subscriber -> {
-            HoldScope scope = scopeIn(subscriber);
+            if (onThread && !CallersTransaction.isActive() && !ReactiveTransactions.isManaged(subscriber)) {
+                warnOfEndedTransaction();
+            }
+            boolean ofCaller = !subscriber.hasKey(TransactionStart.class);
             ReactiveTransactions.joinInner(scope, subscriber);
-            if (scope.transaction() != null && method.suspendsTransaction()) {
+            if (ofCaller && method.suspendsTransaction()) {
                 ReactiveTransactions.joinSuspending(scope, subscriber);
             }
             Flux<Object> tracked = RunningTasks.track(scope, work);
-            return hasCoroutines() && (scope.transaction() == null || method.suspendsTransaction())
+            return method.hasCoroutines() && (!ofCaller || method.suspendsTransaction())
                     ? ReactiveTransactions.rollingBackAfterCoroutines(scope, subscriber, tracked)
                     : tracked;
         })));
     }
 
+    /** The body of any other function runs in that transaction, and may have done all that needs it. */
+    private void warnOfEndedTransaction() {
+        if (method.isSuspending()) {
+            method.warnings()
+                    .warn(
+                            "A suspending @Locked function runs without a transaction, because a blocking transaction"
+                                    + " manager commits before the function starts. Remove suspend, or call a"
+                                    + " @Transactional method of another bean from the function.",
+                            "",
+                            ReactiveThreads::log);
+        }
+    }
+
     @Override
     public @Nullable Object beforeMethod(MethodInvocation inner, TransactionGuard guard) throws Throwable {
-        boolean isFlow = method.returnKind() == ReturnKind.FLOW;
-        if (!method.annotation().guard() && !isFlow) {
-            return inner.proceed();
-        }
-        return toResult(Flux.deferContextual(subscriber -> {
-            HoldScope scope = scopeIn(subscriber);
-            Flux<Object> work = RunningTasks.track(scope, Publishers.deferred(() -> {
-                Object result = ((ProxyMethodInvocation) inner).invocableClone().proceed();
-                return isFlow ? Coroutines.counted(method, result, scope) : result;
-            }));
-            // A cancellation passes a flow with a delay, so it may have reached the transaction but not yet the guard.
-            Flux<Object> wanted = method.isTransactional() ? TransactionStart.inside(work) : work;
-            return method.annotation().guard()
-                    ? R2dbcGuard.check(guard, scope.plainHolds(), ReactiveThreads.stages())
-                            .thenMany(wanted)
-                    : wanted;
-        }));
-    }
-
-    private boolean hasCoroutines() {
-        return method.isSuspending() || method.returnKind() == ReturnKind.FLOW;
-    }
-
-    private static HoldScope scopeIn(ContextView subscriber) {
-        return Objects.requireNonNull(HoldScope.in(subscriber), "Other advice has dropped the subscriber's context.");
+        ScopedInvocation call = (ScopedInvocation) inner;
+        HoldScope scope = call.scope();
+        Body body = () -> {
+            Object result = RunningTasks.run(scope, call::resume);
+            return method.returnKind() == ReturnKind.FLOW ? Coroutines.counted(method, result, scope) : result;
+        };
+        boolean guarded = method.annotation().guard();
+        Flux<Object> work = guarded ? Publishers.deferred(body) : Publishers.toFlux(body.run());
+        // A cancellation passes a flow with a delay, so it may have reached the transaction but not yet the guard.
+        Flux<Object> wanted = method.isTransactional() ? TransactionStart.inside(work) : work;
+        return toResult(LockedWork.asUserOf(
+                scope,
+                method,
+                guarded
+                        ? R2dbcGuard.check(guard, scope.plainHolds(), ReactiveThreads.stages())
+                                .thenMany(RunningTasks.track(scope, wanted))
+                        : wanted));
     }
 }

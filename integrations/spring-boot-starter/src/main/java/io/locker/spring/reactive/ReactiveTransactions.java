@@ -18,7 +18,7 @@ import reactor.util.context.ContextView;
  * Makes reactive transactions users of scopes, and checks the scopes' holds just before each commit. Needs spring-tx.
  *
  * <p>Spring keeps one context for a transaction and all that it suspends. A transaction that the work begins is in a
- * context that only the work can see, so {@link SubscriptionHook} reports it.
+ * context that only the work can see, so {@link ReactorHooks} reports it.
  */
 final class ReactiveTransactions {
     private static final Map<TransactionContext, HoldScope> CALLERS = new ConcurrentHashMap<>();
@@ -32,6 +32,11 @@ final class ReactiveTransactions {
 
     static boolean isActive(ContextView context) {
         return activeIn(context) != null;
+    }
+
+    /** Returns whether a reactive transaction manager has prepared the context, even for no transaction. */
+    static boolean isManaged(ContextView context) {
+        return context.hasKey(TransactionContext.class);
     }
 
     /** Creates the scope of a subscription, which becomes a user of the scope of its caller's transaction. */

@@ -1,32 +1,23 @@
 package io.locker.spring.reactive;
 
+import io.locker.api.Hold;
+import io.locker.api.LockName;
+import io.locker.spring.hold.Body;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
-import reactor.core.scheduler.Schedulers;
 
 /**
  * Counts the threads that run the code of a subscription as users of its scope, because a cancellation does not stop
  * blocking code. A hook in Reactor's schedulers follows the work across {@code subscribeOn}.
  */
-final class RunningTasks {
+public final class RunningTasks {
     private static final ThreadLocal<@Nullable List<Use>> USES = new ThreadLocal<>();
 
-    static {
-        Schedulers.onScheduleHook(RunningTasks.class.getName(), task -> {
-            List<Use> uses = USES.get();
-            return uses == null
-                    ? task
-                    : countedFor(
-                            uses.stream()
-                                    .filter(use -> !use.ended)
-                                    .map(use -> use.scope)
-                                    .distinct()
-                                    .toList(),
-                            task);
-        });
-    }
+    /** The scope of the coroutine that the thread is running. {@link Coroutines} counts that coroutine as a whole. */
+    static final ThreadLocal<@Nullable HoldScope> OF_COROUTINE = new ThreadLocal<>();
 
     private RunningTasks() {}
 
@@ -47,6 +38,60 @@ final class RunningTasks {
         }
     }
 
+    /** Counts the calling thread until it is closed. */
+    private static final class Task implements AutoCloseable {
+        private final @Nullable List<Use> outer = USES.get();
+        private final List<Use> own;
+
+        Task(List<HoldScope> scopes) {
+            own = scopes.stream().filter(HoldScope::join).map(Use::new).toList();
+            USES.set(
+                    outer == null
+                            ? own
+                            : Stream.concat(own.stream(), outer.stream()).toList());
+        }
+
+        @Override
+        public void close() {
+            USES.set(outer);
+            own.forEach(Use::end);
+        }
+    }
+
+    private static Stream<HoldScope> scopesOfThisThread() {
+        return Stream.ofNullable(USES.get())
+                .flatMap(List::stream)
+                .filter(use -> !use.ended)
+                .map(use -> use.scope)
+                .distinct();
+    }
+
+    /** Returns the hold of a reactive call whose code the calling thread is running. */
+    public static Optional<Hold> holdOfThisThread(LockName name) {
+        return Stream.concat(
+                        Stream.ofNullable(OF_COROUTINE.get()).flatMap(HoldScope::withEnclosing), scopesOfThisThread())
+                .flatMap(HoldScope::holds)
+                .map(ScopedHold::hold)
+                .filter(hold -> hold.name().equals(name))
+                .findFirst();
+    }
+
+    /** Counts a task that is being scheduled for the scopes of the calling thread. */
+    static Runnable onSchedule(Runnable task) {
+        return USES.get() == null ? task : countedFor(scopesOfThisThread().toList(), task);
+    }
+
+    /** Counts the calling thread while it runs a body. Throws if the scope has ended. */
+    @SuppressWarnings("try") // the task only has to be closed
+    static @Nullable Object run(HoldScope scope, Body body) throws Throwable {
+        try (Task counted = new Task(scope.withEnclosing().toList())) {
+            if (scope.hasEnded()) {
+                throw HoldScope.tooLate();
+            }
+            return body.run();
+        }
+    }
+
     /** Counts the thread that subscribes to the work, and the tasks that it schedules, also for enclosing calls. */
     static Flux<Object> track(HoldScope scope, Flux<Object> work) {
         Flux<Object> unlessEnded = Flux.defer(() -> scope.hasEnded() ? Flux.never() : work);
@@ -55,20 +100,11 @@ final class RunningTasks {
                         .run());
     }
 
+    @SuppressWarnings("try") // the task only has to be closed
     private static Runnable countedFor(List<HoldScope> scopes, Runnable task) {
         return () -> {
-            List<Use> outer = USES.get();
-            List<Use> own =
-                    scopes.stream().filter(HoldScope::join).map(Use::new).toList();
-            USES.set(
-                    outer == null
-                            ? own
-                            : Stream.concat(outer.stream(), own.stream()).toList());
-            try {
+            try (Task counted = new Task(scopes)) {
                 task.run();
-            } finally {
-                USES.set(outer);
-                own.forEach(Use::end);
             }
         };
     }

@@ -1,10 +1,12 @@
 package io.locker.spring.reactive;
 
 import io.locker.api.Hold;
-import io.locker.api.LockInfo;
+import io.locker.api.LockException;
 import io.locker.api.LockTimeoutException;
 import io.locker.spring.hold.DeadlockWatch;
 import io.locker.spring.hold.LockRequest;
+import io.locker.spring.hold.ReentrantHold;
+import io.locker.spring.hold.Turns;
 import io.micrometer.observation.Observation;
 import java.time.Duration;
 import java.util.Deque;
@@ -18,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
@@ -33,6 +36,8 @@ final class ScopeLocks {
     private final HoldScope scope;
     private final ContextView context;
     private final Executor stages;
+    private final StartingThread starting;
+    private final @Nullable TransactionHolds ofThread;
     private final long start = System.nanoTime();
 
     /** What the call has taken from outside its transaction, and gives back unless that keeps it. */
@@ -54,20 +59,21 @@ final class ScopeLocks {
     }
 
     /** The caller must be a user of the scope. */
-    ScopeLocks(HoldScope scope, ContextView context, Executor stages) {
+    ScopeLocks(HoldScope scope, ContextView context, StartingThread starting, @Nullable TransactionHolds ofThread) {
         this.scope = scope;
         this.context = context;
-        this.stages = stages;
+        this.starting = starting;
+        this.ofThread = ofThread;
+        stages = starting.stages();
         scope.atEnd(() -> CompletableFuture.allOf(
                 taken.stream().map(HoldScope.Release::start).toArray(CompletableFuture<?>[]::new)));
     }
 
-    /** Adds the locks to the scope one after the other, and completes on a thread that may block. */
+    /** Adds the locks to the scope one after the other, and completes on the {@link StartingThread}. */
     Mono<Void> enter(List<LockRequest> requests) {
         return Flux.fromIterable(requests)
                 .concatMap(request ->
                         whileOpen(() -> enter(request)).doOnNext(hold -> scope.add(hold.narrowedTo(request))))
-                .onErrorMap(LockTimeoutException.class, Busy::new)
                 .then();
     }
 
@@ -101,18 +107,49 @@ final class ScopeLocks {
     private Mono<ScopedHold> enter(LockRequest request) {
         HoldScope transaction = scope.transaction();
         if (transaction == null || lenders(request).anyMatch(lender -> transaction.equals(lender.transaction()))) {
-            return borrow(request, false).orElseGet(() -> acquire(request));
+            return borrow(request, false).orElseGet(() -> obtain(request));
         }
         // The turn comes first, or else a parallel call would wait at the backend for what the transaction keeps.
         Turns.Turn turn =
                 transaction.turnsAt(request.name()).join(request.locked().mode());
         scope.atEnd(() -> end(turn));
-        return await(turn, request)
+        return await(turn.begun(), request)
                 .then(whileOpen(() -> transaction
                         .covering(request)
                         .map(Mono::just)
                         .or(() -> borrow(request, true).map(lent -> lent.doOnNext(obtained::add)))
-                        .orElseGet(() -> acquire(request))));
+                        .orElseGet(() -> obtain(request))));
+    }
+
+    /** Gets a hold that no reactive caller has. */
+    private Mono<ScopedHold> obtain(LockRequest request) {
+        TransactionHolds thread = ofThread;
+        if (thread == null) {
+            return acquire(request).doOnNext(obtained::add);
+        }
+        Turns.Turn turn = thread.transaction().queue(request);
+        taken.addFirst(() -> end(turn));
+        return await(turn.begun(), request)
+                .then(whileOpen(() -> obtainInTurn(request, thread, turn)))
+                .doOnNext(obtained::add);
+    }
+
+    private Mono<ScopedHold> obtainInTurn(LockRequest request, TransactionHolds thread, Turns.Turn turn) {
+        ReentrantHold held = thread.find(request.name());
+        if (held == null) {
+            return acquire(request).doOnNext(thread::offer);
+        }
+        ScopedHold kept = ScopedHold.of(held.hold(), held.permits(), stages);
+        // A running method may not await this call, and must not run beside it.
+        if (!thread.transaction().isOpen() || held.isInCall() || !kept.covers(request)) {
+            turn.end();
+            return acquire(request);
+        }
+        if (!thread.borrow(held)) {
+            return await(held.futuresEnded(), request).then(whileOpen(() -> obtainInTurn(request, thread, turn)));
+        }
+        taken.addFirst(() -> thread.release(held.hold()));
+        return Mono.just(kept);
     }
 
     private Stream<HoldScope> lenders(LockRequest request) {
@@ -137,7 +174,7 @@ final class ScopeLocks {
             } else {
                 scope.atEnd(release);
             }
-            return await(turn, request).thenReturn(lent);
+            return await(turn.begun(), request).thenReturn(lent);
         });
     }
 
@@ -146,32 +183,33 @@ final class ScopeLocks {
         return CompletableFuture.completedFuture(true);
     }
 
-    private Mono<Boolean> await(Turns.Turn turn, LockRequest request) {
+    private Mono<Boolean> await(CompletableFuture<Boolean> turn, LockRequest request) {
         Optional<Duration> limit = request.waitingSince(start).options().waitAtMost();
-        CompletableFuture<Boolean> begun = turn.begun().isDone() || limit.isEmpty()
-                ? turn.begun()
+        CompletableFuture<Boolean> begun = turn.isDone() || limit.isEmpty()
+                ? turn
                 : ReactiveThreads.offEventLoop(
-                        () -> turn.begun().copy().orTimeout(limit.get().toNanos(), TimeUnit.NANOSECONDS));
-        return ReactiveThreads.await(begun, stages)
-                .onErrorMap(
-                        TimeoutException.class,
-                        timeout -> new LockTimeoutException(
-                                new LockInfo(
-                                        request.name(),
-                                        request.locked().limit(),
-                                        List.of(),
-                                        List.of(),
-                                        Optional.empty()),
-                                "why=A parallel call of the same subscription or transaction is using the hold."));
+                        () -> turn.copy().orTimeout(limit.get().toNanos(), TimeUnit.NANOSECONDS));
+        return starting.await(begun, false).onErrorMap(TimeoutException.class, timeout -> request.missedTurn());
     }
 
     private Mono<ScopedHold> acquire(LockRequest request) {
-        boolean first = scope.transaction() == null && scope.holds().findAny().isEmpty();
+        boolean first = scope.transaction() == null
+                && ofThread == null
+                && scope.holds().findAny().isEmpty();
+        if (starting.isCurrent() && !starting.waits() && request.mayWait()) {
+            return claim(request.withoutWaiting(), true)
+                    .onErrorResume(LockException.class, notFree -> whileOpen(() -> claim(request, false)));
+        }
+        return claim(request, first);
+    }
+
+    /** Takes whether the call has neither other holds nor used up any of its wait time. */
+    private Mono<ScopedHold> claim(LockRequest request, boolean first) {
         CompletableFuture<Hold> granted = new CompletableFuture<>();
         CompletableFuture<Boolean> unwanted = new CompletableFuture<>();
         CompletableFuture<Hold> claim = ReactiveThreads.offEventLoop(() -> {
             if (!first || scope.withEnclosing().count() > 1) {
-                DeadlockWatch.watch(request, this::otherLocks, granted);
+                DeadlockWatch.watch(request, () -> otherLocks(request), granted);
             }
             CompletableFuture<Hold> sent = acquireInTrace(first ? request : request.waitingSince(start));
             CompletableFuture<?> unusedWithdrawal = unwanted.thenRun(() -> sent.cancel(false));
@@ -181,22 +219,23 @@ final class ScopeLocks {
                 (hold, failure) -> failure == null ? granted.complete(hold) : granted.completeExceptionally(failure));
         taken.addFirst(() -> {
             unwanted.complete(true);
-            return claim.thenCompose(Hold::releaseAsync);
+            return ofThread == null ? claim.thenCompose(Hold::releaseAsync) : claim.thenCompose(ofThread::release);
         });
-        return ReactiveThreads.await(granted, stages).map(hold -> {
-            ScopedHold own = ScopedHold.of(hold, request.permits(), stages);
+        return starting.await(granted, !request.mayWait()).map(hold -> {
             acquired.add(hold);
-            obtained.add(own);
-            return own;
+            return ScopedHold.of(hold, request.permits(), stages);
         });
     }
 
-    private List<Hold> otherLocks() {
-        return Stream.concat(scope.withEnclosing(), Stream.ofNullable(scope.transaction()))
+    private List<Hold> otherLocks(LockRequest request) {
+        Stream<Hold> ofScopes = Stream.concat(scope.withEnclosing(), Stream.ofNullable(scope.transaction()))
                 .flatMap(HoldScope::holds)
                 .filter(held -> held.permits() == 0)
-                .map(ScopedHold::hold)
-                .toList();
+                .map(ScopedHold::hold);
+        Stream<Hold> kept = Stream.ofNullable(ofThread)
+                .flatMap(TransactionHolds::keptLocks)
+                .filter(hold -> !hold.name().equals(request.name()));
+        return Stream.concat(ofScopes, kept).toList();
     }
 
     /**

@@ -1,7 +1,13 @@
 package io.locker.spring.transaction;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.spring.hold.ReentrantHold;
 import java.lang.reflect.Method;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.TransactionDefinition;
@@ -25,6 +31,20 @@ public final class TransactionHoldBinder {
         if (PRESENT) {
             Synchronization.register(held);
         }
+    }
+
+    /** Keeps holds for one transaction. Any thread may use it. */
+    interface Keeper {
+        /** Keeps a hold as {@link #join} does. Does not ask for the hold if the transaction has ended. */
+        void keep(Supplier<ReentrantHold> hold);
+
+        /** Completes when the transaction has ended, and all its synchronizations have run. */
+        CompletableFuture<Boolean> ended();
+    }
+
+    /** Returns the keeper of the thread's transaction, or null if there is none that could keep a hold. */
+    static @Nullable Keeper keeper() {
+        return PRESENT ? Synchronization.ofThisThread() : null;
     }
 
     /** Whether the thread is in a transaction that calls no synchronization, as those of Kafka, JMS and RabbitMQ. */
@@ -54,13 +74,13 @@ public final class TransactionHoldBinder {
         }
     }
 
-    private static final class Synchronization implements TransactionSynchronization {
-        private final ReentrantHold held;
+    private static final class Synchronization implements TransactionSynchronization, Keeper {
+        private final Set<ReentrantHold> kept = ConcurrentHashMap.newKeySet();
+        private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
         private boolean releaseIsRegistered;
 
-        private Synchronization(ReentrantHold held) {
-            this.held = held;
-        }
+        @GuardedBy("this")
+        private boolean closed;
 
         static boolean isImpossible() {
             try {
@@ -72,19 +92,51 @@ public final class TransactionHoldBinder {
             }
         }
 
+        private static boolean isPossible() {
+            return TransactionSynchronizationManager.isActualTransactionActive()
+                    && TransactionSynchronizationManager.isSynchronizationActive();
+        }
+
+        private static Stream<Synchronization> registered() {
+            return TransactionSynchronizationManager.getSynchronizations().stream()
+                    .filter(Synchronization.class::isInstance)
+                    .map(Synchronization.class::cast);
+        }
+
+        private static Synchronization registerNew() {
+            Synchronization created = new Synchronization();
+            TransactionSynchronizationManager.registerSynchronization(created);
+            return created;
+        }
+
         static void register(ReentrantHold held) {
-            if (TransactionSynchronizationManager.isActualTransactionActive()
-                    && TransactionSynchronizationManager.isSynchronizationActive()
-                    && TransactionSynchronizationManager.getSynchronizations().stream()
-                            .noneMatch(one -> one instanceof Synchronization own && own.held == held)) {
-                TransactionSynchronizationManager.registerSynchronization(new Synchronization(held));
-                held.keepForTransaction();
+            if (isPossible() && registered().noneMatch(own -> own.kept.contains(held))) {
+                registerNew().keep(() -> held);
+            }
+        }
+
+        static @Nullable Keeper ofThisThread() {
+            return isPossible() ? registered().findFirst().orElseGet(Synchronization::registerNew) : null;
+        }
+
+        @Override
+        public synchronized void keep(Supplier<ReentrantHold> hold) {
+            if (!closed) {
+                ReentrantHold held = hold.get();
+                if (!kept.contains(held) && held.keepForTransaction()) {
+                    kept.add(held);
+                }
             }
         }
 
         @Override
+        public CompletableFuture<Boolean> ended() {
+            return ended;
+        }
+
+        @Override
         public void beforeCommit(boolean readOnly) {
-            held.hold().check();
+            kept.forEach(held -> held.hold().check());
         }
 
         /**
@@ -95,7 +147,7 @@ public final class TransactionHoldBinder {
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
                 @Override
                 public void afterCompletion(int status) {
-                    held.leave();
+                    release();
                 }
             });
             releaseIsRegistered = true;
@@ -105,8 +157,16 @@ public final class TransactionHoldBinder {
         @Override
         public void afterCompletion(int status) {
             if (!releaseIsRegistered) {
-                held.leave();
+                release();
             }
+        }
+
+        private void release() {
+            synchronized (this) {
+                closed = true;
+            }
+            ended.complete(true);
+            kept.forEach(ReentrantHold::leaveTransaction);
         }
     }
 }

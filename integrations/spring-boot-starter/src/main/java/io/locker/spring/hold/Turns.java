@@ -1,4 +1,4 @@
-package io.locker.spring.reactive;
+package io.locker.spring.hold;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.LockMode;
@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Lets the calls that share one hold use it in the order of their arrival, and together only if their modes allow. */
-final class Turns {
+public final class Turns {
     /** The turns that have not ended; those that have begun come first. */
     @GuardedBy("this")
     private final Set<Turn> queue = new LinkedHashSet<>();
 
     /** One call's use of the hold. */
-    final class Turn {
+    public final class Turn {
         private final LockMode mode;
         private final CompletableFuture<Boolean> begun = new CompletableFuture<>();
 
@@ -24,12 +24,12 @@ final class Turns {
             this.mode = mode;
         }
 
-        CompletableFuture<Boolean> begun() {
+        public CompletableFuture<Boolean> begun() {
             return begun;
         }
 
         /** Ends the turn, or leaves the queue. */
-        void end() {
+        public void end() {
             synchronized (Turns.this) {
                 queue.remove(this);
             }
@@ -37,7 +37,7 @@ final class Turns {
         }
     }
 
-    Turn join(LockMode mode) {
+    public Turn join(LockMode mode) {
         Turn turn = new Turn(mode);
         synchronized (this) {
             queue.add(turn);

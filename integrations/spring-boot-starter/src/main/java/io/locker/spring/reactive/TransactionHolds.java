@@ -1,0 +1,106 @@
+package io.locker.spring.reactive;
+
+import io.locker.api.Hold;
+import io.locker.api.LockName;
+import io.locker.spring.hold.ReentrantHold;
+import io.locker.spring.hold.ThreadHolds;
+import io.locker.spring.method.LockedMethod;
+import io.locker.spring.transaction.CallersTransaction;
+import io.locker.spring.transaction.ThreadTransaction;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import reactor.util.context.ContextView;
+
+/**
+ * The holds that one subscription has in common with the transaction of a thread. They are holds of that thread, so
+ * that its blocking calls can enter them, and the subscription uses them as the future of a blocking call would.
+ */
+final class TransactionHolds {
+    private final ThreadTransaction transaction;
+    private final ThreadHolds threads;
+    private final CompletableFuture<Boolean> use = new CompletableFuture<>();
+    private final Map<LockName, ReentrantHold> used = new ConcurrentHashMap<>();
+    private final Map<LockName, ScopedHold> offered = new ConcurrentHashMap<>();
+
+    private TransactionHolds(ThreadTransaction transaction, ThreadHolds threads) {
+        this.transaction = transaction;
+        this.threads = threads;
+    }
+
+    /** Returns null unless this call or its subscription has begun in the transaction of a thread. */
+    static @Nullable TransactionHolds of(ContextView context, ThreadHolds threads) {
+        ThreadTransaction own = ThreadTransaction.current();
+        ThreadTransaction transaction = own != null ? own : context.getOrDefault(ThreadTransaction.class, null);
+        return transaction != null && transaction.isOpen() ? new TransactionHolds(transaction, threads) : null;
+    }
+
+    ThreadTransaction transaction() {
+        return transaction;
+    }
+
+    @Nullable
+    ReentrantHold find(LockName name) {
+        return threads.find(transaction.thread(), name);
+    }
+
+    /** Returns the locks that only the transaction keeps, for the search for deadlocks. */
+    Stream<Hold> keptLocks() {
+        List<ReentrantHold> all = threads.of(transaction.thread());
+        return transaction.isOpen()
+                ? all.stream()
+                        .filter(held -> held.permits() == 0 && !held.isInCall())
+                        .map(ReentrantHold::hold)
+                : Stream.empty();
+    }
+
+    /** Begins to use a hold of the thread, unless something else is using it. */
+    boolean borrow(ReentrantHold held) {
+        boolean lent = held.lendTo(use);
+        if (lent) {
+            used.put(held.hold().name(), held);
+        }
+        return lent;
+    }
+
+    /** Notes a new hold for {@link #keep}. */
+    void offer(ScopedHold acquired) {
+        offered.put(acquired.hold().name(), acquired);
+    }
+
+    /** Lets the transaction keep the holds of a call that has got all of them. */
+    void keep(LockedMethod method) {
+        used.values().forEach(held -> transaction.keep(() -> held));
+        offered.forEach((name, acquired) -> {
+            transaction.keep(() -> {
+                ReentrantHold held = threads.add(transaction.thread(), acquired.hold(), acquired.permits());
+                held.call().detach();
+                held.keepFor(use);
+                used.put(name, held);
+                return held;
+            });
+            ReentrantHold kept = used.get(name);
+            if (kept != null) {
+                method.tellShutdown(kept.call());
+                kept.leave();
+            }
+        });
+        if (!offered.isEmpty() && CallersTransaction.isActive()) {
+            method.callersTransaction().warnOfSnapshot();
+        }
+    }
+
+    /** Ends the use of a hold, and releases it unless the transaction still keeps it. */
+    CompletableFuture<?> release(Hold hold) {
+        ReentrantHold held = used.get(hold.name());
+        if (held == null) {
+            return hold.releaseAsync();
+        }
+        boolean wasLast = held.futureEnded(use);
+        use.complete(true);
+        return wasLast ? held.releaseAsync() : use;
+    }
+}

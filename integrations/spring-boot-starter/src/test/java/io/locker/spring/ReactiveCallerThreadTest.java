@@ -1,0 +1,266 @@
+package io.locker.spring;
+
+import static java.time.Duration.ofMillis;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.locker.api.DeadlockException;
+import io.locker.api.LockLostException;
+import io.locker.api.LockTimeoutException;
+import io.locker.test.TestLocker;
+import io.locker.testkit.Await;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+
+/** A reactive call from a thread that has a transaction, a request or a lock. */
+class ReactiveCallerThreadTest {
+    private static final Mono<String> DONE = Mono.just("done");
+
+    @AutoClose
+    private final TestApplication application = new TestApplication(Stock.class);
+
+    private final TestLocker locks = application.bean(TestLocker.class);
+    private final Stock stock = application.bean(Stock.class);
+    private final DataSourceTransactionManager manager =
+            new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:"));
+    private final TransactionTemplate transaction = new TransactionTemplate(manager);
+
+    static class Stock {
+        @Locked("#{#name}")
+        public Mono<String> reactive(String name, Mono<String> work) {
+            return work;
+        }
+
+        @Locked(value = "a", waitTime = "20ms")
+        public Mono<String> impatient() {
+            return DONE;
+        }
+
+        @Locked(all = {"a", "b"})
+        public Mono<String> both(Supplier<String> body) {
+            return Mono.just(body.get());
+        }
+
+        @Locked(value = "a", waitTime = "1m")
+        public <T> T blocking(Supplier<T> work) {
+            return work.get();
+        }
+    }
+
+    private Mono<String> sell() {
+        return stock.reactive("a", DONE);
+    }
+
+    private void inTransaction(Runnable work) {
+        transaction.executeWithoutResult(status -> work.run());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"free", "busy", "reactive transaction", "rollback"})
+    void theTransactionKeepsTheLock(String situation) {
+        AutoCloseable elsewhere = situation.equals("busy") ? locks.holdElsewhere("a") : () -> {};
+        Mono<String> call = situation.equals("reactive transaction")
+                ? TransactionalOperator.create(new ManualTransactions()).transactional(sell())
+                : sell();
+        transaction.executeWithoutResult(status -> {
+            CompletableFuture<String> outcome = call.toFuture();
+            Mono.fromCallable(() -> {
+                        elsewhere.close();
+                        return Await.get(outcome);
+                    })
+                    .block();
+            Await.always(ofMillis(50), "the lock is held", () -> locks.isLocked("a"));
+            if (situation.equals("rollback")) {
+                status.setRollbackOnly();
+            }
+        });
+        assertThat(locks.isLocked("a")).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"again", "chained", "other thread", "parallel", "blocking", "new transaction"})
+    void aLaterCallOfTheTransactionDoesNotWaitForItsEnd(String how) {
+        Mono<String> onOtherThread =
+                Mono.fromFuture(() -> new CompletableFuture<String>().completeAsync(() -> "answer"));
+        Overlaps overlaps = new Overlaps();
+        Mono<String> overlapping = stock.reactive("a", overlaps.work());
+        TransactionTemplate separate = new TransactionTemplate(manager);
+        separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        inTransaction(() -> {
+            overlapping.block(Await.SOON);
+            switch (how) {
+                case "again" -> sell().block(Await.SOON);
+                case "chained" -> sell().then(sell()).repeat(2).blockLast(Await.SOON);
+                case "other thread" ->
+                    Flux.range(0, 3).concatMap(each -> sell().then(onOtherThread)).blockLast(Await.SOON);
+                case "parallel" -> Flux.merge(overlapping, overlapping).blockLast(Await.SOON);
+                case "blocking" -> {
+                    stock.blocking(() -> "done");
+                    sell().block(Await.SOON);
+                }
+                default -> separate.execute(status -> sell().block(Await.SOON));
+            }
+            assertThat(locks.isLocked("a")).isTrue();
+        });
+        assertThat(overlaps.most()).isEqualTo(1);
+        assertThat(locks.isLocked("a")).isFalse();
+    }
+
+    @Test
+    void aCallSharesTheHoldOfABlockingCallThatHasReturned() {
+        inTransaction(() -> {
+            stock.blocking(() -> "done");
+            assertThat(sell().block(Await.SOON)).isEqualTo("done");
+        });
+        assertThat(locks.isLocked("a")).isFalse();
+    }
+
+    @Test
+    void aCallAfterTheCommitDoesNotWaitForTheTransaction() {
+        AtomicReference<String> outcome = new AtomicReference<>("none");
+        inTransaction(() -> {
+            sell().block(Await.SOON);
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int status) {
+                    outcome.set(String.valueOf(sell().block(Await.SOON)));
+                }
+            });
+        });
+        assertThat(outcome).hasValue("done");
+        assertThat(locks.isLocked("a")).isFalse();
+    }
+
+    @Test
+    void aBlockingCallWaitsForARunningSubscriptionOfItsTransaction() {
+        inTransaction(() -> {
+            Sinks.Empty<Void> ended = Sinks.empty();
+            CompletableFuture<Void> hasEnded = ended.asMono().toFuture();
+            stock.reactive("a", DONE.delayElement(ofMillis(50)).doOnNext(done -> ended.tryEmitEmpty()))
+                    .subscribe();
+            assertThat(stock.blocking(hasEnded::isDone)).isTrue();
+        });
+    }
+
+    @Test
+    void aMonoThatIsOnlyAssembledInATransactionHoldsNothing() {
+        Mono<String> assembled = transaction.execute(status -> {
+            Mono<String> call = sell();
+            assertThat(locks.isLocked("a")).isFalse();
+            return call;
+        });
+        assertThat(assembled)
+                .satisfies(call -> assertThat(call.block(Await.SOON)).isEqualTo("done"));
+        assertThat(locks.isLocked("a")).isFalse();
+    }
+
+    @Test
+    void workThatOutlastsTheTransactionKeepsTheLockFromTheThreadsNextCall() {
+        Sinks.One<String> work = Sinks.one();
+        inTransaction(() -> stock.reactive("a", work.asMono()).subscribe());
+        Await.until("the work has begun", () -> work.currentSubscriberCount() > 0);
+        inTransaction(() -> assertThatThrownBy(stock.impatient()::block).isInstanceOf(LockTimeoutException.class));
+        work.tryEmitValue("done");
+        Await.until("the release", () -> !locks.isLocked("a"));
+    }
+
+    @Test
+    void aHoldThatIsLostBeforeTheCommitFailsTheTransaction() {
+        assertThatThrownBy(() -> inTransaction(() -> {
+                    sell().block(Await.SOON);
+                    locks.expireHolds();
+                }))
+                .isInstanceOf(LockLostException.class);
+    }
+
+    @Test
+    @Tag("ci")
+    void oneOfTwoTransactionsThatWaitForEachOtherFails() {
+        Phaser bothHold = new Phaser(2);
+        List<CompletableFuture<String>> outcomes = Stream.of(List.of("a", "b"), List.of("b", "a"))
+                .map(names -> CompletableFuture.supplyAsync(
+                        () -> String.valueOf(transaction.<String>execute(status -> {
+                            stock.reactive(names.get(0), DONE).block(Await.SOON);
+                            bothHold.arriveAndAwaitAdvance();
+                            return stock.reactive(names.get(1), DONE)
+                                    .onErrorReturn(DeadlockException.class, "deadlock")
+                                    .block(Await.SOON);
+                        })),
+                        task -> new Thread(task).start()))
+                .toList();
+        assertThat(outcomes).map(CompletableFuture::join).containsExactlyInAnyOrder("done", "deadlock");
+    }
+
+    @Test
+    void aCallWithAFreeLockStartsOnTheThreadOfATransactionOrARequest() {
+        Thread caller = Thread.currentThread();
+        Mono<String> call = stock.both(() -> "same=" + caller.equals(Thread.currentThread()));
+        inTransaction(() -> assertThat(call.block(Await.SOON)).isEqualTo("same=true"));
+        RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(new MockHttpServletRequest()));
+        try {
+            assertThat(call.block(Await.SOON)).isEqualTo("same=true");
+        } finally {
+            RequestContextHolder.resetRequestAttributes();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSubscriptionThatABlockingMethodDoesNotAwaitRunsAfterIt(boolean transactional) throws Exception {
+        Supplier<CompletableFuture<String>> call = () -> stock.blocking(() -> {
+                    CompletableFuture<String> started = sell().toFuture();
+                    Await.always(ofMillis(50), "the subscription waits", () -> !started.isDone());
+                    return List.of(started);
+                })
+                .get(0);
+        AtomicReference<CompletableFuture<String>> outcome = new AtomicReference<>(new CompletableFuture<>());
+        if (transactional) {
+            inTransaction(() -> outcome.set(call.get()));
+        } else {
+            outcome.set(call.get());
+        }
+        assertThat(Await.get(outcome.get())).isEqualTo("done");
+    }
+
+    @Test
+    void theTimeoutNamesABlockingCallerThatWaitsForItself() {
+        assertThatThrownBy(() -> stock.blocking(() -> "" + stock.impatient().block()))
+                .isInstanceOf(LockTimeoutException.class)
+                .hasMessageContaining("waits for itself");
+        locks.holdElsewhere("a");
+        assertThatThrownBy(stock.impatient()::block)
+                .isInstanceOf(LockTimeoutException.class)
+                .hasMessageNotContaining("waits for itself");
+    }
+
+    @Test
+    void currentHoldsHasEachHoldOfAReactiveMethod() {
+        CurrentHolds current = application.bean(CurrentHolds.class);
+        Mono<String> names =
+                stock.both(() -> current.get("a").name() + " " + current.get("b").name());
+        assertThat(names.block(Await.SOON)).isEqualTo("a b");
+        assertThatThrownBy(names.map(afterwards -> current.get("a"))::block).hasMessageContaining("is not inside");
+    }
+}
