@@ -23,15 +23,16 @@ import org.springframework.aot.hint.annotation.Reflective;
  *   <li>With {@code @Async}, the task's thread takes the lock. If the method returns a {@code CompletionStage}, the
  *       lock is held until that completes.
  *   <li>A {@code Mono}, a {@code Flux} or a Kotlin {@code Flow} takes the lock for each subscription, and a suspending
- *       function for each call, without blocking. After a cancellation, the lock is held until their transactions,
- *       threads and coroutines have ended. It also covers the body of a functional {@code ServerResponse}.
+ *       function for each call. Only a suspending handler of Spring MVC blocks while the lock is busy. After a
+ *       cancellation, the lock is held until their transactions, threads and coroutines have ended. It also covers the
+ *       body of a functional {@code ServerResponse}.
  *   <li>If the hold is lost, the call ends with a {@link LockLostException}. A future or a subscription is cancelled; a
  *       thread is interrupted only with {@link #interruptOnLoss()}; other long-running work should call
  *       {@link Hold#check()}.
  *   <li>A parameter of type {@link Hold} or {@link FencingToken} receives this call's hold or token, whatever the
  *       caller passes.
  *   <li>A thread that holds the lock through this annotation re-enters under the same hold. So do the nested calls of a
- *       subscription or a coroutine, and those of one reactive transaction; parallel ones take turns.
+ *       subscription or a coroutine, and those of one transaction; parallel ones take turns.
  * </ul>
  *
  * <p>As with {@code @Transactional}, a call on {@code this} bypasses the proxy, and takes no lock.

@@ -70,6 +70,21 @@ class LockedJobReactiveTest {
         }
     }
 
+    static class WithHold extends Exporter {
+        private final CurrentHolds current;
+
+        WithHold(CurrentHolds current) {
+            this.current = current;
+        }
+
+        @Scheduled(cron = "@hourly")
+        @LockedJob("export")
+        Mono<String> export() {
+            current.get("export").check();
+            return export.run();
+        }
+    }
+
     static class Transactions {
         @Bean
         ManualTransactions transactionManager() {
@@ -94,7 +109,7 @@ class LockedJobReactiveTest {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {WithMono.class, WithFlux.class})
+    @ValueSource(classes = {WithMono.class, WithFlux.class, WithHold.class})
     void eachTickRunsOnceAndLeavesTheSchedulersThreadFree(Class<?> bean) {
         Instance first = start(bean);
         Instance second = start(bean);

@@ -19,6 +19,7 @@ import kotlinx.coroutines.flow.FlowKt;
 import kotlinx.coroutines.reactor.MonoKt;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
+import reactor.core.Scannable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
@@ -95,11 +96,14 @@ final class Coroutines extends AbstractCoroutineContextElement implements Thread
         return flow instanceof Flow<?> work ? FlowKt.flowOn(work, of(method, scope)) : flow;
     }
 
-    /** Counts the coroutine that collects a flow for a {@code Flux}. That coroutine is also the subscription. */
+    /** Counts the coroutine that collects a flow for a {@code Flux}. That coroutine is the subscription, or its parent. */
     static Flux<Object> counted(Flux<Object> flow) {
         return Flux.deferContextual(context -> flow.doOnSubscribe(subscription -> {
             HoldScope scope = HoldScope.in(context);
-            if (scope != null && subscription instanceof Job job) {
+            Object collector = subscription instanceof Scannable wrapper
+                    ? wrapper.scanUnsafe(Scannable.Attr.PARENT)
+                    : subscription;
+            if (scope != null && collector instanceof Job job) {
                 new Coroutines(scope, false).count(job);
             }
         }));

@@ -56,7 +56,13 @@ final class ReactiveCall {
 
         /** Returns a publisher that takes the locks for each subscription, and runs the work under them. */
         Flux<Object> locked(Function<HoldScope, Flux<Object>> work) {
-            return Flux.deferContextual(context -> new ReactiveCall(this, context).run(work));
+            return Flux.deferContextual(context -> {
+                ReactiveCall subscription = new ReactiveCall(this, context);
+                return subscription
+                        .run(work)
+                        .onErrorMap(
+                                ScopeLocks.Busy.class, busy -> new ScopeLocks.Busy(subscription.explained(busy.timeout)));
+            });
         }
     }
 
@@ -79,7 +85,6 @@ final class ReactiveCall {
 
     private Flux<Object> run(Function<HoldScope, Flux<Object>> source) {
         Flux<Object> results = locks.enter(assembly.requests())
-                .onErrorMap(LockTimeoutException.class, timeout -> new ScopeLocks.Busy(explained(timeout)))
                 .thenMany(Flux.defer(() -> work.watch(Flux.defer(() -> {
                     begin();
                     return source.apply(scope);
@@ -90,19 +95,6 @@ final class ReactiveCall {
                 .doOnError(failure -> Optional.ofNullable(body).ifPresent(ResponseBody::abandon))
                 .doFinally(signal ->
                         Optional.ofNullable(body).ifPresent(unwritten -> unwritten.expectWrite(assembly.stages())));
-    }
-
-    /** Nothing tells whether a blocking caller awaits this call, so only the timeout can name that cause. */
-    private LockTimeoutException explained(LockTimeoutException timeout) {
-        boolean isHeldByCaller = Stream.concat(assembly.ofCaller().stream(), ofSubscriber.stream())
-                .anyMatch(held ->
-                        held.isInCall() && held.hold().name().equals(timeout.seen().name()));
-        return isHeldByCaller
-                ? new LockTimeoutException(
-                        timeout.seen(),
-                        "why=The caller is a blocking @Locked method that holds this lock, so it waits for itself if it"
-                                + " awaits this reactive call. Call an unlocked method there, and pass it the Hold.")
-                : timeout;
     }
 
     /** Runs as a user of the scope, once it has all its locks. */
@@ -167,6 +159,19 @@ final class ReactiveCall {
                         "",
                         ReactiveThreads::log);
         return assembly.locked(same -> lateBody).onErrorMap(ScopeLocks.Busy.class, busy -> busy.timeout);
+    }
+
+    /** Nothing tells whether a blocking caller awaits this call, so only the timeout can name that cause. */
+    private LockTimeoutException explained(LockTimeoutException timeout) {
+        boolean isHeldByCaller = Stream.concat(assembly.ofCaller().stream(), ofSubscriber.stream())
+                .anyMatch(held ->
+                        held.isInCall() && held.hold().name().equals(timeout.seen().name()));
+        return isHeldByCaller
+                ? new LockTimeoutException(
+                        timeout.seen(),
+                        "why=The caller is a blocking @Locked method that holds this lock, so it waits for itself if it"
+                                + " awaits this reactive call. Call an unlocked method there, and pass it the Hold.")
+                : timeout;
     }
 
     private boolean isDenied(Throwable failure) {

@@ -90,13 +90,17 @@ public final class ReactiveStyle implements CallStyle {
     }
 
     private Flux<Object> proceed(ProxyMethodInvocation call, HoldScope scope) {
-        Flux<Object> inner = RunningTasks.track(
-                scope, Publishers.deferred(() -> new ScopedInvocation(method, call, scope).resume()));
-        return method.hasCoroutines() ? Coroutines.inCallersContext(method, call.getArguments(), inner) : inner;
+        Body inner = () -> new ScopedInvocation(method, call, scope).resume();
+        return inCallersContext(call, RunningTasks.track(scope, Publishers.deferred(inner)));
+    }
+
+    private Flux<Object> inCallersContext(ProxyMethodInvocation call, Flux<Object> work) {
+        return method.hasCoroutines() ? Coroutines.inCallersContext(method, call.getArguments(), work) : work;
     }
 
     private Flux<Object> whenBusy(ProxyMethodInvocation call, LockTimeoutException busy) {
-        return Publishers.deferred(() -> MethodSecurity.checkBeforeFallback(call, method.annotation(), busy))
+        Body check = () -> MethodSecurity.checkBeforeFallback(call, method.annotation(), busy);
+        return inCallersContext(call, Publishers.deferred(check))
                 .onErrorResume(busy::equals, permitted -> Publishers.deferred(() -> method.whenBusy(call, busy)));
     }
 

@@ -7,7 +7,9 @@ import io.locker.spring.transaction.ThreadTransaction;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.reactivestreams.Publisher;
+import reactor.core.Scannable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
@@ -55,9 +57,13 @@ final class ReactorHooks {
         if (publisher instanceof Mono<Object> step && CallersTransaction.isSupported()) {
             return Mono.deferContextual(context -> ReactiveTransactions.observe(step, context));
         }
-        return publisher.getClass().getName().equals(FLOW_AS_FLUX)
-                ? Coroutines.counted(Flux.from(publisher))
-                : publisher;
+        return publisher instanceof Flux<Object> flux && isFlow(flux) ? Coroutines.counted(flux) : publisher;
+    }
+
+    /** Automatic context propagation wraps a flow in one operator. */
+    private static boolean isFlow(Flux<Object> flux) {
+        return Stream.of(flux, Scannable.from(flux).scanUnsafe(Scannable.Attr.PARENT))
+                .anyMatch(each -> each != null && each.getClass().getName().equals(FLOW_AS_FLUX));
     }
 
     /**

@@ -74,6 +74,7 @@ final class ScopeLocks {
         return Flux.fromIterable(requests)
                 .concatMap(request ->
                         whileOpen(() -> enter(request)).doOnNext(hold -> scope.add(hold.narrowedTo(request))))
+                .onErrorMap(LockTimeoutException.class, Busy::new)
                 .then();
     }
 
