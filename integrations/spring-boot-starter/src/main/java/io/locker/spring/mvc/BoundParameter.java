@@ -147,6 +147,7 @@ record BoundParameter(MethodParameter parameter, @Nullable HandlerMethodArgument
     boolean isHarmless() {
         Class<?> type = parameter.getParameterType();
         boolean plainValue = type.isPrimitive()
+                || HandlerSignature.isContinuation(parameter)
                 || (BeanUtils.isSimpleValueType(type) && type.getName().startsWith("java."));
         return !hasCustomResolver()
                 && Stream.of(parameter.getParameterAnnotations())

@@ -50,6 +50,7 @@ public final class HandlerSignature {
         boolean handler = locked.isHandler();
         List<MethodParameter> parameters = Stream.of(new AnnotatedMethod(method).getMethodParameters())
                 .map(parameter -> parameter.withContainingClass(beanClass))
+                .filter(parameter -> !isContinuation(parameter))
                 .toList();
         hasEntityParameter = handler
                 && parameters.stream().anyMatch(each -> containsEntity(ResolvableType.forMethodParameter(each)));
@@ -63,6 +64,11 @@ public final class HandlerSignature {
         if (!canLockBeforeBinding || parameters.stream().anyMatch(HandlerSignature::isEntityFromEarlier)) {
             warnOfLateLock();
         }
+    }
+
+    /** The last parameter of a suspending function is not bound, and its type argument is that of the result. */
+    static boolean isContinuation(MethodParameter parameter) {
+        return parameter.getParameterType().getName().equals("kotlin.coroutines.Continuation");
     }
 
     /** Returns whether the parameter is an entity that an interceptor or an earlier request may have loaded. */
