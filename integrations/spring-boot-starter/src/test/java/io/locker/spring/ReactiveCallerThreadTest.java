@@ -58,6 +58,11 @@ class ReactiveCallerThreadTest {
             return DONE;
         }
 
+        @Locked("a")
+        public Mono<String> reported() {
+            return DONE;
+        }
+
         @Locked(all = {"a", "b"})
         public Mono<String> both(Supplier<String> body) {
             return Mono.just(body.get());
@@ -114,7 +119,9 @@ class ReactiveCallerThreadTest {
                 case "again" -> sell().block(Await.SOON);
                 case "chained" -> sell().then(sell()).repeat(2).blockLast(Await.SOON);
                 case "other thread" ->
-                    Flux.range(0, 3).concatMap(each -> sell().then(onOtherThread)).blockLast(Await.SOON);
+                    Flux.range(0, 3)
+                            .concatMap(each -> sell().then(onOtherThread))
+                            .blockLast(Await.SOON);
                 case "parallel" -> Flux.merge(overlapping, overlapping).blockLast(Await.SOON);
                 case "blocking" -> {
                     stock.blocking(() -> "done");
@@ -226,6 +233,25 @@ class ReactiveCallerThreadTest {
         }
     }
 
+    @Test
+    void aCallThatHasToLeaveTheThreadOfItsTransactionIsReported() {
+        BeanWarnings warnings = new BeanWarnings(Stock.class);
+        try {
+            inTransaction(() -> stock.reported().block(Await.SOON));
+            assertThat(warnings.all()).noneMatch(warning -> warning.contains("Stock.reported"));
+            AutoCloseable elsewhere = locks.holdElsewhere("a");
+            Mono<String> release = Mono.fromCallable(() -> {
+                elsewhere.close();
+                return "released";
+            });
+            inTransaction(() -> Flux.merge(stock.reported(), release).blockLast(Await.SOON));
+            assertThat(warnings.all())
+                    .anyMatch(warning -> warning.contains("Stock.reported") && warning.contains("on another thread"));
+        } finally {
+            warnings.close();
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aSubscriptionThatABlockingMethodDoesNotAwaitRunsAfterIt(boolean transactional) throws Exception {
@@ -258,8 +284,8 @@ class ReactiveCallerThreadTest {
     @Test
     void currentHoldsHasEachHoldOfAReactiveMethod() {
         CurrentHolds current = application.bean(CurrentHolds.class);
-        Mono<String> names =
-                stock.both(() -> current.get("a").name() + " " + current.get("b").name());
+        Mono<String> names = stock.both(
+                () -> current.get("a").name() + " " + current.get("b").name());
         assertThat(names.block(Await.SOON)).isEqualTo("a b");
         assertThatThrownBy(names.map(afterwards -> current.get("a"))::block).hasMessageContaining("is not inside");
     }

@@ -84,10 +84,12 @@ final class Coroutines extends AbstractCoroutineContextElement implements Thread
         return method.isSuspending() ? contextIn(arguments) : Flows.collectorIn(subscriber);
     }
 
-    /** Subscribes to the work on the caller's dispatcher, so that inner advice finds the caller's thread-local values. */
+    /**
+     * Subscribes to the work on the caller's dispatcher, so that inner advice finds the caller's thread-local values.
+     */
     static Flux<Object> inCallersContext(LockedMethod method, @Nullable Object[] arguments, Flux<Object> work) {
-        return Flux.deferContextual(subscriber -> MonoKt.mono(callersContext(method, arguments, subscriber),
-                        (scope, continuation) -> Unit.INSTANCE)
+        return Flux.deferContextual(subscriber -> MonoKt.mono(
+                        callersContext(method, arguments, subscriber), (scope, continuation) -> Unit.INSTANCE)
                 .thenMany(work));
     }
 
@@ -96,7 +98,9 @@ final class Coroutines extends AbstractCoroutineContextElement implements Thread
         return flow instanceof Flow<?> work ? FlowKt.flowOn(work, of(method, scope)) : flow;
     }
 
-    /** Counts the coroutine that collects a flow for a {@code Flux}. That coroutine is the subscription, or its parent. */
+    /**
+     * Counts the coroutine that collects a flow for a {@code Flux}. That coroutine is the subscription, or its parent.
+     */
     static Flux<Object> counted(Flux<Object> flow) {
         return Flux.deferContextual(context -> flow.doOnSubscribe(subscription -> {
             HoldScope scope = HoldScope.in(context);

@@ -34,8 +34,8 @@ final class Flows {
     }
 
     static Flux<Object> toFlux(Object flow) {
-        Flow<Object> withoutNulls = (collector, collecting) ->
-                ((Flow<?>) flow).collect((value, next) -> collector.emit(value == null ? NULL : value, next), collecting);
+        Flow<Object> withoutNulls = (collector, collecting) -> ((Flow<?>) flow)
+                .collect((value, next) -> collector.emit(value == null ? NULL : value, next), collecting);
         return Flux.deferContextual(subscriber -> ReactorFlowKt.asFlux(withoutNulls, collectorIn(subscriber)));
     }
 

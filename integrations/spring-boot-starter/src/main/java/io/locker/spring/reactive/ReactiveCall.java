@@ -31,6 +31,7 @@ final class ReactiveCall {
     private final HoldScope scope;
     private final @Nullable TransactionHolds ofThread;
     private final List<ReentrantHold> ofSubscriber;
+    private final StartingThread starting;
     private final ScopeLocks locks;
     private final LockedWork work;
     private volatile @Nullable ResponseBody body;
@@ -61,7 +62,8 @@ final class ReactiveCall {
                 return subscription
                         .run(work)
                         .onErrorMap(
-                                ScopeLocks.Busy.class, busy -> new ScopeLocks.Busy(subscription.explained(busy.timeout)));
+                                ScopeLocks.Busy.class,
+                                busy -> new ScopeLocks.Busy(subscription.explained(busy.timeout)));
             });
         }
     }
@@ -75,11 +77,8 @@ final class ReactiveCall {
                 : new HoldScope(HoldScope.in(context), null);
         ofThread = TransactionHolds.of(context, assembly.threads());
         ofSubscriber = assembly.threads().of(Thread.currentThread());
-        locks = new ScopeLocks(
-                scope,
-                context,
-                StartingThread.of(method, assembly.call().getArguments(), context, assembly.stages()),
-                ofThread);
+        starting = StartingThread.of(method, assembly.call().getArguments(), context, assembly.stages());
+        locks = new ScopeLocks(scope, context, starting, ofThread);
         work = new LockedWork(method, scope, assembly.stages());
     }
 
@@ -99,7 +98,8 @@ final class ReactiveCall {
 
     /** Runs as a user of the scope, once it has all its locks. */
     private void begin() {
-        RunningCalls.Call running = assembly.threads().runningCalls().begin(method.method().getName());
+        RunningCalls.Call running =
+                assembly.threads().runningCalls().begin(method.method().getName());
         method.tellShutdown(running);
         // WebFlux and Spring's scheduler give each request and each task an observation, even one that does nothing.
         if (context.hasKey(ScopeLocks.OBSERVATION_KEY)) {
@@ -114,7 +114,7 @@ final class ReactiveCall {
         CompletableFuture<?> unused =
                 (transaction != null && isKept ? transaction : scope).released().thenRun(running::close);
         if (ofThread != null && !method.suspendsTransaction()) {
-            ofThread.keep(method);
+            ofThread.keep(method, starting);
         }
         if (transaction != null) {
             locks.passTo(transaction);
@@ -164,8 +164,8 @@ final class ReactiveCall {
     /** Nothing tells whether a blocking caller awaits this call, so only the timeout can name that cause. */
     private LockTimeoutException explained(LockTimeoutException timeout) {
         boolean isHeldByCaller = Stream.concat(assembly.ofCaller().stream(), ofSubscriber.stream())
-                .anyMatch(held ->
-                        held.isInCall() && held.hold().name().equals(timeout.seen().name()));
+                .anyMatch(held -> held.isInCall()
+                        && held.hold().name().equals(timeout.seen().name()));
         return isHeldByCaller
                 ? new LockTimeoutException(
                         timeout.seen(),

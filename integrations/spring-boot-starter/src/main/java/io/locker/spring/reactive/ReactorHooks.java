@@ -76,7 +76,8 @@ final class ReactorHooks {
         }
         Flux<Object> source = Flux.from(publisher);
         Flux<Object> linked = Flux.deferContextual(context -> {
-            ThreadTransaction transaction = context.hasKey(ThreadTransaction.class) ? null : ThreadTransaction.current();
+            ThreadTransaction transaction =
+                    context.hasKey(ThreadTransaction.class) ? null : ThreadTransaction.current();
             if (transaction == null) {
                 return source;
             }

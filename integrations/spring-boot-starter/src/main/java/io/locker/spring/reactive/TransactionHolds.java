@@ -72,7 +72,7 @@ final class TransactionHolds {
     }
 
     /** Lets the transaction keep the holds of a call that has got all of them. */
-    void keep(LockedMethod method) {
+    void keep(LockedMethod method, StartingThread starting) {
         used.values().forEach(held -> transaction.keep(() -> held));
         offered.forEach((name, acquired) -> {
             transaction.keep(() -> {
@@ -90,6 +90,9 @@ final class TransactionHolds {
         });
         if (!offered.isEmpty() && CallersTransaction.isActive()) {
             method.callersTransaction().warnOfSnapshot();
+        }
+        if (transaction.thread().equals(starting.thread()) && !starting.isCurrent() && transaction.isOpen()) {
+            method.callersTransaction().warnOfOtherThread();
         }
     }
 

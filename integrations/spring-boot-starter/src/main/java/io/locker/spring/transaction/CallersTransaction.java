@@ -72,6 +72,13 @@ public final class CallersTransaction {
                 + " can be lost. Put @Locked on the method that begins the transaction.");
     }
 
+    /** Warns of a reactive call that has left the thread of its caller's transaction. */
+    public void warnOfOtherThread() {
+        warn("A reactive @Locked method has waited for its lock, so it runs on another thread than its caller's"
+                + " transaction. If it uses JDBC or JPA, its writes are not part of that transaction; make it a"
+                + " blocking method.");
+    }
+
     /** A MongoDB transaction reads from a snapshot, and notices a conflict only on the documents that it writes. */
     public void warnOfMongoTransaction() {
         if (TransactionSynchronizationManager.getResourceMap().values().stream()
