@@ -213,7 +213,11 @@ class ReactiveAdviceTest {
         CurrentHolds current = application.bean(CurrentHolds.class);
         Sinks.One<String> end = Sinks.one();
         Mono<String> call = prices.detached(
-                null, hold -> end.asMono().thenReturn("own=" + (hold == current.get("a") && hold.isValid())));
+                null,
+                hold -> end.asMono()
+                        .thenReturn("own="
+                                + (hold != null
+                                        && hold.token().equals(current.get("a").token()))));
         CompletableFuture<List<String>> outcomes =
                 Flux.merge(call, call, call).collectList().toFuture();
         Await.until("all have begun", () -> end.currentSubscriberCount() == 3 || outcomes.isDone());

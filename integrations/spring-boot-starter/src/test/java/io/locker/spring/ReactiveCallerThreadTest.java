@@ -184,7 +184,7 @@ class ReactiveCallerThreadTest {
     }
 
     @Test
-    void workThatOutlastsTheTransactionKeepsTheLockFromTheThreadsNextCall() {
+    void workThatOutlastsItsTransactionExcludesTheThreadsNextCall() {
         Sinks.One<String> work = Sinks.one();
         inTransaction(() -> stock.reactive("a", work.asMono()).subscribe());
         Await.until("the work has begun", () -> work.currentSubscriberCount() > 0);
@@ -255,19 +255,18 @@ class ReactiveCallerThreadTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aSubscriptionThatABlockingMethodDoesNotAwaitRunsAfterIt(boolean transactional) throws Exception {
-        Supplier<CompletableFuture<String>> call = () -> stock.blocking(() -> {
-                    CompletableFuture<String> started = sell().toFuture();
-                    Await.always(ofMillis(50), "the subscription waits", () -> !started.isDone());
-                    return List.of(started);
-                })
-                .get(0);
-        AtomicReference<CompletableFuture<String>> outcome = new AtomicReference<>(new CompletableFuture<>());
+        CompletableFuture<String> outcome = new CompletableFuture<>();
+        Runnable call = () -> stock.blocking(() -> {
+            sell().subscribe(outcome::complete, outcome::completeExceptionally);
+            Await.always(ofMillis(50), "the subscription waits", () -> !outcome.isDone());
+            return "done";
+        });
         if (transactional) {
-            inTransaction(() -> outcome.set(call.get()));
+            inTransaction(call);
         } else {
-            outcome.set(call.get());
+            call.run();
         }
-        assertThat(Await.get(outcome.get())).isEqualTo("done");
+        assertThat(Await.get(outcome)).isEqualTo("done");
     }
 
     @Test
