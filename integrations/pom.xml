@@ -35,8 +35,12 @@
     <spring.version>6.2.19</spring.version>
     <spring-data.version>3.5.7</spring-data.version>
     <spring-retry.version>2.0.13</spring-retry.version>
+    <spring-security.version>6.5.7</spring-security.version>
     <!-- Only for the health indicator, whose interface has another package in Boot 4. -->
     <boot4.version>4.1.2</boot4.version>
+    <!-- For the profile newest-boot. -->
+    <newest-boot.version>4.2.1</newest-boot.version>
+    <newest-servlet.version>6.1.0</newest-servlet.version>
 
     <coroutines.version>1.10.2</coroutines.version>
     <kotlin.version>2.2.21</kotlin.version>

@@ -23,10 +23,7 @@
     <!-- The servlet containers that Spring Boot manages. -->
     <boot-tomcat.version>10.1.55</boot-tomcat.version>
     <boot-jetty.version>12.0.36</boot-jetty.version>
-    <newest-boot.version>4.2.1</newest-boot.version>
-    <newest-servlet.version>6.1.0</newest-servlet.version>
     <blockhound.version>1.0.18.RELEASE</blockhound.version>
-    <spring-security.version>6.5.7</spring-security.version>
   </properties>
 
   <dependencies>

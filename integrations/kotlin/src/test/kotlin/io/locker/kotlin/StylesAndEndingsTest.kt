@@ -8,7 +8,6 @@ import io.locker.testsupport.Repetitions
 import io.locker.testsupport.server.PostgresLaunchConfig
 import io.locker.testsupport.server.TestServers
 import io.r2dbc.spi.ConnectionFactories
-import io.r2dbc.spi.ConnectionFactory
 import java.util.UUID
 import java.util.concurrent.CompletableFuture
 import java.util.concurrent.Executor
@@ -29,14 +28,9 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.context.support.GenericApplicationContext
 import org.springframework.core.env.MapPropertySource
 import org.springframework.jdbc.core.JdbcTemplate
-import org.springframework.jdbc.datasource.DataSourceTransactionManager
 import org.springframework.jdbc.datasource.DriverManagerDataSource
-import org.springframework.r2dbc.connection.R2dbcTransactionManager
 import org.springframework.scheduling.annotation.EnableAsync
 import org.springframework.transaction.annotation.EnableTransactionManagement
-import org.springframework.transaction.reactive.GenericReactiveTransaction
-import org.springframework.transaction.reactive.TransactionSynchronizationManager
-import org.springframework.transaction.support.DefaultTransactionStatus
 import reactor.core.publisher.Mono
 import reactor.core.publisher.Sinks
 import reactor.core.scheduler.Schedulers
@@ -168,37 +162,10 @@ class StylesAndEndingsTest {
         registerBean(Locker::class.java, Supplier { Locker.open(address) })
         registerBean(Witness::class.java, Supplier { witness })
         registerBean(Counter::class.java, Supplier { Counter(source, connections, witness) })
-        registerBean("jdbc", DataSourceTransactionManager::class.java, Supplier { WitnessedJdbc(source, witness) })
-        registerBean("r2dbc", R2dbcTransactionManager::class.java, Supplier { WitnessedR2dbc(connections, witness) })
+        registerBean("jdbc", WitnessedJdbc::class.java, Supplier { WitnessedJdbc(source) { listOf(witness) } })
+        registerBean("r2dbc", WitnessedR2dbc::class.java, Supplier { WitnessedR2dbc(connections) { listOf(witness) } })
         register(Features::class.java, LockerAutoConfiguration::class.java)
         refresh()
-    }
-
-    private class WitnessedJdbc(source: DriverManagerDataSource, private val witness: Witness) :
-        DataSourceTransactionManager(source) {
-
-        override fun doCommit(status: DefaultTransactionStatus) {
-            witness.pass(Point.COMMITTING)
-            super.doCommit(status)
-            witness.pass(Point.COMMITTED)
-        }
-
-        override fun doRollback(status: DefaultTransactionStatus) {
-            super.doRollback(status)
-            witness.pass(Point.ROLLED_BACK)
-        }
-    }
-
-    private class WitnessedR2dbc(connections: ConnectionFactory, private val witness: Witness) :
-        R2dbcTransactionManager(connections) {
-
-        override fun doCommit(manager: TransactionSynchronizationManager, status: GenericReactiveTransaction) =
-            Mono.fromRunnable<Void> { witness.pass(Point.COMMITTING) }
-                .then(super.doCommit(manager, status))
-                .doOnSuccess { witness.pass(Point.COMMITTED) }
-
-        override fun doRollback(manager: TransactionSynchronizationManager, status: GenericReactiveTransaction) =
-            super.doRollback(manager, status).doOnSuccess { witness.pass(Point.ROLLED_BACK) }
     }
 
     private companion object {
