@@ -4,32 +4,36 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.DurationText;
+import io.locker.api.Liveness;
+import io.locker.api.LockName;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
+import io.locker.spi.LockRecord;
+import io.locker.spi.RecordListing;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreProfile;
 import io.locker.spi.StoreSessions;
+import io.locker.spi.Swap;
+import io.locker.spi.SwapResult;
+import io.locker.spi.UncontendedRelease;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.aopalliance.intercept.MethodInterceptor;
-import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.aop.support.AopUtils;
 
 /**
  * A store that is not always open: it may have been down when the application started, and it is closed while it is
  * idle in a stopped context. Each request then tries to open it, until one succeeds.
  */
-final class LazyStore {
+final class LazyStore implements StoreBackend {
     private static final Logger LOG = System.getLogger(LazyStore.class.getName());
 
     /** What the client assumes of a store that is down. It adopts the real limits with its first session. */
@@ -43,7 +47,7 @@ final class LazyStore {
     private final BooleanSupplier contextStopped;
     private final Capabilities capabilities;
     private final boolean hasGlobalRevisions;
-    private final StoreSessions sessions = proxy(StoreSessions.class, call -> forward(store().sessions(), call));
+    private final StoreSessions sessions = new Sessions();
 
     @GuardedBy("this")
     private CompletableFuture<StoreBackend> attempt;
@@ -51,7 +55,8 @@ final class LazyStore {
     @GuardedBy("this")
     private boolean closed;
 
-    private LazyStore(
+    /** Wraps a store that is open, or that is down if {@code first} is null. */
+    LazyStore(
             @Nullable StoreBackend first,
             Supplier<StoreBackend> opener,
             LockerOptions options,
@@ -62,15 +67,6 @@ final class LazyStore {
         capabilities = first == null ? ASSUMED : first.capabilities();
         hasGlobalRevisions = first != null && first.hasGlobalRevisions();
         attempt = first == null ? notOpen() : CompletableFuture.completedFuture(first);
-    }
-
-    /** Wraps a store that is open, or that is down if {@code first} is null. */
-    static StoreBackend of(
-            @Nullable StoreBackend first,
-            Supplier<StoreBackend> opener,
-            LockerOptions options,
-            BooleanSupplier contextStopped) {
-        return proxy(StoreBackend.class, new LazyStore(first, opener, options, contextStopped)::invoke);
     }
 
     /** Opens a store, or returns null if it is down. A lasting failure, such as a wrong password, is thrown. */
@@ -93,29 +89,64 @@ final class LazyStore {
         return CompletableFuture.failedFuture(new IllegalStateException("The backend is not open."));
     }
 
-    /** A proxy also forwards the default methods, which the real store overrides. */
-    private static <T> T proxy(Class<T> type, MethodInterceptor handler) {
-        return type.cast(new ProxyFactory(type, handler).getProxy(LazyStore.class.getClassLoader()));
+    @Override
+    public Capabilities capabilities() {
+        return ifOpen().map(StoreBackend::capabilities).orElse(capabilities);
     }
 
-    private @Nullable Object invoke(MethodInvocation call) throws Throwable {
-        return switch (call.getMethod().getName()) {
-            case "capabilities" -> ifOpen().map(StoreBackend::capabilities).orElse(capabilities);
-            case "hasGlobalRevisions" -> hasGlobalRevisions;
-            case "profile" -> ifOpen().map(StoreBackend::profile).orElse(StoreProfile.DEFAULT);
-            case "recoversFromOutages" -> true;
-            case "sessions" -> sessions;
-            case "toString" -> toString();
-            case "close" -> {
-                CompletableFuture<?> unused = markClosed().thenAccept(StoreBackend::close);
-                yield null;
-            }
-            case "suspend" -> {
-                suspend();
-                yield null;
-            }
-            default -> forward(store(), call);
-        };
+    @Override
+    public boolean hasGlobalRevisions() {
+        return hasGlobalRevisions;
+    }
+
+    @Override
+    public StoreProfile profile() {
+        return ifOpen().map(StoreBackend::profile).orElse(StoreProfile.DEFAULT);
+    }
+
+    @Override
+    public LockRecord read(LockName name) {
+        return store().read(name);
+    }
+
+    @Override
+    public List<LockRecord> readAll(List<LockName> names) {
+        return store().readAll(names);
+    }
+
+    @Override
+    public LockRecord post(LockName name, List<String> requests, Set<String> wake) {
+        return store().post(name, requests, wake);
+    }
+
+    @Override
+    public SwapResult compareAndSet(Swap swap) {
+        return store().compareAndSet(swap);
+    }
+
+    @Override
+    public SwapResult release(UncontendedRelease release) {
+        return store().release(release);
+    }
+
+    @Override
+    public List<LockName> names(String prefix, String after, int limit) {
+        return store().names(prefix, after, limit);
+    }
+
+    @Override
+    public Optional<RecordListing> listing() {
+        return store().listing();
+    }
+
+    @Override
+    public StoreSessions sessions() {
+        return sessions;
+    }
+
+    @Override
+    public void close() {
+        CompletableFuture<?> unused = markClosed().thenAccept(StoreBackend::close);
     }
 
     private Optional<StoreBackend> ifOpen() {
@@ -124,7 +155,8 @@ final class LazyStore {
     }
 
     /** Not every store closes all its connections when it is suspended, so a stopped context closes the store. */
-    private void suspend() {
+    @Override
+    public void suspend() {
         boolean close = contextStopped.getAsBoolean();
         CompletableFuture<StoreBackend> last = lastAttempt(close);
         if (close) {
@@ -140,10 +172,6 @@ final class LazyStore {
             attempt = notOpen();
         }
         return last;
-    }
-
-    private static @Nullable Object forward(Object target, MethodInvocation call) throws Throwable {
-        return AopUtils.invokeJoinpointUsingReflection(target, call.getMethod(), call.getArguments());
     }
 
     private StoreBackend store() {
@@ -185,5 +213,47 @@ final class LazyStore {
     private synchronized CompletableFuture<StoreBackend> markClosed() {
         closed = true;
         return attempt;
+    }
+
+    private final class Sessions implements StoreSessions {
+        @Override
+        public void open(NewSession session, WakeListener listener) {
+            store().sessions().open(session, listener);
+        }
+
+        @Override
+        public boolean beat(String session) {
+            return store().sessions().beat(session);
+        }
+
+        @Override
+        public boolean beat(String session, Duration timeout) {
+            return store().sessions().beat(session, timeout);
+        }
+
+        @Override
+        public void close(String session) {
+            store().sessions().close(session);
+        }
+
+        @Override
+        public Set<String> bury(Set<String> suspects) {
+            return store().sessions().bury(suspects);
+        }
+
+        @Override
+        public Optional<Set<String>> findExpired(Set<String> suspects) {
+            return store().sessions().findExpired(suspects);
+        }
+
+        @Override
+        public boolean detectsExpiryOnFirstCheck() {
+            return store().sessions().detectsExpiryOnFirstCheck();
+        }
+
+        @Override
+        public Liveness observedLiveness(String session) {
+            return store().sessions().observedLiveness(session);
+        }
     }
 }

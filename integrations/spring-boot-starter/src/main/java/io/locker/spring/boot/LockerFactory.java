@@ -127,7 +127,7 @@ record LockerFactory(
         StoreBackend first = properties.failFast()
                 ? retrying(opener, properties.startupTimeout(), options.time())
                 : LazyStore.openUnlessDown(opener);
-        return Locker.using(LazyStore.of(first, opener, options, contextStopped), options);
+        return Locker.using(new LazyStore(first, opener, options, contextStopped), options);
     }
 
     /** Repeats an attempt during an outage, because the backend may be starting too. */

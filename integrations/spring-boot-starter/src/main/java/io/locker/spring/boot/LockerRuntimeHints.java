@@ -2,9 +2,7 @@ package io.locker.spring.boot;
 
 import io.locker.api.Hold;
 import io.locker.spi.BackendProvider;
-import io.locker.spi.StoreBackend;
-import io.locker.spi.StoreSessions;
-import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -14,6 +12,13 @@ import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
 /** Declares the resources, proxies and reflection that the starter and its backends use, for Spring's AOT engine. */
 final class LockerRuntimeHints implements RuntimeHintsRegistrar {
+    private static final Map<String, String> PRIVATE_FIELDS = Map.of(
+            "org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory", "configuration",
+            "org.springframework.orm.jpa.EntityManagerHolder", "entityManager",
+            "org.springframework.web.context.request.ServletRequestAttributes", "request",
+            "org.springframework.web.reactive.function.server.DefaultServerResponseBuilder$WriterFunctionResponse",
+                    "writeFunction");
+
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
         hints.resources()
@@ -27,25 +32,10 @@ final class LockerRuntimeHints implements RuntimeHintsRegistrar {
         ServiceLoader.load(BackendProvider.class, loader).stream()
                 .forEach(provider ->
                         hints.reflection().registerType(provider.type(), MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS));
-        for (Class<?> proxied : List.of(Hold.class, StoreBackend.class, StoreSessions.class)) {
-            hints.proxies().registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(proxied));
-            hints.reflection().registerType(proxied, MemberCategory.INVOKE_PUBLIC_METHODS);
-        }
-        hints.reflection()
-                .registerTypeIfPresent(
-                        loader,
-                        "org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory",
-                        type -> type.withField("configuration"));
-        hints.reflection()
-                .registerTypeIfPresent(
-                        loader,
-                        "org.springframework.orm.jpa.EntityManagerHolder",
-                        type -> type.withField("entityManager"));
-        hints.reflection()
-                .registerTypeIfPresent(
-                        loader,
-                        "org.springframework.web.context.request.ServletRequestAttributes",
-                        type -> type.withField("request"));
+        hints.proxies().registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(Hold.class));
+        hints.reflection().registerType(Hold.class, MemberCategory.INVOKE_PUBLIC_METHODS);
+        PRIVATE_FIELDS.forEach((owner, field) ->
+                hints.reflection().registerTypeIfPresent(loader, owner, type -> type.withField(field)));
         hints.reflection()
                 .registerTypeIfPresent(
                         loader, "com.zaxxer.hikari.HikariDataSource", MemberCategory.INVOKE_PUBLIC_METHODS);
