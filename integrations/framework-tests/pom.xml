@@ -21,6 +21,9 @@
     <enforcer.skip>true</enforcer.skip>
     <newest-boot.version>4.2.1</newest-boot.version>
     <newest-spring.version>7.1.1</newest-spring.version>
+    <!-- The versions that Spring Boot 3.5 manages. -->
+    <oldest-spring-amqp.version>3.2.12</oldest-spring-amqp.version>
+    <oldest-spring-kafka.version>3.3.16</oldest-spring-kafka.version>
     <activemq.version>6.3.3</activemq.version>
     <jackson3.version>3.1.9</jackson3.version>
     <newest-r2dbc-mariadb.version>1.4.2</newest-r2dbc-mariadb.version>
@@ -168,4 +171,64 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Runs the tests of listeners again with Spring Boot 3.5, because Locker uses private fields of their endpoints. -->
+      <id>oldest-boot</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>oldest-boot</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>**/*ListenerTest.java</include>
+                  </includes>
+                  <reportNameSuffix>oldest-boot</reportNameSuffix>
+                  <classpathDependencyExcludes>
+                    <exclude>org.springframework</exclude>
+                    <exclude>org.springframework.*</exclude>
+                  </classpathDependencyExcludes>
+                  <additionalClasspathDependencies>
+                    <dependency>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-autoconfigure</artifactId>
+                      <version>${boot.version}</version>
+                    </dependency>
+                    <dependency>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-test</artifactId>
+                      <version>${boot.version}</version>
+                    </dependency>
+                    <dependency>
+                      <groupId>org.springframework</groupId>
+                      <artifactId>spring-jms</artifactId>
+                      <version>${spring.version}</version>
+                    </dependency>
+                    <dependency>
+                      <groupId>org.springframework.amqp</groupId>
+                      <artifactId>spring-rabbit</artifactId>
+                      <version>${oldest-spring-amqp.version}</version>
+                    </dependency>
+                    <dependency>
+                      <groupId>org.springframework.kafka</groupId>
+                      <artifactId>spring-kafka</artifactId>
+                      <version>${oldest-spring-kafka.version}</version>
+                    </dependency>
+                  </additionalClasspathDependencies>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

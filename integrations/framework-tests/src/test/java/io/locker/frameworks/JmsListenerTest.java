@@ -1,5 +1,6 @@
 package io.locker.frameworks;
 
+import static io.locker.frameworks.ListenerApplication.firstOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.FencingToken;
@@ -12,10 +13,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.activemq.autoconfigure.ActiveMQAutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.jms.autoconfigure.JmsAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.core.SpringVersion;
 import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.jms.annotation.JmsListenerConfigurer;
@@ -30,7 +30,12 @@ import org.springframework.messaging.handler.annotation.support.DefaultMessageHa
 @Tag("ci")
 class JmsListenerTest {
     private final ApplicationContextRunner application = ListenerApplication.with(
-                    ActiveMQAutoConfiguration.class, JmsAutoConfiguration.class)
+                    firstOf(
+                            "boot.activemq.autoconfigure.ActiveMQAutoConfiguration",
+                            "boot.autoconfigure.jms.activemq.ActiveMQAutoConfiguration"),
+                    firstOf(
+                            "boot.jms.autoconfigure.JmsAutoConfiguration",
+                            "boot.autoconfigure.jms.JmsAutoConfiguration"))
             .withPropertyValues("spring.activemq.broker-url=vm://" + UUID.randomUUID()
                     + "?broker.persistent=false&broker.useJmx=false");
 
@@ -101,10 +106,17 @@ class JmsListenerTest {
 
     @Test
     void aListenerGetsItsHoldBesideHeadersAndSendsItsReply() {
+        // Only since Spring 7 does JSpecify's annotation make a header optional.
+        Map<String, Object> headers = String.valueOf(SpringVersion.getVersion()).startsWith("6.")
+                ? Map.of("shop", "north", "coupon", "free")
+                : Map.of("shop", "north");
         application.withBean(Listeners.class).run(context -> {
-            context.getBean(JmsMessagingTemplate.class).convertAndSend("orders", "42", Map.of("shop", "north"));
+            context.getBean(JmsMessagingTemplate.class).convertAndSend("orders", "42", headers);
 
-            context.getBean(Calls.class).await("order of north with null under order/42", "receipt 42 with a token");
+            context.getBean(Calls.class)
+                    .await(
+                            "order of north with " + headers.get("coupon") + " under order/42",
+                            "receipt 42 with a token");
         });
     }
 

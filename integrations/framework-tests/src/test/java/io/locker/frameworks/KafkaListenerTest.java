@@ -1,5 +1,6 @@
 package io.locker.frameworks;
 
+import static io.locker.frameworks.ListenerApplication.firstOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
@@ -10,6 +11,7 @@ import io.locker.api.LockException;
 import io.locker.frameworks.ListenerApplication.Calls;
 import io.locker.frameworks.ListenerApplication.Order;
 import io.locker.spring.Locked;
+import io.locker.spring.OnBusy;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.KafkaLaunchConfig;
 import io.locker.testsupport.server.TestServers;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Logger;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -25,7 +28,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -36,17 +38,22 @@ import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.ConsumerSeekAware;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.adapter.ConsumerRecordMetadata;
-import org.springframework.kafka.support.converter.StringJacksonJsonMessageConverter;
+import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.backoff.FixedBackOff;
+import reactor.core.publisher.Mono;
 
 class KafkaListenerTest {
     private final String topic = "orders-" + UUID.randomUUID();
-    private final ApplicationContextRunner application = ListenerApplication.with(KafkaAutoConfiguration.class)
+    private final ApplicationContextRunner application = ListenerApplication.with(firstOf(
+                    "boot.kafka.autoconfigure.KafkaAutoConfiguration",
+                    "boot.autoconfigure.kafka.KafkaAutoConfiguration"))
             .withPropertyValues(
                     "orders.topic=" + topic,
                     "spring.kafka.consumer.auto-offset-reset=earliest",
                     "spring.kafka.consumer.group-id=" + topic)
-            .withBean(StringJacksonJsonMessageConverter.class, StringJacksonJsonMessageConverter::new);
+            .withBean(firstOf(
+                    "kafka.support.converter.StringJacksonJsonMessageConverter",
+                    "kafka.support.converter.StringJsonMessageConverter"));
 
     static class OrderListener {
         private final Calls calls;
@@ -128,6 +135,31 @@ class KafkaListenerTest {
         @Locked("handler")
         public void any(Object payload, Hold hold) {
             calls.add("handler", hold);
+        }
+    }
+
+    static class AsynchronousListeners {
+        @KafkaListener(topics = "${orders.topic}")
+        @Locked("a")
+        public Mono<Void> mono(Order order, Hold hold) {
+            return Mono.empty();
+        }
+
+        @KafkaListener(topics = "${orders.topic}")
+        @Locked("a")
+        public CompletableFuture<Void> future(Order order) {
+            return CompletableFuture.allOf();
+        }
+
+        @KafkaListener(topics = "${orders.topic}")
+        @Locked("a")
+        @Async
+        public void task(Order order) {}
+
+        @KafkaListener(topics = "${orders.topic}")
+        @Locked(value = "a", onBusy = OnBusy.SKIP)
+        public Mono<Void> skipping(Order order) {
+            return Mono.empty();
         }
     }
 
@@ -219,6 +251,21 @@ class KafkaListenerTest {
         assertThat(warningsOf(limited)).singleElement().asString().contains("skips a record", "OrderListener.onOrder");
         assertThat(warningsOf(limited.withUserConfiguration(Recipe.class))).isEmpty();
         assertThat(warningsOf(idle)).isEmpty();
+    }
+
+    @Test
+    @Tag("ci")
+    void anAsynchronousListenerIsWarnedOfInSpiteOfTheRecipe() {
+        ApplicationContextRunner limited = application
+                .withPropertyValues("spring.kafka.listener.auto-startup=false", "spring.kafka.admin.auto-create=false")
+                .withPropertyValues("locker.wait-time=5s")
+                .withUserConfiguration(Recipe.class)
+                .withBean(AsynchronousListeners.class);
+
+        assertThat(warningsOf(limited))
+                .filteredOn(warning -> warning.contains("asynchronous listener"))
+                .map(warning -> warning.substring(warning.lastIndexOf('.') + 1))
+                .containsExactlyInAnyOrder("mono", "future", "task");
     }
 
     private static List<String> warningsOf(ApplicationContextRunner runner) {

@@ -8,8 +8,10 @@ import io.locker.spring.boot.LockerAutoConfiguration;
 import io.locker.testkit.Await;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.util.ClassUtils;
 
 /** What the tests of listeners share. */
 final class ListenerApplication {
@@ -39,6 +41,17 @@ final class ListenerApplication {
             Await.until("the listeners have received " + List.of(calls), () -> received.size() >= calls.length);
             assertThat(received).containsExactlyInAnyOrder(calls);
         }
+    }
+
+    /** Returns the first of these classes that exists, because Spring Boot 4 has moved or replaced those of 3.5. */
+    static Class<?> firstOf(String... names) {
+        ClassLoader loader = ListenerApplication.class.getClassLoader();
+        return Stream.of(names)
+                .map(name -> "org.springframework." + name)
+                .filter(name -> ClassUtils.isPresent(name, loader))
+                .findFirst()
+                .map(name -> ClassUtils.resolveClassName(name, loader))
+                .orElseThrow();
     }
 
     static ApplicationContextRunner with(Class<?>... autoConfigurations) {

@@ -1,5 +1,7 @@
 package io.locker.frameworks;
 
+import static io.locker.frameworks.ListenerApplication.firstOf;
+
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.frameworks.ListenerApplication.Calls;
@@ -15,8 +17,6 @@ import org.springframework.amqp.rabbit.annotation.Queue;
 import org.springframework.amqp.rabbit.annotation.RabbitHandler;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.amqp.rabbit.core.RabbitTemplate;
-import org.springframework.amqp.support.converter.JacksonJsonMessageConverter;
-import org.springframework.boot.rabbitmq.autoconfigure.RabbitAutoConfiguration;
 
 @Tag("slow")
 class RabbitListenerTest {
@@ -57,12 +57,16 @@ class RabbitListenerTest {
 
     @Test
     void listenersAndHandlersGetTheirHoldsAndConvertedPayloads() {
-        ListenerApplication.with(RabbitAutoConfiguration.class)
+        ListenerApplication.with(firstOf(
+                        "boot.rabbitmq.autoconfigure.RabbitAutoConfiguration",
+                        "boot.autoconfigure.amqp.RabbitAutoConfiguration"))
                 .withPropertyValues(
                         "spring.rabbitmq.host=127.0.0.1",
                         "spring.rabbitmq.port="
                                 + TestServers.shared(RabbitLaunchConfig.PLAIN).port())
-                .withBean(JacksonJsonMessageConverter.class, JacksonJsonMessageConverter::new)
+                .withBean(firstOf(
+                        "amqp.support.converter.JacksonJsonMessageConverter",
+                        "amqp.support.converter.Jackson2JsonMessageConverter"))
                 .withBean(Listeners.class)
                 .withBean(Handlers.class)
                 .run(context -> {

@@ -2,6 +2,8 @@ package io.locker.spring.listener;
 
 import io.locker.spring.Locked;
 import io.locker.spring.OnBusy;
+import io.locker.spring.method.ReturnKind;
+import io.locker.spring.reflect.PrivateField;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -11,7 +13,7 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.beans.ConfigurablePropertyAccessor;
+import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
@@ -28,33 +30,34 @@ record LockedEndpoints(Environment environment) {
 
     /** Hides the parameters that {@link Locked} fills in, and returns a check to run when the container exists. */
     Runnable prepare(Object endpoint, Object registry) {
-        ConfigurablePropertyAccessor fields = PropertyAccessorFactory.forDirectFieldAccess(endpoint);
-        Object bean = read(fields, "bean");
+        Object bean = read(endpoint, "bean");
         if (bean == null) {
             return () -> {};
         }
-        List<Method> locked = methodsOf(fields).stream()
+        List<Method> locked = methodsOf(endpoint).stream()
                 .filter(method -> annotationOf(bean, method) != null)
                 .toList();
         hideHoldParameters(
-                fields,
+                endpoint,
                 locked.stream()
                         .filter(ListenerFacade::isNeededBy)
                         .map(method -> ListenerFacade.of(bean, method))
                         .toList());
         return () -> locked.stream()
                 .filter(method -> givesUp(Objects.requireNonNull(annotationOf(bean, method))))
-                .filter(method ->
-                        read(fields, "errorHandler") == null && skipsFailedRecords(registry, read(fields, "id")))
-                .forEach(LockedEndpoints::warnOfSkippedRecords);
+                .forEach(method -> warnOfLostRecords(endpoint, registry, method, AopUtils.getTargetClass(bean)));
     }
 
-    private static @Nullable Object read(ConfigurablePropertyAccessor object, String name) {
-        return object.isReadableProperty(name) ? object.getPropertyValue(name) : null;
+    private static PrivateField field(Object endpoint, String name) {
+        return new PrivateField(endpoint.getClass(), name);
+    }
+
+    private static @Nullable Object read(Object endpoint, String name) {
+        return field(endpoint, name).get(endpoint);
     }
 
     /** An endpoint has one method, or all handler methods of a listener class. */
-    private static List<Method> methodsOf(ConfigurablePropertyAccessor endpoint) {
+    private static List<Method> methodsOf(Object endpoint) {
         List<Object> methods = new ArrayList<>();
         if (read(endpoint, "methods") instanceof List<?> handlers) {
             methods.addAll(handlers);
@@ -71,11 +74,17 @@ record LockedEndpoints(Environment environment) {
     }
 
     /** Spring infers the payload's type from the endpoint's method, and calls what the endpoint's factory creates. */
-    private static void hideHoldParameters(ConfigurablePropertyAccessor endpoint, List<ListenerFacade> facades) {
+    private static void hideHoldParameters(Object endpoint, List<ListenerFacade> facades) {
         if (facades.isEmpty()) {
             return;
         }
-        ProxyFactory factory = new ProxyFactory(Objects.requireNonNull(endpoint.getPropertyValue(FACTORY), FACTORY));
+        Object original = read(endpoint, FACTORY);
+        if (original == null) {
+            throw new IllegalStateException(
+                    "With this version of Spring, a listener needs @Header(required = false) on its hold or token. field="
+                            + field(endpoint, FACTORY));
+        }
+        ProxyFactory factory = new ProxyFactory(original);
         factory.addAdvice((MethodInterceptor) call -> {
             Object[] beanAndMethod = call.getArguments();
             for (ListenerFacade facade : facades) {
@@ -87,37 +96,47 @@ record LockedEndpoints(Environment environment) {
             }
             return call.proceed();
         });
-        endpoint.setPropertyValue(FACTORY, factory.getProxy());
+        field(endpoint, FACTORY).set(endpoint, factory.getProxy());
         facades.stream()
-                .filter(facade -> facade.standsFor(endpoint.getPropertyValue(METHOD)))
+                .filter(facade -> facade.standsFor(read(endpoint, METHOD)))
                 .findAny()
-                .ifPresent(facade -> endpoint.setPropertyValue(METHOD, facade.method()));
+                .ifPresent(facade -> field(endpoint, METHOD).set(endpoint, facade.method()));
     }
 
     private boolean givesUp(Locked locked) {
         return locked.onBusy() == OnBusy.THROW
+                && locked.fallback().isEmpty()
                 && environment.getProperty("locker.enabled", Boolean.class, true)
                 && StringUtils.hasText(environment.resolvePlaceholders(locked.waitTime() + "${locker.wait-time:}"));
     }
 
-    /** Only a container of Spring Kafka has this property. Without a handler, it gives a record up after ten tries. */
-    private static boolean skipsFailedRecords(Object registry, @Nullable Object id) {
+    /**
+     * Only a container of Spring Kafka has a common error handler. Without one, it gives a record up after ten tries.
+     */
+    private static void warnOfLostRecords(Object endpoint, Object registry, Method method, Class<?> beanClass) {
         Method lookUp = ClassUtils.getMethod(registry.getClass(), "getListenerContainer", String.class);
-        Object found = ReflectionUtils.invokeMethod(lookUp, registry, id);
-        if (found == null) {
-            return false;
+        Object found = ReflectionUtils.invokeMethod(lookUp, registry, read(endpoint, "id"));
+        BeanWrapper container = found == null ? null : PropertyAccessorFactory.forBeanPropertyAccess(found);
+        if (container == null || !container.isReadableProperty("commonErrorHandler")) {
+            return;
         }
-        ConfigurablePropertyAccessor container = PropertyAccessorFactory.forBeanPropertyAccess(found);
-        return container.isReadableProperty("commonErrorHandler")
-                && container.getPropertyValue("commonErrorHandler") == null;
+        Method declared = AopUtils.getMostSpecificMethod(method, beanClass);
+        if (ReturnKind.of(declared, beanClass) != ReturnKind.VALUE || ReturnKind.isAsync(declared, beanClass)) {
+            warn(
+                    "Spring Kafka acknowledges the record of an asynchronous listener whose lock stays busy, whatever the"
+                            + " error handler retries; make the listener a plain method that waits for its work, with block(),"
+                            + " join() or runBlocking.",
+                    method);
+        } else if (read(endpoint, "errorHandler") == null && container.getPropertyValue("commonErrorHandler") == null) {
+            warn(
+                    "Spring Kafka skips a record whose lock stays busy for ten wait times; declare a"
+                            + " DefaultErrorHandler bean that retries a LockException without a limit.",
+                    method);
+        }
     }
 
-    private static void warnOfSkippedRecords(Method method) {
+    private static void warn(String text, Method method) {
         System.getLogger(Locked.class.getName())
-                .log(
-                        Level.WARNING,
-                        "Spring Kafka skips a record whose lock stays busy for ten wait times; declare a"
-                                + " DefaultErrorHandler bean that retries a LockException without a limit. method="
-                                + ClassUtils.getQualifiedMethodName(method));
+                .log(Level.WARNING, text + " method=" + ClassUtils.getQualifiedMethodName(method));
     }
 }

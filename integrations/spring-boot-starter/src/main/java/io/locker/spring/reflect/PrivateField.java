@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
-/** A private field of Spring that Locker overwrites. Any version of Spring may remove it, or stop using it. */
+/** A private field of Spring that Locker reads or overwrites. Any version of Spring may remove it, or stop using it. */
 public final class PrivateField {
     private final String name;
     private final @Nullable Field field;
@@ -17,13 +17,18 @@ public final class PrivateField {
         field = found != null && found.trySetAccessible() ? found : null;
     }
 
+    /** Returns the field's value, or null if the field does not exist. */
+    public @Nullable Object get(Object owner) {
+        return field == null ? null : ReflectionUtils.getField(field, owner);
+    }
+
     /** Returns whether the field exists, and contains the object that its owner's getter has returned. */
     @SuppressWarnings("ReferenceEquality") // identity is meant
     public boolean holds(Object owner, Object value) {
-        return field != null && ReflectionUtils.getField(field, owner) == value;
+        return get(owner) == value;
     }
 
-    /** Overwrites a field for which {@link #holds} has returned true. */
+    /** Overwrites a field that is known to exist. */
     public void set(Object owner, Object value) {
         ReflectionUtils.setField(Objects.requireNonNull(field), owner, value);
     }
