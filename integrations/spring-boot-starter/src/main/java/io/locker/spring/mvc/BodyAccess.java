@@ -5,11 +5,15 @@ import io.locker.spring.mvc.BoundParameter.BodyUse;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.http.HttpEntity;
+import org.springframework.http.MediaType;
+import org.springframework.http.converter.HttpMessageConverter;
+import org.springframework.http.server.ServletServerHttpRequest;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseBody;
 import org.springframework.web.bind.annotation.ValueConstants;
@@ -17,6 +21,7 @@ import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.multipart.MultipartRequest;
 import org.springframework.web.multipart.support.MultipartResolutionDelegate;
 import org.springframework.web.multipart.support.StandardMultipartHttpServletRequest;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 import org.springframework.web.util.WebUtils;
 
 /**
@@ -32,25 +37,19 @@ final class BodyAccess {
     private final BodyUse firstUse;
     private final List<BodyUse> usesUnderLock;
     private final MethodWarnings warnings;
-    private final boolean readByConverter;
+    private final List<HttpMessageConverter<?>> converters;
+    private final List<BoundParameter> converted;
     private final boolean mayBeReadByResolver;
 
-    /**
-     * Analyzes a handler.
-     *
-     * @param method the handler
-     * @param handler the parameters of the handler
-     * @param modelMethods its {@code @ModelAttribute} methods
-     * @param usesUnderLock the {@linkplain #usesOf uses} by the steps that follow the lock
-     * @param warnings the handler's warnings
-     */
+    /** Takes the {@linkplain #usesOf uses} by the steps that follow the lock. */
     BodyAccess(
             HandlerMethod method,
-            List<BoundParameter> handler,
             List<ControllerMethod> modelMethods,
             List<BodyUse> usesUnderLock,
+            RequestMappingHandlerAdapter adapter,
             MethodWarnings warnings) {
-        this.handler = handler;
+        handler = BoundParameter.of(method, adapter.getArgumentResolvers());
+        converters = adapter.getMessageConverters();
         this.usesUnderLock = usesUnderLock;
         this.warnings = warnings;
         model = ControllerMethod.parametersOf(modelMethods);
@@ -58,7 +57,8 @@ final class BodyAccess {
         List<BoundParameter> all =
                 Stream.concat(model.stream(), handler.stream()).toList();
         boolean mayStream = handler.stream().anyMatch(each -> each.isRequest() || each.bodyUse() == BodyUse.STREAM);
-        readByConverter = all.stream().anyMatch(each -> each.bodyUse() == BodyUse.MESSAGE);
+        converted =
+                all.stream().filter(each -> each.bodyUse() == BodyUse.MESSAGE).toList();
         mayBeReadByResolver =
                 all.stream().anyMatch(BoundParameter::hasCustomResolver) && !mayStream && !mayForward(method);
     }
@@ -107,10 +107,30 @@ final class BodyAccess {
                 || (form && (firstUse != BodyUse.MESSAGE || isRebuiltBySpring(request)))) {
             return request;
         }
-        if (readByConverter) {
-            return PrefetchedRequest.of(request, warnings);
+        if (!converted.isEmpty()) {
+            return PrefetchedRequest.of(request, isConvertible(request), warnings);
         }
         return mayBeReadByResolver ? PrefetchedRequest.replaceCurrent(request, warnings) : request;
+    }
+
+    private boolean isConvertible(HttpServletRequest request) {
+        try {
+            MediaType type = Objects.requireNonNullElse(
+                    new ServletServerHttpRequest(request).getHeaders().getContentType(),
+                    MediaType.APPLICATION_OCTET_STREAM);
+            return converted.stream()
+                    .anyMatch(each -> converters.stream().anyMatch(converter -> each.isReadBy(converter, type)));
+        } catch (IllegalArgumentException invalidType) {
+            return false;
+        }
+    }
+
+    /** Returns whether a model method may read a received body. If a converter follows, it must not use that up. */
+    boolean mayBeReadByModel() {
+        return uses(model.stream())
+                .anyMatch(use -> use == BodyUse.MESSAGE
+                        || use == BodyUse.STREAM
+                        || (use == BodyUse.UNKNOWN && converted.isEmpty()));
     }
 
     /** Receives a form whose next use has become known, because the steps before the lock have had their turn. */
@@ -128,7 +148,7 @@ final class BodyAccess {
         } else if (next == BodyUse.MESSAGE
                 && mayWrap
                 && !(request instanceof PrefetchedRequest || request instanceof MultipartRequest)) {
-            return PrefetchedRequest.of(request, warnings);
+            return PrefetchedRequest.of(request, isConvertible(request), warnings);
         }
         return request;
     }

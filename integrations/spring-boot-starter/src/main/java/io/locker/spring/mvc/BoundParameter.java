@@ -16,9 +16,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.MethodParameter;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedMethod;
 import org.springframework.core.io.InputStreamResource;
+import org.springframework.http.HttpEntity;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.converter.GenericHttpMessageConverter;
+import org.springframework.http.converter.HttpMessageConverter;
+import org.springframework.http.converter.SmartHttpMessageConverter;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.CookieValue;
 import org.springframework.web.bind.annotation.ModelAttribute;
@@ -137,6 +143,25 @@ record BoundParameter(MethodParameter parameter, @Nullable HandlerMethodArgument
             return BodyUse.FORM;
         }
         return resolver instanceof AbstractMessageConverterMethodArgumentResolver ? BodyUse.MESSAGE : BodyUse.NONE;
+    }
+
+    /** Returns whether resolving the parameter may read the body's stream. */
+    boolean mayReadBody() {
+        return hasCustomResolver() || bodyUse() == BodyUse.MESSAGE || bodyUse() == BodyUse.STREAM;
+    }
+
+    /** Asks a converter as Spring MVC does for a {@code @RequestBody} or an {@code HttpEntity}. */
+    boolean isReadBy(HttpMessageConverter<?> converter, MediaType contentType) {
+        ResolvableType type = ResolvableType.forMethodParameter(parameter.nestedIfOptional());
+        if (HttpEntity.class.isAssignableFrom(type.toClass())) {
+            type = type.getGeneric();
+        }
+        if (converter instanceof GenericHttpMessageConverter<?> generic) {
+            return generic.canRead(type.getType(), parameter.getContainingClass(), contentType);
+        }
+        return converter instanceof SmartHttpMessageConverter<?> smart
+                ? smart.canRead(type, contentType)
+                : converter.canRead(type.toClass(), contentType);
     }
 
     private boolean isOneOf(Class<?>... types) {

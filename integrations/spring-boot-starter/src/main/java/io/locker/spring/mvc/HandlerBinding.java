@@ -24,6 +24,9 @@ final class HandlerBinding {
     final List<ControllerMethod> modelUnderLock;
     final boolean needsConnection;
 
+    /** Whether Locker's resolver can lend a received body to all its readers, so that nobody else gets a wrapper. */
+    final boolean lendsBody;
+
     private final HandlerSignature signature;
     private final boolean harmless;
 
@@ -62,9 +65,9 @@ final class HandlerBinding {
                 .toList();
         body = new BodyAccess(
                 handler,
-                parameters,
                 modelMethods,
                 BodyAccess.usesOf(modelUnderLock, underLock),
+                adapter,
                 signature.method().warnings());
         needsConnection = signature.hasEntityParameter()
                 || signature.method().isTransactional()
@@ -79,6 +82,12 @@ final class HandlerBinding {
                 && !handler.shouldValidateArguments()
                 && underLock.stream().allMatch(BoundParameter::isHarmless);
         obstacle = harmless ? null : takeOver(adapter, parameters, keepsModel, replaying);
+        lendsBody = !harmless
+                && obstacle == null
+                && !body.mayBeReadByModel()
+                && parameters.stream()
+                        .filter(BoundParameter::mayReadBody)
+                        .allMatch(each -> replaying.takeOver(each, adapter));
     }
 
     /** Puts Locker's resolver in charge of the parameters that need it, or returns why the lock cannot come first. */

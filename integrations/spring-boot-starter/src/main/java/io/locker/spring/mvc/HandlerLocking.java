@@ -61,7 +61,9 @@ public final class HandlerLocking {
             return earlyHolds.releasingUntaken(
                     () -> binding.modelBeforeLock.isEmpty() ? handling.lockFirst(mvc) : handling.prepareFirst(mvc));
         } finally {
-            PrefetchedRequest.discard(handling.request);
+            if (handling.request instanceof PrefetchedRequest received) {
+                received.discard();
+            }
         }
     }
 
@@ -91,8 +93,19 @@ public final class HandlerLocking {
             } catch (FormRefusedException refused) {
                 request = refused.repeatIn(request);
             }
+            return passTo(mvc, ReplayingResolver.FirstStep.NONE);
+        }
+
+        private @Nullable ModelAndView passTo(RequestMappingHandlerAdapter mvc, ReplayingResolver.FirstStep first)
+                throws Exception {
+            PrefetchedRequest lent = binding.lendsBody
+                            && request instanceof PrefetchedRequest received
+                            && PrefetchedRequest.canBeLentTo(new ServletWebRequest(request))
+                    ? received
+                    : null;
+            HttpServletRequest shown = lent == null ? request : (HttpServletRequest) lent.getRequest();
             return replaying.offer(
-                    resolved, ReplayingResolver.FirstStep.NONE, () -> mvc.handle(request, response, target));
+                    new ReplayingResolver.Offer(resolved, first, lent), () -> mvc.handle(shown, response, target));
         }
 
         @Nullable
@@ -108,7 +121,7 @@ public final class HandlerLocking {
                 methods.run(binding.modelUnderLock, model, web, binders);
             };
             try {
-                return replaying.offer(resolved, lockBetweenMethods, () -> mvc.handle(request, response, target));
+                return passTo(mvc, lockBetweenMethods);
             } finally {
                 methods.restoreFlashAttributes();
             }

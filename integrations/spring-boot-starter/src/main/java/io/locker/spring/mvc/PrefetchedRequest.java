@@ -9,13 +9,19 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.http.server.ServletServerHttpRequest;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
+import org.springframework.web.context.request.async.AsyncWebRequest;
+import org.springframework.web.context.request.async.WebAsyncUtils;
 
-/** A request whose body has been received. */
+/**
+ * A request whose body has been received. Applications cast a request to the class of their filter's wrapper, so this
+ * one is only lent to those who may read the body.
+ */
 final class PrefetchedRequest extends HttpServletRequestWrapper {
     /** New attributes would not share the request's scoped beans, or be inherited, so the existing ones are changed. */
     private static final PrivateField CURRENT_REQUEST = new PrivateField(ServletRequestAttributes.class, "request");
@@ -23,14 +29,14 @@ final class PrefetchedRequest extends HttpServletRequestWrapper {
     private final ReceivedBody body;
     private @Nullable BufferedReader reader;
 
-    private PrefetchedRequest(HttpServletRequest request, MethodWarnings warnings) throws IOException {
+    private PrefetchedRequest(HttpServletRequest request, boolean whole, MethodWarnings warnings) throws IOException {
         super(request);
-        body = new ReceivedBody(request.getInputStream(), warnings);
+        body = new ReceivedBody(request.getInputStream(), whole, warnings);
     }
 
-    static HttpServletRequest of(HttpServletRequest request, MethodWarnings warnings) {
+    static HttpServletRequest of(HttpServletRequest request, boolean whole, MethodWarnings warnings) {
         try {
-            return new PrefetchedRequest(request, warnings);
+            return new PrefetchedRequest(request, whole, warnings);
         } catch (IOException e) {
             // Spring MVC's own type for this failure, which applications handle as a bad request.
             throw new HttpMessageNotReadableException(
@@ -51,22 +57,46 @@ final class PrefetchedRequest extends HttpServletRequestWrapper {
         if (!announced || !(RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current)) {
             return request;
         }
-        if (!CURRENT_REQUEST.holds(current, current.getRequest())) {
+        if (!canBeLentTo(current)) {
             warnings.warn(
                     "@Locked cannot receive a body ahead of the lock with this version of Spring, so a slow client can"
                             + " hold the lock. Set maxHold, or upgrade Locker.",
                     "field=" + CURRENT_REQUEST);
             return request;
         }
-        HttpServletRequest received = of(request, warnings);
-        CURRENT_REQUEST.set(current, received);
+        HttpServletRequest received = of(request, true, warnings);
+        if (received instanceof PrefetchedRequest prefetched) {
+            prefetched.lendTo(current);
+        }
         return received;
     }
 
-    /** Deletes the file of a long body, unless an asynchronous handler may still read it. */
-    static void discard(HttpServletRequest request) throws IOException {
-        if (request instanceof PrefetchedRequest received && !request.isAsyncStarted()) {
-            received.body.deleteFile();
+    static boolean canBeLentTo(ServletRequestAttributes attributes) {
+        return CURRENT_REQUEST.holds(attributes, attributes.getRequest());
+    }
+
+    /** Stands in for the request of the attributes until the body has been read, or until the result is run. */
+    Runnable lendTo(ServletRequestAttributes attributes) {
+        HttpServletRequest own = attributes.getRequest();
+        Runnable takeBack = () -> CURRENT_REQUEST.set(attributes, own);
+        CURRENT_REQUEST.set(attributes, this);
+        CompletableFuture<?> unused = body.replayed.thenRun(() -> {
+            if (reader == null) { // the container, which has given out its stream, would refuse a reader
+                takeBack.run();
+            }
+        });
+        return takeBack;
+    }
+
+    /** Frees what the body occupies, as soon as no asynchronous handler can read it any more. */
+    void discard() {
+        AsyncWebRequest async = WebAsyncUtils.getAsyncManager(this).getAsyncWebRequest();
+        if (!isAsyncStarted()) {
+            body.discard();
+        } else if (async != null && async.isAsyncStarted()) {
+            async.addCompletionHandler(body::discard);
+        } else {
+            body.returnAllowance(); // the garbage collector deletes the file
         }
     }
 

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
 import org.springframework.web.bind.support.WebDataBinderFactory;
 import org.springframework.web.context.request.NativeWebRequest;
+import org.springframework.web.context.request.ServletWebRequest;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
@@ -18,7 +19,8 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 /**
  * Gives Spring MVC the arguments that were resolved for the name of a lock, so that no resolver runs twice.
  *
- * <p>The application's resolver may consume a one-time token or the body.
+ * <p>The application's resolver may consume a one-time token or the body. This one also lends a received body to the
+ * resolvers that may read it.
  */
 final class ReplayingResolver implements HandlerMethodArgumentResolver {
     private static final ThreadLocal<@Nullable Offer> OFFERED = new ThreadLocal<>();
@@ -33,7 +35,11 @@ final class ReplayingResolver implements HandlerMethodArgumentResolver {
         void run(ModelAndViewContainer model, NativeWebRequest request, WebDataBinderFactory binders) throws Exception;
     }
 
-    private record Offer(Map<MethodParameter, EarlyArgument> arguments, FirstStep first) {}
+    /** The received request is null unless Spring MVC has got the one that it wraps. */
+    record Offer(
+            Map<MethodParameter, EarlyArgument> arguments,
+            FirstStep first,
+            @Nullable PrefetchedRequest received) {}
 
     /** Puts this resolver first. Call it only before the adapter serves requests, because its setter is not atomic. */
     void addTo(RequestMappingHandlerAdapter adapter) {
@@ -63,10 +69,9 @@ final class ReplayingResolver implements HandlerMethodArgumentResolver {
     }
 
     /** Offers the early arguments while this thread handles their request. */
-    <T extends @Nullable Object> T offer(
-            Map<MethodParameter, EarlyArgument> arguments, FirstStep first, Callable<T> handling) throws Exception {
+    <T extends @Nullable Object> T offer(Offer offer, Callable<T> handling) throws Exception {
         Offer outer = OFFERED.get();
-        OFFERED.set(new Offer(arguments, first));
+        OFFERED.set(offer);
         try {
             return handling.call();
         } finally {
@@ -89,7 +94,8 @@ final class ReplayingResolver implements HandlerMethodArgumentResolver {
         Offer offer = OFFERED.get();
         if (offer != null && container != null && binders != null) {
             if (parameter.getParameterIndex() == 0) {
-                OFFERED.set(new Offer(offer.arguments, FirstStep.NONE)); // the handler may forward to another one
+                OFFERED.set(new Offer(
+                        offer.arguments, FirstStep.NONE, offer.received)); // the handler may forward to another one
                 offer.first.run(container, request, binders);
             }
             EarlyArgument early = offer.arguments.remove(parameter);
@@ -99,9 +105,16 @@ final class ReplayingResolver implements HandlerMethodArgumentResolver {
                 dependent.add(parameter);
             }
         }
-        Object argument =
-                Objects.requireNonNull(replaced.get(parameter)).resolveArgument(parameter, container, request, binders);
-        // A converter uses up the received body, and the handler may cast the request to the class of a filter.
-        return argument instanceof PrefetchedRequest received ? received.getRequest() : argument;
+        Runnable takeBack = offer != null && offer.received != null && request instanceof ServletWebRequest web
+                ? offer.received.lendTo(web)
+                : () -> {};
+        try {
+            Object argument = Objects.requireNonNull(replaced.get(parameter))
+                    .resolveArgument(parameter, container, request, binders);
+            // A converter uses up the received body, and the handler may cast the request to the class of a filter.
+            return argument instanceof PrefetchedRequest received ? received.getRequest() : argument;
+        } finally {
+            takeBack.run();
+        }
     }
 }
