@@ -7,20 +7,27 @@ import io.locker.api.FencingToken;
 import io.locker.api.LockLostException;
 import io.locker.test.TestLocker;
 import io.locker.testkit.Await;
+import java.net.URI;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.http.MediaType;
+import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
 import org.springframework.mock.web.server.MockServerWebExchange;
 import org.springframework.web.reactive.function.BodyInserters;
 import org.springframework.web.reactive.function.server.EntityResponse;
 import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerResponse;
+import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebHandler;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
@@ -36,11 +43,17 @@ class ServerResponseTest {
     private final Routes handler = application.bean(Routes.class);
     private final MockServerWebExchange exchange = MockServerWebExchange.from(MockServerHttpRequest.post("/"));
     private final Sinks.One<String> body = Sinks.one();
+    private final Sinks.One<String> filterGoesOn = Sinks.one();
 
     static class Routes {
         @Locked("a")
         public Mono<ServerResponse> handle(Mono<ServerResponse> response) {
             return response;
+        }
+
+        @Locked("b")
+        public Mono<String> audit() {
+            return Mono.just("noted");
         }
 
         @Locked("a")
@@ -50,9 +63,23 @@ class ServerResponseTest {
     }
 
     private Mono<Void> serve(Mono<ServerResponse> response) {
-        return RouterFunctions.toWebHandler(
-                        RouterFunctions.route().POST("/", request -> response).build())
-                .handle(exchange);
+        WebHandler routes = RouterFunctions.toWebHandler(
+                RouterFunctions.route().POST("/", request -> response).build());
+        return application.bean(WebFilter.class).filter(exchange, routes::handle);
+    }
+
+    /** Starts a request whose filter has got the handler's response, and waits for {@link #filterGoesOn}. */
+    private CompletableFuture<Void> startDelayed(Function<ServerResponse, Mono<ServerResponse>> filter) {
+        CompletableFuture<Void> served = serve(withBody("publisher")
+                        .delayUntil(any -> filterGoesOn.asMono())
+                        .flatMap(filter))
+                .toFuture();
+        Await.until("the filter has the response", () -> filterGoesOn.currentSubscriberCount() > 0);
+        return served;
+    }
+
+    private void awaitRelease() {
+        Await.until("the release", () -> !locks.isLocked("a"));
     }
 
     private Mono<ServerResponse> withBody(String kind) {
@@ -85,7 +112,7 @@ class ServerResponseTest {
     @Test
     void aDisconnectCancelsTheBodyAndReleases() {
         startWriting("publisher").cancel(true);
-        Await.until("the release", () -> !locks.isLocked("a"));
+        awaitRelease();
         assertThat(body.currentSubscriberCount()).isZero();
     }
 
@@ -112,11 +139,104 @@ class ServerResponseTest {
     }
 
     @Test
-    @Tag("ci")
-    void anUnwrittenResponseGivesItsLockUpAndALateWriteTakesItAgain() throws Exception {
+    void aResponseWithoutABodyArrivesAfterTheRelease() {
+        for (Mono<ServerResponse> empty : List.of(
+                ServerResponse.noContent().build(),
+                ServerResponse.seeOther(URI.create("/next")).build())) {
+            assertThat(handler.handle(empty).map(any -> locks.isLocked("a")).block(Await.SOON))
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void aDelayedResponseIsWrittenUnderTheHandlersHold() throws Exception {
+        CompletableFuture<Void> served =
+                startDelayed(response -> handler.audit().thenReturn(response));
+        filterGoesOn.tryEmitEmpty();
+        Await.until("the body has begun", () -> body.currentSubscriberCount() > 0);
+        assertThat(locks.isLocked("a")).isTrue();
+        body.tryEmitValue("done");
+        Await.get(served);
+        assertThat(warnings.all()).isEmpty();
+    }
+
+    @Test
+    void aReplacedResponseReleasesWhenItsEndlessReplacementBegins() {
+        CompletableFuture<Void> served = startDelayed(response ->
+                ServerResponse.from(response).body(Flux.just("first").concatWith(Flux.never()), String.class));
+        filterGoesOn.tryEmitEmpty();
+        awaitRelease();
+        assertThat(served).isNotDone();
+        assertThat(body.currentSubscriberCount()).isZero();
+    }
+
+    @Test
+    void aFailureOfTheFilterReleases() {
+        CompletableFuture<Void> served = startDelayed(response -> Mono.error(new IllegalStateException()));
+        filterGoesOn.tryEmitEmpty();
+        awaitRelease();
+        assertThatThrownBy(() -> Await.get(served)).hasCauseInstanceOf(IllegalStateException.class);
+    }
+
+    @Test
+    void aDisconnectDuringTheFilterReleases() {
+        startDelayed(Mono::just).cancel(true);
+        awaitRelease();
+    }
+
+    @Test
+    void aBodyThatAFilterCopiesStaysUnderTheLock() throws Exception {
+        Flux<String> work = Flux.just("first").concatWith(body.asMono());
+        CompletableFuture<Void> served = serve(handler.handle(
+                                ServerResponse.ok().body(work, String.class))
+                        .flatMap(response ->
+                                ServerResponse.from(response).body(((EntityResponse<?>) response).inserter())))
+                .toFuture();
+        Await.until("the body has begun", () -> body.currentSubscriberCount() > 0);
+        assertThat(exchange.getResponse().isCommitted()).isTrue();
+        assertThat(handler.audit().block(Await.SOON)).isNotNull();
+        assertThat(locks.isLocked("a")).isTrue();
+        body.tryEmitValue("done");
+        Await.get(served);
+        awaitRelease();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRequestDoesNotWaitForItsOwnUnwrittenResponse(boolean parallel) {
+        body.tryEmitValue("done");
+        Mono<ServerResponse> response = withBody("publisher");
+        serve(
+                        parallel
+                                ? response.zipWith(handler.token(null), (first, token) -> first)
+                                : response.delayUntil(any -> handler.token(null)))
+                .block(Await.SOON);
+        assertThat(exchange.getResponse().getBodyAsString().block()).isEqualTo("done");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEventStreamKeepsTheLockAndGetsAWarning(boolean declared) {
+        Flux<ServerSentEvent<String>> events =
+                body.asMono().flux().map(text -> ServerSentEvent.builder(text).build());
+        CompletableFuture<Void> served = serve(handler.handle(
+                        declared
+                                ? ServerResponse.ok()
+                                        .contentType(MediaType.TEXT_EVENT_STREAM)
+                                        .body(body.asMono(), String.class)
+                                : ServerResponse.ok().body(BodyInserters.fromServerSentEvents(events))))
+                .toFuture();
+        Await.until("the stream has begun", () -> body.currentSubscriberCount() > 0);
+        assertThat(locks.isLocked("a")).isTrue();
+        assertThat(warnings.all()).singleElement().asString().contains("event stream");
+        served.cancel(true);
+    }
+
+    @Test
+    void outsideARequestAnUnwrittenResponseGivesItsLockUpAndALateWriteTakesItAgain() throws Exception {
         ServerResponse response = Objects.requireNonNull(withBody("publisher").block(Await.SOON));
         assertThat(response).isInstanceOf(EntityResponse.class);
-        Await.until("the release", () -> !locks.isLocked("a"));
+        awaitRelease();
 
         CompletableFuture<Void> written = serve(Mono.just(response)).toFuture();
         Await.until("the body has begun", () -> body.currentSubscriberCount() > 0);

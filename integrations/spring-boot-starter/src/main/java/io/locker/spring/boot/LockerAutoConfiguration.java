@@ -39,7 +39,8 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
     MetricsAndTracingConfiguration.class,
     ActuatorConfiguration.class,
     HoldParameters.class,
-    MvcLockingConfiguration.class
+    MvcLockingConfiguration.class,
+    WebFluxLockingConfiguration.class
 })
 public final class LockerAutoConfiguration {
     LockerAutoConfiguration() {}

@@ -5,6 +5,7 @@ import io.locker.spring.CurrentHolds;
 import io.locker.spring.Locked;
 import io.locker.spring.LockedPostProcessor;
 import io.locker.spring.LockingHandlerAdapter;
+import io.locker.spring.reactive.UnwrittenResponses;
 import java.util.List;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -70,6 +71,7 @@ final class TestSliceCustomizerFactory implements ContextCustomizerFactory {
         if (ClassUtils.isPresent(
                 "org.springframework.web.reactive.config.WebFluxConfigurer", context.getClassLoader())) {
             context.registerBean(HoldParameters.WebFluxResolver.class);
+            context.registerBean(UnwrittenResponses.Filter.class);
         }
     }
 

@@ -1,30 +1,37 @@
 package io.locker.spring.reactive;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
+import io.locker.spring.hold.LockRequest;
+import io.locker.spring.reflect.PrivateField;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.reactive.function.server.EntityResponse;
 import org.springframework.web.reactive.function.server.ServerResponse;
+import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
 
 /** The body of a functional WebFlux response, which runs when the response is written. Needs WebFlux. */
 final class ResponseBody {
     static final boolean POSSIBLE = ClassUtils.isPresent(
             "org.springframework.web.reactive.function.server.ServerResponse", ResponseBody.class.getClassLoader());
 
-    /** WebFlux writes a response at once, unless a filter delays or replaces it. */
-    private static final long GRACE_SECONDS = 2;
+    /** The methods with which a filter can copy the body into another response. */
+    private static final Set<String> BODY_GETTERS = Set.of("entity", "inserter", "model");
 
+    private final ReactiveCall.Assembly call;
     private final LockedWork work;
     private final UnaryOperator<Flux<Object>> lockAgain;
     private final AtomicBoolean taken = new AtomicBoolean();
+    private volatile boolean mayBeCopied;
 
     /**
      * Creates a body that has not been written.
@@ -32,14 +39,22 @@ final class ResponseBody {
      * @param work keeps the locks for the first write
      * @param lockAgain runs a write that comes too late for that, or a second one
      */
-    ResponseBody(LockedWork work, UnaryOperator<Flux<Object>> lockAgain) {
+    ResponseBody(ReactiveCall.Assembly call, LockedWork work, UnaryOperator<Flux<Object>> lockAgain) {
+        this.call = call;
         this.work = work;
         this.lockAgain = lockAgain;
     }
 
-    /** Returns whether a value is a response with any other body than a plain value. */
+    /** Returns whether a value is a response with a body, and that is not a plain value. */
     static boolean isIn(Object value) {
         return POSSIBLE && Responses.mayHaveWork(value);
+    }
+
+    /** Runs a call's wait for its locks, which the unwritten responses of its own request must not keep. */
+    static Mono<Void> yieldTo(List<LockRequest> requests, ContextView context, Mono<Void> waiting) {
+        return POSSIBLE && context.hasKey(UnwrittenResponses.class)
+                ? context.get(UnwrittenResponses.class).yieldTo(requests, waiting)
+                : waiting;
     }
 
     /** Returns whether the body of a response is known to be a publisher or a flow. */
@@ -50,23 +65,55 @@ final class ResponseBody {
     /** Returns a response like the given one, whose body is written under the locks. */
     Object coverIn(Object response) {
         ProxyFactory factory = new ProxyFactory(response);
-        factory.addAdvice((MethodInterceptor) call -> {
-            if (!call.getMethod().getName().equals("writeTo")) {
-                return call.proceed();
+        factory.addAdvice((MethodInterceptor) invocation -> {
+            if (BODY_GETTERS.contains(invocation.getMethod().getName())) {
+                mayBeCopied = true;
             }
-            Flux<Object> body = Publishers.deferred(
-                    () -> ((ProxyMethodInvocation) call).invocableClone().proceed());
+            if (!invocation.getMethod().getName().equals("writeTo")) {
+                return invocation.proceed();
+            }
+            Flux<Object> body = Publishers.deferred(() -> {
+                Object written =
+                        ((ProxyMethodInvocation) invocation).invocableClone().proceed();
+                warnOfEventStream(((ServerWebExchange) invocation.getArguments()[0]).getResponse());
+                return written;
+            });
             return Flux.defer(() -> taken.getAndSet(true) ? lockAgain.apply(body) : work.write(body))
                     .then();
         });
         return factory.getProxy(response.getClass().getClassLoader());
     }
 
-    /** Gives the locks up unless the write begins soon. */
-    void expectWrite(Executor stages) {
+    /** Follows the delivery of the response. Outside a request, nothing would say that the write is not to come. */
+    void expectWrite(ContextView context) {
         if (!taken.get()) {
-            stages.execute(() -> CompletableFuture.delayedExecutor(GRACE_SECONDS, TimeUnit.SECONDS, stages)
-                    .execute(this::abandon));
+            context.<UnwrittenResponses>getOrEmpty(UnwrittenResponses.class)
+                    .ifPresentOrElse(request -> request.add(this), this::abandon);
+        }
+    }
+
+    /** Gives the locks up, unless the answer is this body or may be a copy of it. */
+    void answered(ServerHttpResponse answer) {
+        if (mayBeCopied) {
+            warnOfEventStream(answer);
+        } else {
+            abandon();
+        }
+    }
+
+    boolean keeps(LockRequest wanted) {
+        return call.requests().stream().anyMatch(own -> own.name().equals(wanted.name()));
+    }
+
+    private void warnOfEventStream(ServerHttpResponse answer) {
+        if (String.valueOf(answer.getHeaders().getFirst("Content-Type")).startsWith("text/event-stream")) {
+            call.method()
+                    .warnings()
+                    .warn(
+                            "A @Locked handler has returned an event stream, which keeps the lock until it ends, and so shuts"
+                                    + " out other clients. If the stream needs no lock, move @Locked to a method that does only the work before it.",
+                            "",
+                            ReactiveThreads::log);
         }
     }
 
@@ -77,8 +124,21 @@ final class ResponseBody {
     }
 
     private static final class Responses {
+        private static final Object EMPTY =
+                ServerResponse.ok().build().toFuture().join();
+
+        /** Only this function tells {@code build()} from {@code build(publisher)}. */
+        private static final PrivateField WRITER = new PrivateField(EMPTY.getClass(), "writeFunction");
+
         static boolean mayHaveWork(Object value) {
-            return value instanceof EntityResponse<?> ? hasPublisher(value) : value instanceof ServerResponse;
+            return value instanceof EntityResponse<?>
+                    ? hasPublisher(value)
+                    : value instanceof ServerResponse && !isEmpty(value);
+        }
+
+        private static boolean isEmpty(Object response) {
+            Object writer = EMPTY.getClass().isInstance(response) ? WRITER.get(response) : null;
+            return writer != null && WRITER.holds(EMPTY, writer);
         }
 
         static boolean hasPublisher(Object value) {
