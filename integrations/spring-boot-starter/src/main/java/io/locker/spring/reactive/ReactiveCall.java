@@ -55,7 +55,7 @@ final class ReactiveCall {
     }
 
     private Flux<Object> run(Function<HoldScope, Flux<Object>> source) {
-        Flux<Object> results = locks.enter(assembly.requests())
+        Flux<Object> results = ResponseBody.yieldTo(assembly.requests(), context, locks.enter(assembly.requests()))
                 .thenMany(Flux.defer(() -> work.watch(Flux.defer(() -> {
                     begin();
                     return source.apply(scope);
@@ -64,8 +64,7 @@ final class ReactiveCall {
                 .onErrorResume(this::isDenied, this::dropMinimumHoldTimes);
         return work.endingWith(results)
                 .doOnError(failure -> Optional.ofNullable(body).ifPresent(ResponseBody::abandon))
-                .doFinally(signal ->
-                        Optional.ofNullable(body).ifPresent(unwritten -> unwritten.expectWrite(assembly.stages())));
+                .doFinally(signal -> Optional.ofNullable(body).ifPresent(unwritten -> unwritten.expectWrite(context)));
     }
 
     /** Runs as a user of the scope, once it has all its locks. */
@@ -94,7 +93,8 @@ final class ReactiveCall {
 
     private Object inspect(Object value) {
         if (method.returnKind() == ReturnKind.MONO && ResponseBody.isIn(value) && scope.join()) {
-            ResponseBody lazy = new ResponseBody(new LockedWork(method, scope, assembly.stages()), this::lockAgain);
+            ResponseBody lazy =
+                    new ResponseBody(assembly, new LockedWork(method, scope, assembly.stages()), this::lockAgain);
             body = lazy;
             work.handOver();
             // A cancellation may have come first.
