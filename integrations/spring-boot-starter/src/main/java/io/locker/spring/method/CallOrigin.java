@@ -12,7 +12,7 @@ import org.springframework.stereotype.Controller;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.context.request.RequestContextHolder;
 
-/** Tells whether a method is called for a schedule or for a web request. Spring Web may be missing. */
+/** Tells whether a method is called for a schedule, a message or a web request. Spring Web may be missing. */
 public final class CallOrigin {
     private static final boolean HAS_SERVLETS = Stream.of(
                     "org.springframework.web.context.request.RequestContextHolder", "jakarta.servlet.Servlet")
@@ -20,6 +20,7 @@ public final class CallOrigin {
 
     private final boolean handler;
     private final boolean job;
+    private final boolean listener;
 
     CallOrigin(Method method, Class<?> beanClass) {
         MergedAnnotations annotations = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
@@ -28,6 +29,12 @@ public final class CallOrigin {
                         || annotations.isPresent("org.springframework.web.service.annotation.HttpExchange"))
                 && (!Proxy.isProxyClass(beanClass) || AnnotatedElementUtils.hasAnnotation(beanClass, Controller.class));
         job = annotations.isPresent(LockedJob.class) || annotations.isPresent(Scheduled.class);
+        // The listener annotations of Kafka, RabbitMQ and JMS all carry this one.
+        listener = annotations.isPresent("org.springframework.messaging.handler.annotation.MessageMapping");
+    }
+
+    boolean isListener() {
+        return listener;
     }
 
     boolean isHandler() {

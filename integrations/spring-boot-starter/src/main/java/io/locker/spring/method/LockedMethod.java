@@ -234,6 +234,10 @@ public final class LockedMethod {
         return origin.isHandler();
     }
 
+    public boolean isListener() {
+        return origin.isListener();
+    }
+
     /** Tells the shutdown the bean of a call that has just begun on this thread, and whether it ends by itself. */
     public void tellShutdown(RunningCalls.Call call) {
         call.setBean(beanClass);

@@ -12,9 +12,9 @@ import reactor.core.scheduler.Schedulers;
 import reactor.util.context.ContextView;
 
 /**
- * Chooses the thread on which a method starts. The thread of a servlet request or of a transaction has a user, a tenant
- * and connections that no other has, and it may block. So a call stays on it while its locks are free. Any other thread
- * may be an event loop that Reactor does not know as one.
+ * Chooses the thread on which a method starts. The thread of a servlet request, a listener or a transaction has a user,
+ * a tenant and connections that no other has, and it may block. So a call stays on it while its locks are free. Any
+ * other thread may be an event loop that Reactor does not know as one.
  *
  * @param thread the subscriber's thread, or null if the call must leave it
  * @param waits whether the call stays there even for a busy lock, as a suspending handler of Spring MVC does
@@ -23,7 +23,7 @@ record StartingThread(@Nullable Thread thread, boolean waits, Executor stages) {
 
     static StartingThread of(LockedMethod method, @Nullable Object[] arguments, ContextView context, Executor stages) {
         boolean isRequest = CallOrigin.isInServletRequest();
-        boolean stays = (isRequest || CallersTransaction.isActive())
+        boolean stays = (isRequest || method.isListener() || CallersTransaction.isActive())
                 && !Schedulers.isInNonBlockingThread()
                 && !(method.hasCoroutines() && Coroutines.isDispatched(method, arguments, context));
         boolean waits = isRequest && method.isHandler() && method.isSuspending() && HoldScope.in(context) == null;
