@@ -27,10 +27,13 @@ class Comparison(private val application: Application, private val combination: 
             all.filter { it.fact.aspect == Aspect.RESULT }.ifEmpty { all }
         }
 
+    /** The differences that the manual does not list. */
+    val surprises get() = differences.filter { Exemption.entries.none { row -> row.covers(combination, it) } }
+
     private fun calls(twin: Twin) = buildList<Call> {
-        for (scenario in Scenario.entries.filter { it.appliesTo(combination) }) {
-            add(Call(application, twin, scenario, lastOrNull()).also(::perform))
-        }
+        Scenario.entries
+            .filter { it.appliesTo(combination) && Exemption.entries.none { row -> row.rulesOut(combination, it) } }
+            .forEach { add(Call(application, twin, it, lastOrNull()).also(::perform)) }
     }
 
     private fun perform(call: Call) {

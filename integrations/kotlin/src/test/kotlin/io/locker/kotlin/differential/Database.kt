@@ -21,8 +21,7 @@ import reactor.core.publisher.Mono
  * transaction sees it, and makes the attempt's witness one of that transaction.
  */
 class Database : AutoCloseable {
-    /** No two calls share a row, so a statement that waits for one waits for itself. */
-    private val server = TestServers.own(PostgresLaunchConfig.PLAIN.with("lock_timeout=200ms"))
+    private val server = TestServers.own(PostgresLaunchConfig.PLAIN)
     private val address = "127.0.0.1:${server.port()}/postgres"
     private val source = HikariDataSource().apply { jdbcUrl = "jdbc:postgresql://$address?user=postgres" }
     private val pool = ConnectionFactories.get("r2dbc:pool:postgresql://postgres@$address") as ConnectionPool

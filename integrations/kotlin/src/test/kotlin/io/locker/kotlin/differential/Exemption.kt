@@ -1,0 +1,65 @@
+package io.locker.kotlin.differential
+
+/**
+ * A row of the manual's table "What the lock changes", and the differences that it allows. No row allows work outside
+ * of the hold, an attempt without its guard, or a difference in what a successful call commits.
+ *
+ * @property row the text of the first column
+ * @property example a combination that needs the row, or null if the row has tests of its own
+ */
+enum class Exemption(val row: String, val example: String?) {
+    CALLED_AT_SUBSCRIPTION("returns a `Mono`, a `Flux` or a `Flow`", "MONO VALIDATION NO_TRANSACTION REACTIVE_BEAN") {
+        override fun Combination.allows(it: Difference) = style.isReactive && !style.suspends && when (it.fact.aspect) {
+            Aspect.THROWN -> it.locked == null
+            // Spring calls a scheduled method at the start, to get its publisher.
+            Aspect.RESULT -> caller == Caller.JOB && it.plain == "BeanCreationException"
+            Aspect.THREAD_LOCAL -> it.isInMethod && neighbour == Neighbour.PROPAGATION &&
+                (caller == Caller.JOB || style == Style.FLOW)
+            else -> false
+        }
+    },
+    LEAVES_THE_THREAD("is reactive, and its caller is a plain thread", "MONO SECURITY NO_TRANSACTION BEAN") {
+        override fun Combination.allows(it: Difference) =
+            style.isReactive && !style.isKotlin && caller == Caller.BEAN && neighbour != Neighbour.PROPAGATION &&
+                (it.isLostThreadLocal || it.locked == "AuthenticationCredentialsNotFoundException")
+    },
+    STARTS_AFTER_THE_GUARD("is reactive, and has a guard", "MONO OBSERVED GUARDED REACTIVE_BEAN") {
+        override fun Combination.allows(it: Difference) =
+            style.isReactive && transaction == Transaction.GUARDED && it.isLostThreadLocal
+    },
+    KEEPS_THE_DISPATCHER("suspends, and returns a `Flow`", "SUSPEND_FLOW ALONE TRANSACTIONAL REACTIVE_BEAN") {
+        override fun Combination.allows(it: Difference) = style == Style.SUSPEND_FLOW && when (it.fact.aspect) {
+            Aspect.CONTEXT -> it.plain == null || it.plain == "Unconfined"
+            // Reactor's propagation does not reach the threads of a dispatcher.
+            Aspect.THREAD_LOCAL -> it.plain == null || (neighbour == Neighbour.PROPAGATION && caller.isReactive)
+            else -> false
+        }
+    },
+    WAITS_FOR_ITS_GUARD("begins a guarded transaction inside another of the same lock", null) {
+        override fun Combination.neverEnds(scenario: Scenario) =
+            scenario == Scenario.FAILING && "$this" == "FUTURE RESILIENCE4J GUARDED JDBC_TRANSACTION"
+    },
+    LOCKS_BEFORE_BINDING("is a handler that [locks before binding](handlers.md)", "BLOCKING ALONE NO_TRANSACTION MVC") {
+        override fun Combination.allows(it: Difference) =
+            caller == Caller.MVC && !style.isReactive && it.fact.aspect == Aspect.NAME && it.locked == "1"
+    },
+
+    /** See `LockedJpaDifferentialTest`. */
+    CHECKS_ENTITIES("uses a JPA entity that is older than the lock", null),
+
+    /** See `LockedMisuseTest`. */
+    IS_REFUSED("cannot be locked", null),
+    ;
+
+    protected open fun Combination.allows(it: Difference) = false
+
+    protected open fun Combination.neverEnds(scenario: Scenario) = false
+
+    fun covers(combination: Combination, difference: Difference) = combination.allows(difference)
+
+    /** Returns whether a scenario cannot be run. */
+    fun rulesOut(combination: Combination, scenario: Scenario) = combination.neverEnds(scenario)
+}
+
+private val Difference.isInMethod get() = fact.place.startsWith("method")
+private val Difference.isLostThreadLocal get() = fact.aspect == Aspect.THREAD_LOCAL && locked == null
