@@ -174,7 +174,7 @@
 
   <profiles>
     <profile>
-      <!-- Runs the tests of listeners again with Spring Boot 3.5, because Locker uses private fields of their endpoints. -->
+      <!-- Runs the tests of listeners again with Spring Boot 3.5, because Locker uses their private fields. -->
       <id>oldest-boot</id>
       <build>
         <plugins>

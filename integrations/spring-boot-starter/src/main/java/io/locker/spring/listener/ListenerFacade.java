@@ -22,10 +22,6 @@ import org.springframework.util.ConcurrentReferenceHashMap;
  *
  * <p>An argument resolver would not do. Spring reads the signature to choose the type to which it converts a payload,
  * and takes any parameter that it does not know for a second payload.
- *
- * @param original the method as the application has declared it
- * @param method the same method for Spring's eyes
- * @param bean the object on which to call that
  */
 record ListenerFacade(Method original, Method method, Object bean) {
     private static final String HEADER = "org.springframework.messaging.handler.annotation.Header";

@@ -81,8 +81,8 @@ record LockedEndpoints(Environment environment) {
         Object original = read(endpoint, FACTORY);
         if (original == null) {
             throw new IllegalStateException(
-                    "With this version of Spring, a listener needs @Header(required = false) on its hold or token. field="
-                            + field(endpoint, FACTORY));
+                    "With this version of Spring, a listener needs @Header(required = false) on its hold or token."
+                            + " field=" + field(endpoint, FACTORY));
         }
         ProxyFactory factory = new ProxyFactory(original);
         factory.addAdvice((MethodInterceptor) call -> {
@@ -110,9 +110,7 @@ record LockedEndpoints(Environment environment) {
                 && StringUtils.hasText(environment.resolvePlaceholders(locked.waitTime() + "${locker.wait-time:}"));
     }
 
-    /**
-     * Only a container of Spring Kafka has a common error handler. Without one, it gives a record up after ten tries.
-     */
+    /** Only Spring Kafka's containers have a common error handler. Without one, they give up after ten tries. */
     private static void warnOfLostRecords(Object endpoint, Object registry, Method method, Class<?> beanClass) {
         Method lookUp = ClassUtils.getMethod(registry.getClass(), "getListenerContainer", String.class);
         Object found = ReflectionUtils.invokeMethod(lookUp, registry, read(endpoint, "id"));
@@ -123,9 +121,9 @@ record LockedEndpoints(Environment environment) {
         Method declared = AopUtils.getMostSpecificMethod(method, beanClass);
         if (ReturnKind.of(declared, beanClass) != ReturnKind.VALUE || ReturnKind.isAsync(declared, beanClass)) {
             warn(
-                    "Spring Kafka acknowledges the record of an asynchronous listener whose lock stays busy, whatever the"
-                            + " error handler retries; make the listener a plain method that waits for its work, with block(),"
-                            + " join() or runBlocking.",
+                    "Spring Kafka acknowledges the record of an asynchronous listener whose lock stays busy, in"
+                            + " spite of an error handler that retries; make the listener a plain method that waits for"
+                            + " its work, with block(), join() or runBlocking.",
                     method);
         } else if (read(endpoint, "errorHandler") == null && container.getPropertyValue("commonErrorHandler") == null) {
             warn(

@@ -28,9 +28,7 @@ import org.springframework.util.StreamUtils;
  * that waiting requests cannot fill the heap. What does not fit goes to a file.
  */
 final class ReceivedBody extends ServletInputStream {
-    /**
-     * The bytes that are left for whole chunks. The last part of a body is smaller than the container's own buffers.
-     */
+    /** The bytes left for whole chunks. A body's last part is smaller than the container's own buffers. */
     private static final Semaphore MEMORY = new Semaphore(16 << 20);
 
     private static final long MAX_IN_FILE = 1L << 30;

@@ -94,8 +94,8 @@ final class ReplayingResolver implements HandlerMethodArgumentResolver {
         Offer offer = OFFERED.get();
         if (offer != null && container != null && binders != null) {
             if (parameter.getParameterIndex() == 0) {
-                OFFERED.set(new Offer(
-                        offer.arguments, FirstStep.NONE, offer.received)); // the handler may forward to another one
+                // The handler may forward to another one.
+                OFFERED.set(new Offer(offer.arguments, FirstStep.NONE, offer.received));
                 offer.first.run(container, request, binders);
             }
             EarlyArgument early = offer.arguments.remove(parameter);

@@ -107,13 +107,9 @@ final class ResponseBody {
 
     private void warnOfEventStream(ServerHttpResponse answer) {
         if (String.valueOf(answer.getHeaders().getFirst("Content-Type")).startsWith("text/event-stream")) {
-            call.method()
-                    .warnings()
-                    .warn(
-                            "A @Locked handler has returned an event stream, which keeps the lock until it ends, and so shuts"
-                                    + " out other clients. If the stream needs no lock, move @Locked to a method that does only the work before it.",
-                            "",
-                            ReactiveThreads::log);
+            String text = "A @Locked handler has returned an event stream, which keeps the lock until it ends. If the"
+                    + " stream needs no lock, move @Locked to a method that does only the work before it.";
+            call.method().warnings().warn(text, "", ReactiveThreads::log);
         }
     }
 
