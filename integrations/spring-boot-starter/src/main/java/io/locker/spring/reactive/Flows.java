@@ -8,6 +8,7 @@ import kotlinx.coroutines.Job;
 import kotlinx.coroutines.flow.Flow;
 import kotlinx.coroutines.reactive.ReactiveFlowKt;
 import kotlinx.coroutines.reactor.MonoKt;
+import kotlinx.coroutines.reactor.ReactorContext;
 import kotlinx.coroutines.reactor.ReactorFlowKt;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
@@ -27,7 +28,9 @@ final class Flows {
     static Object fromFlux(Flux<Object> work) {
         Flow<@Nullable Object> flow = (collector, collecting) -> {
             CoroutineContext own = collecting.getContext().minusKey(Job.Key);
-            return ReactiveFlowKt.asFlow(work.contextWrite(context -> context.put(Flows.class, own)))
+            Flux<Object> known = work.contextWrite(context -> context.put(Flows.class, own));
+            // Once there is a context of Reactor, propagation reads that instead of the collector's thread.
+            return ReactiveFlowKt.asFlow(own.get(ReactorContext.Key) == null ? known.contextCapture() : known)
                     .collect((value, next) -> collector.emit(NULL.equals(value) ? null : value, next), collecting);
         };
         return flow;
