@@ -35,12 +35,12 @@ class WitnessedJdbc(private val source: DataSource, private val witnesses: Witne
 class WitnessedR2dbc(private val connections: ConnectionFactory, private val witnesses: Witnesses) :
     R2dbcTransactionManager(connections) {
 
-    override fun doCommit(manager: TransactionSynchronizationManager, status: GenericReactiveTransaction): Mono<Void> =
+    override fun doCommit(manager: TransactionSynchronizationManager, status: GenericReactiveTransaction) =
         Mono.fromRunnable<Void> { pass(manager, Point.COMMITTING) }
             .then(super.doCommit(manager, status))
             .doOnSuccess { pass(manager, Point.COMMITTED) }
 
-    override fun doRollback(manager: TransactionSynchronizationManager, status: GenericReactiveTransaction): Mono<Void> =
+    override fun doRollback(manager: TransactionSynchronizationManager, status: GenericReactiveTransaction) =
         super.doRollback(manager, status).doOnSuccess { pass(manager, Point.ROLLED_BACK) }
 
     private fun pass(manager: TransactionSynchronizationManager, point: Point) =

@@ -48,7 +48,7 @@ class Call(val application: Application, val twin: Twin, val scenario: Scenario,
     val user = TestingAuthenticationToken("ann", "", if (scenario == Scenario.REJECTED) "ROLE_GUEST" else "ROLE_USER")
     val times = if (scenario == Scenario.CALLED_TWICE) 2 else 1
 
-    /** Completes with what the caller gets. */
+    /** Completes with the value or the exception that the caller gets. */
     val outcome = CompletableFuture<Any?>()
 
     /** The attempts and the tasks of `@Async` that have not ended. */
@@ -94,7 +94,9 @@ class Call(val application: Application, val twin: Twin, val scenario: Scenario,
         observe(Aspect.THREAD_LOCAL, "$place: tenant", TENANT.get())
         observe(Aspect.THREAD_LOCAL, "$place: MDC", MDC.get(TRACE))
         observe(Aspect.THREAD_LOCAL, "$place: request", RequestContextHolder.getRequestAttributes()?.let { "present" })
-        observe(Aspect.THREAD_LOCAL, "$place: observation", application.observations.currentObservation?.context?.name)
+        // Where Micrometer has cleared the observation, it leaves one with this name.
+        val observation = application.observations.currentObservation?.context?.name?.takeIf { it != "null" }
+        observe(Aspect.THREAD_LOCAL, "$place: observation", observation)
         observe(Aspect.EVENT_LOOP, place, Schedulers.isInNonBlockingThread())
     }
 
@@ -116,8 +118,7 @@ class Call(val application: Application, val twin: Twin, val scenario: Scenario,
 
     /** Waits until all is over, and notes the totals. */
     fun finish() {
-        val hasEnded = within(PATIENCE) { outcome.isDone }
-        observe(Aspect.RESULT, "", if (hasEnded) outcome.handle { value, failure -> failure ?: value }.join() else HANGS)
+        observe(Aspect.RESULT, "", if (within(PATIENCE) { outcome.isDone }) outcome.join() else "no end")
         if (!within(PATIENCE) { working.get() == 0 && application.database.isIdle(this) }) {
             violations += "The work or its transaction has not ended."
         }
@@ -142,7 +143,6 @@ class Call(val application: Application, val twin: Twin, val scenario: Scenario,
 
     companion object {
         const val TRACE = "trace"
-        const val HANGS = "no end"
         val TENANT = ThreadLocal<String?>()
 
         /** How long a call may take. It is used up only by a fault. */

@@ -51,8 +51,8 @@ data class ClassCopy(
     private inner class Copier(writer: ClassWriter, val original: String, val copy: String) :
         ClassVisitor(Opcodes.ASM9, writer) {
 
-        override fun visit(version: Int, access: Int, name: String, type: String?, parent: String, all: Array<String>?) {
-            cv.visit(version, opened(access), copy, type, parent, all)
+        override fun visit(version: Int, access: Int, name: String, type: String?, base: String, all: Array<String>?) {
+            cv.visit(version, opened(access), copy, type, base, all)
             onClass.forEach { mark -> mark.writeTo { cv.visitAnnotation(it, true) } }
         }
 

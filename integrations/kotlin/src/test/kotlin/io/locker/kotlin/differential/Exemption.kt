@@ -2,7 +2,7 @@ package io.locker.kotlin.differential
 
 /**
  * A row of the manual's table "What the lock changes", and the differences that it allows. No row allows work outside
- * of the hold, an attempt without its guard, or a difference in what a successful call commits.
+ * of the hold, or an attempt without its guard.
  *
  * @property row the text of the first column
  * @property example a combination that needs the row, or null if the row has tests of its own
@@ -13,25 +13,35 @@ enum class Exemption(val row: String, val example: String?) {
             Aspect.THROWN -> it.locked == null
             // Spring calls a scheduled method at the start, to get its publisher.
             Aspect.RESULT -> caller == Caller.JOB && it.plain == "BeanCreationException"
-            Aspect.THREAD_LOCAL -> it.isInMethod && neighbour == Neighbour.PROPAGATION &&
-                (caller == Caller.JOB || style == Style.FLOW)
+            Aspect.THREAD_LOCAL -> it.isInMethod && it.plain == null
+            // The retry of Spring 7 subscribes again. The number of attempts must be the same.
+            Aspect.COUNT -> it.isInMethod && neighbour == Neighbour.RETRY && Twin.HAS_RESILIENCE && it.plain == "1"
             else -> false
         }
     },
-    LEAVES_THE_THREAD("is reactive, and its caller is a plain thread", "MONO SECURITY NO_TRANSACTION BEAN") {
-        override fun Combination.allows(it: Difference) =
-            style.isReactive && !style.isKotlin && caller == Caller.BEAN && neighbour != Neighbour.PROPAGATION &&
+    LEAVES_THE_THREAD("is reactive, and a plain thread subscribes", "MONO SECURITY NO_TRANSACTION BEAN") {
+        override fun Combination.allows(it: Difference) = when (style) {
+            Style.MONO, Style.FLUX -> caller == Caller.BEAN && neighbour != Neighbour.PROPAGATION &&
                 (it.isLostThreadLocal || it.locked == "AuthenticationCredentialsNotFoundException")
+            // The retry of Spring 7 stands outside the lock, and collects the flow without a dispatcher.
+            Style.FLOW -> neighbour == Neighbour.RETRY && Twin.HAS_RESILIENCE && it.isLostThreadLocal
+            else -> false
+        }
+    },
+    SEES_THE_CONTEXT("is reactive, under automatic context propagation", "MONO PROPAGATION NO_TRANSACTION LISTENER") {
+        override fun Combination.allows(it: Difference) = style.isReactive && neighbour == Neighbour.PROPAGATION &&
+            (caller == Caller.LISTENER || caller == Caller.JOB) && it.isLostThreadLocal
     },
     STARTS_AFTER_THE_GUARD("is reactive, and has a guard", "MONO OBSERVED GUARDED REACTIVE_BEAN") {
         override fun Combination.allows(it: Difference) =
-            style.isReactive && transaction == Transaction.GUARDED && it.isLostThreadLocal
+            style.isReactive && !style.suspends && transaction == Transaction.GUARDED && it.isLostThreadLocal
     },
-    KEEPS_THE_DISPATCHER("suspends, and returns a `Flow`", "SUSPEND_FLOW ALONE TRANSACTIONAL REACTIVE_BEAN") {
-        override fun Combination.allows(it: Difference) = style == Style.SUSPEND_FLOW && when (it.fact.aspect) {
-            Aspect.CONTEXT -> it.plain == null || it.plain == "Unconfined"
+    KEEPS_THE_CONTEXT("returns a `Flow`", "SUSPEND_FLOW ALONE TRANSACTIONAL REACTIVE_BEAN") {
+        override fun Combination.allows(it: Difference) = style.isKotlin && style.isStream && when (it.fact.aspect) {
+            Aspect.CONTEXT -> it.plain == null || (style.suspends && it.plain == "Unconfined")
             // Reactor's propagation does not reach the threads of a dispatcher.
-            Aspect.THREAD_LOCAL -> it.plain == null || (neighbour == Neighbour.PROPAGATION && caller.isReactive)
+            Aspect.THREAD_LOCAL ->
+                it.plain == null || (style.suspends && neighbour == Neighbour.PROPAGATION && caller.isReactive)
             else -> false
         }
     },

@@ -21,7 +21,8 @@ class Target(private val call: Call, val bean: Any) {
     val method: Method = ClassUtils.getUserClass(bean).declaredMethods.first { it.name == call.twin.source.method }
 
     /** What a caller gives its coroutine. */
-    val elements = CoroutineName("caller") + Call.TENANT.asContextElement("north") + MDCContext(mapOf(Call.TRACE to "7"))
+    val elements =
+        CoroutineName("caller") + Call.TENANT.asContextElement("north") + MDCContext(mapOf(Call.TRACE to "7"))
 
     /** Calls a method that does not suspend. */
     fun invoke(): Any? = try {

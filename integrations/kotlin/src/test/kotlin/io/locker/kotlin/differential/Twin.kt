@@ -91,7 +91,7 @@ class Twin(val combination: Combination, val isLocked: Boolean) {
 
         /** Since version 7, Spring has a retry of its own, which also subscribes again. */
         private const val RESILIENCE = "org.springframework.resilience.annotation"
-        private val HAS_RESILIENCE = ClassUtils.isPresent("$RESILIENCE.Retryable", null)
+        val HAS_RESILIENCE = ClassUtils.isPresent("$RESILIENCE.Retryable", null)
         val ENABLE_RETRY = if (HAS_RESILIENCE) Mark("$RESILIENCE.EnableResilientMethods") else Mark(EnableRetry::class)
         private val RETRYABLE = if (HAS_RESILIENCE) {
             Mark("$RESILIENCE.Retryable", mapOf("delay" to 1L))
