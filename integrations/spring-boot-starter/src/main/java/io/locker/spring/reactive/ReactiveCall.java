@@ -83,7 +83,7 @@ final class ReactiveCall {
     }
 
     private Flux<Object> run(Function<HoldScope, Flux<Object>> source) {
-        Flux<Object> results = locks.enter(assembly.requests())
+        Flux<Object> results = ResponseBody.yieldTo(assembly.requests(), context, locks.enter(assembly.requests()))
                 .thenMany(Flux.defer(() -> work.watch(Flux.defer(() -> {
                     begin();
                     return source.apply(scope);
@@ -92,8 +92,7 @@ final class ReactiveCall {
                 .onErrorResume(this::isDenied, this::dropMinimumHoldTimes);
         return work.endingWith(results)
                 .doOnError(failure -> Optional.ofNullable(body).ifPresent(ResponseBody::abandon))
-                .doFinally(signal ->
-                        Optional.ofNullable(body).ifPresent(unwritten -> unwritten.expectWrite(assembly.stages())));
+                .doFinally(signal -> Optional.ofNullable(body).ifPresent(unwritten -> unwritten.expectWrite(context)));
     }
 
     /** Runs as a user of the scope, once it has all its locks. */
@@ -126,7 +125,8 @@ final class ReactiveCall {
 
     private Object inspect(Object value) {
         if (method.returnKind() == ReturnKind.MONO && ResponseBody.isIn(value) && scope.join()) {
-            ResponseBody lazy = new ResponseBody(new LockedWork(method, scope, assembly.stages()), this::lockAgain);
+            ResponseBody lazy =
+                    new ResponseBody(assembly, new LockedWork(method, scope, assembly.stages()), this::lockAgain);
             body = lazy;
             work.handOver();
             // A cancellation may have come first.
