@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * write or under a row lock, with a locking read on PostgreSQL and MySQL. Any read may show that a token is stale,
  * because tokens only rise. If reads and writes keep disagreeing, a locking read decides on PostgreSQL.
  */
-@SuppressWarnings("doclint:missing")
 public final class GuardTable {
     /**
      * Other transactions can add or remove the row between two attempts, but each such change takes a whole
@@ -38,16 +37,29 @@ public final class GuardTable {
     private final Dialect dialect;
     private final String table;
 
+    /**
+     * Identifies the database.
+     *
+     * @param guard names the table
+     * @param statements the connection
+     * @throws SQLException if the guard does not support the database
+     */
     public GuardTable(JdbcGuard guard, Statements statements) throws SQLException {
         this.statements = statements;
         dialect = Dialect.of(statements);
         table = guard.table();
     }
 
+    /** {@return the statements that create the table} */
     public String script() {
         return String.join(";\n", dialect.schema(table)) + ";\n";
     }
 
+    /**
+     * Creates the table unless it exists.
+     *
+     * @throws SQLException if the database fails
+     */
     public void create() throws SQLException {
         for (String sql : dialect.schema(table)) {
             create(statements, sql);
@@ -80,7 +92,12 @@ public final class GuardTable {
         }
     }
 
-    /** Accepts offers only if the transaction's snapshot contains the last check of each resource. */
+    /**
+     * Accepts offers only if the transaction's snapshot contains the last check of each resource.
+     *
+     * @param offers in the order in which to check them
+     * @throws SQLException if the database fails
+     */
     public void admitWithSnapshot(List<Offer> offers) throws SQLException {
         if (dialect.product() != SqlProduct.MYSQL) {
             // These databases refuse to update or add a row that has changed since the snapshot.

@@ -39,6 +39,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.converter.ByteArrayHttpMessageConverter;
 import org.springframework.http.converter.HttpMessageConverter;
 import org.springframework.http.converter.json.MappingJackson2HttpMessageConverter;
+import org.springframework.http.converter.json.MappingJacksonValue;
 import org.springframework.http.server.ServerHttpRequest;
 import org.springframework.http.server.ServerHttpResponse;
 import org.springframework.http.server.ServletServerHttpRequest;
@@ -64,7 +65,7 @@ import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
 import org.springframework.web.servlet.config.annotation.EnableWebMvc;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
-import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
+import org.springframework.web.servlet.mvc.method.annotation.AbstractMappingJacksonResponseBodyAdvice;
 import org.springframework.web.util.ContentCachingRequestWrapper;
 
 /** How much of a body Locker receives ahead of a handler's lock, where it keeps that, and who notices. */
@@ -156,23 +157,16 @@ class LockedMvcBodyTest {
     }
 
     @ControllerAdvice
-    static class Audit implements ResponseBodyAdvice<Object> {
+    static class Audit extends AbstractMappingJacksonResponseBodyAdvice {
         @Override
-        public boolean supports(MethodParameter result, Class<? extends HttpMessageConverter<?>> writer) {
-            return true;
-        }
-
-        @Override
-        public @Nullable Object beforeBodyWrite(
-                @Nullable Object body,
-                MethodParameter result,
+        protected void beforeBodyWriteInternal(
+                MappingJacksonValue body,
                 MediaType type,
-                Class<? extends HttpMessageConverter<?>> writer,
+                MethodParameter result,
                 ServerHttpRequest request,
                 ServerHttpResponse response) {
             note("response", ((ServletServerHttpRequest) request).getServletRequest());
             note("current", ((ServletRequestAttributes) RequestContextHolder.currentRequestAttributes()).getRequest());
-            return body;
         }
     }
 

@@ -233,7 +233,7 @@ class ServerResponseTest {
     }
 
     @Test
-    void outsideARequestAnUnwrittenResponseGivesItsLockUpAndALateWriteTakesItAgain() throws Exception {
+    void outsideARequestALateWriteTakesTheLockAgain() throws Exception {
         ServerResponse response = Objects.requireNonNull(withBody("publisher").block(Await.SOON));
         assertThat(response).isInstanceOf(EntityResponse.class);
         awaitRelease();

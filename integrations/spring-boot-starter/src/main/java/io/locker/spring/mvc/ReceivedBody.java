@@ -72,7 +72,7 @@ final class ReceivedBody extends ServletInputStream {
         try {
             if (file == null && MEMORY.tryAcquire(CHUNK)) {
                 reserved.addAndGet(CHUNK);
-                parts.add(new ByteArrayInputStream(chunk.array()));
+                parts.add(new ByteArrayInputStream(chunk.array(), chunk.arrayOffset(), CHUNK));
                 chunk.position(CHUNK);
             } else {
                 append(chunk);

@@ -58,11 +58,10 @@ public final class UnwrittenResponses {
     }
 
     private void abandonObstacles() {
-        for (ResponseBody body : bodies) {
-            if (ended || wanted.stream().flatMap(List::stream).anyMatch(body::keeps)) {
-                bodies.remove(body);
-                body.abandon();
-            }
-        }
+        List<ResponseBody> obstacles = bodies.stream()
+                .filter(body -> ended || wanted.stream().flatMap(List::stream).anyMatch(body::keeps))
+                .toList();
+        bodies.removeAll(obstacles);
+        obstacles.forEach(ResponseBody::abandon);
     }
 }
