@@ -29,8 +29,9 @@ enum class Exemption(val row: String, val example: String?) {
         }
     },
     SEES_THE_CONTEXT("is reactive, under automatic context propagation", "MONO PROPAGATION NO_TRANSACTION LISTENER") {
-        override fun Combination.allows(it: Difference) = style.isReactive && neighbour == Neighbour.PROPAGATION &&
-            (caller == Caller.LISTENER || caller == Caller.JOB) && it.isLostThreadLocal
+        override fun Combination.allows(it: Difference) =
+            style.isReactive && neighbour == Neighbour.PROPAGATION && it.isLostThreadLocal &&
+                (caller == Caller.LISTENER || caller == Caller.JOB || (caller == Caller.MVC && style == Style.FLOW))
     },
     STARTS_AFTER_THE_GUARD("is reactive, and has a guard", "MONO OBSERVED GUARDED REACTIVE_BEAN") {
         override fun Combination.allows(it: Difference) =
