@@ -387,6 +387,12 @@
                       <groupId>org.springframework.boot</groupId>
                       <artifactId>spring-boot-kafka</artifactId>
                       <version>${newest-boot.version}</version>
+                      <exclusions>
+                        <exclusion>
+                          <groupId>org.slf4j</groupId>
+                          <artifactId>slf4j-api</artifactId>
+                        </exclusion>
+                      </exclusions>
                     </dependency>
                     <dependency>
                       <groupId>org.springframework.boot</groupId>
