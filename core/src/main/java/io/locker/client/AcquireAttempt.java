@@ -62,6 +62,7 @@ final class AcquireAttempt {
     private final ClaimReporter.@Nullable Report report;
     private final CompletableFuture<Optional<ClientHold>> done = new CompletableFuture<>();
     private final CompletableFuture<Long> ticketNumber = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> waiting = new CompletableFuture<>();
     private final ReentrantLock mutex = new ReentrantLock();
     private final AcquireLifecycle lifecycle;
     private final AtomicReference<@Nullable ClaimHandle> handle = new AtomicReference<>();
@@ -164,6 +165,8 @@ final class AcquireAttempt {
             }
             if (!waits || polls || request.demand().limit() == 0 || backlog == null || backlog.admit(this)) {
                 send();
+            } else {
+                waiting.complete(true);
             }
         } catch (LockException | IllegalStateException e) {
             fail(e);
@@ -237,9 +240,12 @@ final class AcquireAttempt {
             if (!(update instanceof ClaimUpdate.Withdrawn)) {
                 backend.answers().increment();
             }
-            if (coldCall != null && update instanceof ClaimUpdate.Queued) {
-                coldCall = null; // the backend has responded, and the wait may be long
-                backend.markWarm();
+            if (update instanceof ClaimUpdate.Queued) {
+                waiting.complete(true);
+                if (coldCall != null) {
+                    coldCall = null; // the backend has responded, and the wait may be long
+                    backend.markWarm();
+                }
             }
             Action action = locked(() -> lifecycle.onUpdate(update));
             switch (action) {
@@ -298,6 +304,7 @@ final class AcquireAttempt {
         AcquireAttempt next = new AcquireAttempt(context, again, recalls, freeSlot, null);
         next.coldCall = cold;
         CompletableFuture<?> unused = next.ticketNumber.thenAccept(ticketNumber::complete);
+        CompletableFuture<?> unusedWait = next.waiting.thenAccept(waiting::complete);
         next.whenDone(Runnable::run, this::adopt);
         successor = next;
         if (cancelled) {
@@ -368,6 +375,7 @@ final class AcquireAttempt {
     }
 
     private void resendAfter(long delay) {
+        waiting.complete(true);
         long jittered = delay - delay / 10 + ThreadLocalRandom.current().nextLong(Math.max(1, delay / 5));
         context.paused().add(this);
         after(jittered, () -> {
@@ -501,6 +509,10 @@ final class AcquireAttempt {
     /** Returns a future of the ticket number, which fails with {@link TimeoutException} if the number is late. */
     CompletableFuture<Long> ticketNumber() {
         return ticketNumber;
+    }
+
+    CompletableFuture<?> waiting() {
+        return waiting;
     }
 
     int position() {

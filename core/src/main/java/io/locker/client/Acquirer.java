@@ -8,6 +8,7 @@ import io.locker.hold.AcquiredHold;
 import io.locker.hold.LeakDetectingHold;
 import io.locker.hold.LockFailureTranslator;
 import io.locker.internal.concurrent.CallerTrace;
+import io.locker.internal.holding.PendingHold;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -83,7 +84,12 @@ final class Acquirer implements BlockingAcquirer {
 
     /** Returns a future for the program. It completes on the callback thread, and cancelling it ends the attempt. */
     private CompletableFuture<Hold> promise(AcquireAttempt attempt) {
-        CompletableFuture<Hold> promise = new CompletableFuture<>() {
+        CompletableFuture<Hold> promise = new PendingHold() {
+            @Override
+            public CompletableFuture<?> waiting() {
+                return attempt.waiting();
+            }
+
             @Override
             public boolean cancel(boolean mayInterrupt) {
                 boolean cancelled = super.cancel(mayInterrupt);
