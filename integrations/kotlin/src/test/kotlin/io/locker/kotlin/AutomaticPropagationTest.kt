@@ -5,6 +5,7 @@ import io.locker.spring.Locked
 import io.locker.spring.boot.LockerAutoConfiguration
 import io.locker.test.TestLocker
 import io.locker.testkit.Await
+import io.micrometer.context.ContextRegistry
 import java.time.Duration
 import java.util.function.Supplier
 import kotlinx.coroutines.CompletableDeferred
@@ -18,12 +19,15 @@ import kotlinx.coroutines.reactive.asFlow
 import kotlinx.coroutines.reactor.asFlux
 import kotlinx.coroutines.runBlocking
 import kotlinx.coroutines.withContext
+import org.assertj.core.api.Assertions.assertThat
 import org.junit.jupiter.api.AfterEach
 import org.junit.jupiter.api.BeforeEach
+import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.parallel.Isolated
 import org.junit.jupiter.params.ParameterizedTest
 import org.junit.jupiter.params.provider.EnumSource
 import org.springframework.context.annotation.AnnotationConfigApplicationContext
+import org.springframework.transaction.support.TransactionTemplate
 import reactor.core.publisher.Flux
 import reactor.core.publisher.Hooks
 import reactor.core.publisher.Mono
@@ -59,6 +63,23 @@ class AutomaticPropagationTest {
         Hooks.disableAutomaticContextPropagation()
         context.close()
         locks.close()
+    }
+
+    @Test
+    fun anUnrelatedSubscriptionInATransactionKeepsItsThreadLocalValues() {
+        val tenant = ThreadLocal<String?>().apply { set("north") }
+        val seen = mutableListOf<String?>()
+        ContextRegistry.getInstance().registerThreadLocalAccessor("callback", tenant)
+        try {
+            TransactionTemplate(CoroutineCallerTest.Transactions()).executeWithoutResult {
+                Mono.just(1).doOnNext { seen += tenant.get() }.subscribe { seen += tenant.get() }
+                Flux.just(1, 2).subscribe { seen += tenant.get() }
+                seen += Mono.fromCallable { tenant.get() }.block()
+            }
+        } finally {
+            ContextRegistry.getInstance().removeThreadLocalAccessor("callback")
+        }
+        assertThat(seen).hasSize(5).containsOnly("north")
     }
 
     @ParameterizedTest

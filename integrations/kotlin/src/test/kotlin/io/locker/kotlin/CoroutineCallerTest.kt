@@ -132,6 +132,19 @@ class CoroutineCallerTest {
         assertThat(locks.isLocked("a")).isFalse()
     }
 
+    @ParameterizedTest
+    @EnumSource
+    fun aLaterCallOnAnotherDispatcherDoesNotWaitForTheTransaction(style: Style) {
+        transaction.executeWithoutResult {
+            runBlocking {
+                call(style) { "" }
+                assertThat(withContext(Dispatchers.IO) { call(style) { "done" } }).isEqualTo("done")
+            }
+            assertThat(runBlocking(Dispatchers.IO) { call(style) { "done" } }).isEqualTo("done")
+        }
+        assertThat(locks.isLocked("a")).isFalse()
+    }
+
     @Test
     fun aFlowMayEmitNull() {
         assertThat(runBlocking { stock.gaps().toList() }).containsExactly("first", null)

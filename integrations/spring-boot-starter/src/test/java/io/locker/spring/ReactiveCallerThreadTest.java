@@ -4,14 +4,20 @@ import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.locker.api.ClaimObserver;
 import io.locker.api.DeadlockException;
+import io.locker.api.Hold;
 import io.locker.api.LockLostException;
+import io.locker.api.LockMode;
 import io.locker.api.LockTimeoutException;
 import io.locker.test.TestLocker;
 import io.locker.testkit.Await;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -19,6 +25,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -61,6 +68,21 @@ class ReactiveCallerThreadTest {
         @Locked("a")
         public Mono<String> reported() {
             return DONE;
+        }
+
+        @Locked(value = "a", mode = LockMode.SHARED)
+        public Mono<String> shared() {
+            return DONE;
+        }
+
+        @Locked(value = "a", mode = LockMode.UPDATE)
+        public Mono<String> update() {
+            return DONE;
+        }
+
+        @Locked(value = "s", limit = 2)
+        public Mono<String> limited(Mono<String> work) {
+            return work;
         }
 
         @Locked(all = {"a", "b"})
@@ -225,12 +247,99 @@ class ReactiveCallerThreadTest {
         Thread caller = Thread.currentThread();
         Mono<String> call = stock.both(() -> "same=" + caller.equals(Thread.currentThread()));
         inTransaction(() -> assertThat(call.block(Await.SOON)).isEqualTo("same=true"));
+        inRequest(() -> assertThat(call.block(Await.SOON)).isEqualTo("same=true"));
+    }
+
+    private void inRequest(Runnable work) {
         RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(new MockHttpServletRequest()));
         try {
-            assertThat(call.block(Await.SOON)).isEqualTo("same=true");
+            work.run();
         } finally {
             RequestContextHolder.resetRequestAttributes();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCallThatIsNotAwaitedLeavesTheThread(boolean transactional) throws Exception {
+        Thread caller = Thread.currentThread();
+        Mono<String> call = stock.both(() -> "same=" + caller.equals(Thread.currentThread()));
+        List<CompletableFuture<String>> outcomes = new ArrayList<>(List.of(new CompletableFuture<>()));
+        Runnable start = () -> {
+            call.then(call).timeout(Await.SOON).subscribe(outcomes.get(0)::complete);
+            outcomes.add(call.toFuture());
+        };
+        if (transactional) {
+            inTransaction(start);
+        } else {
+            inRequest(start);
+        }
+        for (CompletableFuture<String> outcome : outcomes) {
+            assertThat(Await.get(outcome)).isEqualTo("same=false");
+        }
+    }
+
+    @Test
+    void aCallThatIsNotAwaitedRunsAfterTheCommitOfABlockingCall() throws Exception {
+        CompletableFuture<String> outcome = new CompletableFuture<>();
+        inTransaction(() -> {
+            stock.blocking(() -> "done");
+            sell().subscribe(outcome::complete, outcome::completeExceptionally);
+            Await.always(ofMillis(50), "the subscription waits", () -> !outcome.isDone());
+        });
+        assertThat(Await.get(outcome)).isEqualTo("done");
+    }
+
+    @Test
+    void observersSeeOneClaimForACallThatHasToWait() {
+        AtomicInteger claims = new AtomicInteger();
+        Hold elsewhere = locks.holdElsewhere("a");
+        locks.locker().addObserver((template, mode) -> {
+            claims.incrementAndGet();
+            return new ClaimObserver() {};
+        });
+        inRequest(() -> Flux.merge(sell(), Mono.fromRunnable(elsewhere::close)).blockLast(Await.SOON));
+        assertThat(claims).hasValue(1);
+    }
+
+    @Test
+    void aCancellationFreesTheThreadFromASlowBackend() throws Exception {
+        CompletableFuture<Boolean> claimed = new CompletableFuture<>();
+        CompletableFuture<ClaimObserver.Outcome> ended = new CompletableFuture<>();
+        locks.locker().addObserver((template, mode) -> {
+            CompletableFuture<?> unused = claimed.completeAsync(() -> true);
+            return new ClaimObserver() {
+                @Override
+                public void notGranted(Duration waited, Outcome outcome) {
+                    ended.complete(outcome);
+                }
+            };
+        });
+        locks.delayRequests(Duration.ofDays(1));
+        inRequest(() -> sell().takeUntilOther(Mono.fromFuture(claimed)).block(Await.SOON));
+        locks.reset();
+        assertThat(Await.get(ended)).isEqualTo(ClaimObserver.Outcome.CANCELLED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void aWeakerHoldOfTheTransactionGivesWayToAStrongerCall(boolean update, boolean blocking) {
+        inTransaction(() -> {
+            (update ? stock.update() : stock.shared()).block(Await.SOON);
+            assertThat(blocking ? stock.blocking(() -> "done") : sell().block(Await.SOON))
+                    .isEqualTo("done");
+            assertThat(locks.isLocked("a")).isTrue();
+        });
+        assertThat(locks.isLocked("a")).isFalse();
+    }
+
+    @Test
+    void parallelCallsOfATransactionTakePermitsOfTheirOwn() {
+        Sinks.One<String> second = Sinks.one();
+        inTransaction(() -> assertThat(
+                        Flux.merge(stock.limited(second.asMono()), stock.limited(DONE.doOnNext(second::tryEmitValue)))
+                                .blockLast(Await.SOON))
+                .isEqualTo("done"));
     }
 
     @Test

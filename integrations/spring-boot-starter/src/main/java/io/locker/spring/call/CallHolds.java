@@ -174,8 +174,9 @@ public final class CallHolds {
         Turns.Turn turn = ThreadTransaction.queueOnThisThread(request);
         try {
             boolean waits = turn != null && !turn.begun().isDone();
-            if (turn != null && waits) {
+            if (turn != null) {
                 await(turn, request.waitingSince(start));
+                threadHolds.makeWayFor(Thread.currentThread(), request).join();
             }
             ReentrantHold held = threadHolds.reenter(request);
             return held != null ? held : acquire(acquired == 0 && !waits ? request : request.waitingSince(start));

@@ -35,8 +35,9 @@ public record LockRequest(Locker locker, LockName name, Locked locked, AcquireOp
         return options.waitAtMost().map(wait -> !wait.isZero()).orElse(true);
     }
 
-    public LockRequest withoutWaiting() {
-        return new LockRequest(locker, name, locked, options.waitAtMost(Duration.ZERO));
+    /** Returns whether the semaphore has room for two such calls at once. */
+    public boolean isOneOfSeveral() {
+        return permits() > 0 && permits() <= locked.limit() / 2;
     }
 
     /** Returns the failure of a call that has waited in vain for its turn at a hold. */

@@ -28,6 +28,9 @@ public final class ReentrantHold {
     private int transactions;
 
     @GuardedBy("this")
+    private boolean ofSubscriptions;
+
+    @GuardedBy("this")
     private final List<CompletableFuture<?>> futures = new ArrayList<>();
 
     public ReentrantHold(Hold hold, int permits, RunningCalls.Call call, Consumer<ReentrantHold> whenThreadLeaves) {
@@ -63,7 +66,7 @@ public final class ReentrantHold {
                     "A nested call must use the same semaphore, with no more permits than the thread holds. name="
                             + hold.name() + " held=" + permits + " wanted=" + wantedPermits);
         }
-        if (!isSemaphore() && hold.mode() != mode && hold.mode() != LockMode.EXCLUSIVE && mode != LockMode.SHARED) {
+        if (!isSemaphore() && isWeakerThan(mode)) {
             throw new IllegalStateException(
                     "The thread already holds the lock in a weaker mode, so waiting would deadlock. name=" + hold.name()
                             + " held=" + hold.mode() + " wanted=" + mode);
@@ -74,6 +77,7 @@ public final class ReentrantHold {
                             + hold.name());
         }
         hold.check();
+        ofSubscriptions = false;
         entries++;
         return true;
     }
@@ -86,6 +90,43 @@ public final class ReentrantHold {
     /** Returns whether the thread is inside a blocking method that has this hold. */
     public synchronized boolean isInCall() {
         return entries > transactions;
+    }
+
+    /** Returns whether no blocking method has used this hold. */
+    public synchronized boolean isOfSubscriptions() {
+        return ofSubscriptions;
+    }
+
+    /** Makes a subscription the user of a new hold, in place of the call that is about to {@link #leave()}. */
+    public synchronized void passTo(CompletableFuture<?> subscription) {
+        ofSubscriptions = true;
+        call.detach();
+        futures.add(subscription);
+    }
+
+    /**
+     * Takes a hold of subscriptions from its transactions if it is too weak; says whether the caller has to release.
+     */
+    synchronized boolean giveWayTo(LockRequest request) {
+        LockMode wanted = request.locked().mode();
+        boolean isTooWeak = request.permits() > permits || (!isSemaphore() && isWeakerThan(wanted));
+        if (!isTooWeak || !ofSubscriptions || entries == 0 || isInCall()) {
+            return false;
+        }
+        transactions = 0;
+        entries = 1;
+        return countDown();
+    }
+
+    private boolean isWeakerThan(LockMode mode) {
+        return hold.mode() != mode && hold.mode() != LockMode.EXCLUSIVE && mode != LockMode.SHARED;
+    }
+
+    /** Throws if the hold is lost, unless it has given way. */
+    public synchronized void checkForTransaction() {
+        if (transactions > 0) {
+            hold.check();
+        }
     }
 
     /** As {@link #keepFor}, but only if transactions keep the hold, and nothing uses it. */
@@ -131,6 +172,9 @@ public final class ReentrantHold {
     }
 
     private synchronized boolean countDownTransaction() {
+        if (transactions == 0) {
+            return false;
+        }
         transactions--;
         return countDown();
     }

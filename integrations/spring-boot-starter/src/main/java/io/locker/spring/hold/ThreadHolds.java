@@ -6,6 +6,7 @@ import io.locker.internal.holding.RunningCalls;
 import io.locker.spi.TimeSource;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,18 @@ public final class ThreadHolds {
     public @Nullable ReentrantHold reenter(LockRequest request) {
         ReentrantHold held = find(request.name());
         return held != null && held.enterAgain(request.locked().mode(), request.permits()) ? held : null;
+    }
+
+    /**
+     * Releases the weaker holds that a thread's transaction keeps only for subscriptions, because the request would
+     * wait for them. The future does not fail.
+     */
+    public CompletableFuture<Boolean> makeWayFor(Thread thread, LockRequest request) {
+        return CompletableFuture.allOf(of(thread).stream()
+                        .filter(held -> held.hold().name().equals(request.name()) && held.giveWayTo(request))
+                        .map(ReentrantHold::releaseAsync)
+                        .toArray(CompletableFuture<?>[]::new))
+                .handle((released, unanswered) -> true);
     }
 
     /** Acquires a hold for this thread. */

@@ -2,10 +2,13 @@ package io.locker.spring.reactive;
 
 import io.locker.spring.hold.InterruptScope;
 import io.locker.spring.method.LockedMethod;
+import io.locker.spring.reflect.PrivateField;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import kotlin.Unit;
 import kotlin.coroutines.AbstractCoroutineContextElement;
 import kotlin.coroutines.Continuation;
@@ -73,6 +76,16 @@ final class Coroutines extends AbstractCoroutineContextElement implements Thread
         return callerIn(arguments).getContext().minusKey(Job.Key);
     }
 
+    /** Returns the thread whose {@code runBlocking} awaits the caller of a suspending function, or the collector. */
+    static Optional<Thread> blockedThread(LockedMethod method, @Nullable Object[] arguments, ContextView subscriber) {
+        CoroutineContext context =
+                method.isSuspending() ? callerIn(arguments).getContext() : Flows.collectorIn(subscriber);
+        return Stream.iterate(context.get(Job.Key), Objects::nonNull, Job::getParent)
+                .filter(job -> job.getClass().getName().equals("kotlinx.coroutines.BlockingCoroutine"))
+                .findFirst()
+                .map(root -> (Thread) new PrivateField(root.getClass(), "blockedThread").get(root));
+    }
+
     /** Returns whether the caller of a suspending function or the collector of a flow has threads of its own. */
     static boolean isDispatched(LockedMethod method, @Nullable Object[] arguments, ContextView subscriber) {
         CoroutineContext context = callersContext(method, arguments, subscriber);
@@ -81,7 +94,9 @@ final class Coroutines extends AbstractCoroutineContextElement implements Thread
 
     private static CoroutineContext callersContext(
             LockedMethod method, @Nullable Object[] arguments, ContextView subscriber) {
-        return method.isSuspending() ? contextIn(arguments) : Flows.collectorIn(subscriber);
+        return method.isSuspending()
+                ? contextIn(arguments)
+                : Flows.collectorIn(subscriber).minusKey(Job.Key);
     }
 
     /**

@@ -27,7 +27,7 @@ final class Flows {
 
     static Object fromFlux(Flux<Object> work) {
         Flow<@Nullable Object> flow = (collector, collecting) -> {
-            CoroutineContext own = collecting.getContext().minusKey(Job.Key);
+            CoroutineContext own = collecting.getContext();
             Flux<Object> known = work.contextWrite(context -> context.put(Flows.class, own));
             // Once there is a context of Reactor, propagation reads that instead of the collector's thread.
             return ReactiveFlowKt.asFlow(own.get(ReactorContext.Key) == null ? known.contextCapture() : known)
@@ -39,7 +39,8 @@ final class Flows {
     static Flux<Object> toFlux(Object flow) {
         Flow<Object> withoutNulls = (collector, collecting) -> ((Flow<?>) flow)
                 .collect((value, next) -> collector.emit(value == null ? NULL : value, next), collecting);
-        return Flux.deferContextual(subscriber -> ReactorFlowKt.asFlux(withoutNulls, collectorIn(subscriber)));
+        return Flux.deferContextual(subscriber ->
+                ReactorFlowKt.asFlux(withoutNulls, collectorIn(subscriber).minusKey(Job.Key)));
     }
 
     /** Returns the context of the coroutine that collects the result of {@link #fromFlux}. */

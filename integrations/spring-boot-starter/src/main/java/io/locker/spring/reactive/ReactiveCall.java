@@ -57,8 +57,9 @@ final class ReactiveCall {
 
         /** Returns a publisher that takes the locks for each subscription, and runs the work under them. */
         Flux<Object> locked(Function<HoldScope, Flux<Object>> work) {
-            return Flux.deferContextual(context -> {
-                ReactiveCall subscription = new ReactiveCall(this, context);
+            return new SubscriberDefer(subscriber -> {
+                ReactiveCall subscription =
+                        new ReactiveCall(this, subscriber.currentContext(), SubscriberDefer.isDetached(subscriber));
                 return subscription
                         .run(work)
                         .onErrorMap(
@@ -68,16 +69,16 @@ final class ReactiveCall {
         }
     }
 
-    private ReactiveCall(Assembly assembly, ContextView context) {
+    private ReactiveCall(Assembly assembly, ContextView context, boolean isDetached) {
         this.assembly = assembly;
         this.context = context;
         method = assembly.method();
         scope = CallersTransaction.isSupported()
                 ? ReactiveTransactions.newScope(method, context)
                 : new HoldScope(HoldScope.in(context), null);
-        ofThread = TransactionHolds.of(context, assembly.threads());
+        ofThread = TransactionHolds.of(assembly, context, isDetached);
         ofSubscriber = assembly.threads().of(Thread.currentThread());
-        starting = StartingThread.of(method, assembly.call().getArguments(), context, assembly.stages());
+        starting = StartingThread.of(assembly, context, isDetached);
         locks = new ScopeLocks(scope, context, starting, ofThread);
         work = new LockedWork(method, scope, assembly.stages());
     }
@@ -91,6 +92,7 @@ final class ReactiveCall {
                 .map(this::inspect)
                 .onErrorResume(this::isDenied, this::dropMinimumHoldTimes);
         return work.endingWith(results)
+                .doOnCancel(() -> starting.cancelled().complete(true))
                 .doOnError(failure -> Optional.ofNullable(body).ifPresent(ResponseBody::abandon))
                 .doFinally(signal -> Optional.ofNullable(body).ifPresent(unwritten -> unwritten.expectWrite(context)));
     }

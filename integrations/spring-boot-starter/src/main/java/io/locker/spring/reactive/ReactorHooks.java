@@ -75,15 +75,18 @@ final class ReactorHooks {
             return publisher;
         }
         Flux<Object> source = Flux.from(publisher);
-        Flux<Object> linked = Flux.deferContextual(context -> {
-            ThreadTransaction transaction =
-                    context.hasKey(ThreadTransaction.class) ? null : ThreadTransaction.current();
+        Flux<Object> linked = new SubscriberDefer(subscriber -> {
+            // With automatic propagation, contextWrite clears the thread-local values that the context lacks. Capturing
+            // them helps the source, but not callbacks.
+            boolean propagates = Hooks.isAutomaticContextPropagationEnabled();
+            boolean staysAsItIs = subscriber.currentContext().hasKey(ThreadTransaction.class)
+                    || (propagates && SubscriberDefer.endsInCallbacks(subscriber));
+            ThreadTransaction transaction = staysAsItIs ? null : ThreadTransaction.current();
             if (transaction == null) {
                 return source;
             }
             Flux<Object> told = source.contextWrite(outer -> outer.put(ThreadTransaction.class, transaction));
-            // With automatic propagation, contextWrite clears the thread-local values that the context lacks.
-            return Hooks.isAutomaticContextPropagationEnabled() ? told.contextCapture() : told;
+            return propagates ? told.contextCapture() : told;
         });
         return publisher instanceof Mono ? Mono.fromDirect(linked) : linked;
     }

@@ -1,8 +1,8 @@
 package io.locker.spring.reactive;
 
 import io.locker.api.Hold;
-import io.locker.api.LockException;
 import io.locker.api.LockTimeoutException;
+import io.locker.internal.holding.PendingHold;
 import io.locker.spring.hold.DeadlockWatch;
 import io.locker.spring.hold.LockRequest;
 import io.locker.spring.hold.ReentrantHold;
@@ -125,12 +125,13 @@ final class ScopeLocks {
     /** Gets a hold that no reactive caller has. */
     private Mono<ScopedHold> obtain(LockRequest request) {
         TransactionHolds thread = ofThread;
-        if (thread == null) {
+        if (thread == null || request.isOneOfSeveral()) {
             return acquire(request).doOnNext(obtained::add);
         }
         Turns.Turn turn = thread.transaction().queue(request);
         taken.addFirst(() -> end(turn));
         return await(turn.begun(), request)
+                .then(Mono.defer(() -> starting.await(thread.makeWayFor(request), new CompletableFuture<>())))
                 .then(whileOpen(() -> obtainInTurn(request, thread, turn)))
                 .doOnNext(obtained::add);
     }
@@ -141,8 +142,7 @@ final class ScopeLocks {
             return acquire(request).doOnNext(thread::offer);
         }
         ScopedHold kept = ScopedHold.of(held.hold(), held.permits(), stages);
-        // A running method may not await this call, and must not run beside it.
-        if (!thread.transaction().isOpen() || held.isInCall() || !kept.covers(request)) {
+        if (!thread.mayShare(held) || !kept.covers(request)) {
             turn.end();
             return acquire(request);
         }
@@ -190,22 +190,15 @@ final class ScopeLocks {
                 ? turn
                 : ReactiveThreads.offEventLoop(
                         () -> turn.copy().orTimeout(limit.get().toNanos(), TimeUnit.NANOSECONDS));
-        return starting.await(begun, false).onErrorMap(TimeoutException.class, timeout -> request.missedTurn());
+        return starting.await(begun, CompletableFuture.completedFuture(true))
+                .onErrorMap(TimeoutException.class, timeout -> request.missedTurn());
     }
 
     private Mono<ScopedHold> acquire(LockRequest request) {
         boolean first = scope.transaction() == null
                 && ofThread == null
                 && scope.holds().findAny().isEmpty();
-        if (starting.isCurrent() && !starting.waits() && request.mayWait()) {
-            return claim(request.withoutWaiting(), true)
-                    .onErrorResume(LockException.class, notFree -> whileOpen(() -> claim(request, false)));
-        }
-        return claim(request, first);
-    }
-
-    /** Takes whether the call has neither other holds nor used up any of its wait time. */
-    private Mono<ScopedHold> claim(LockRequest request, boolean first) {
+        CompletableFuture<Boolean> busy = new CompletableFuture<>();
         CompletableFuture<Hold> granted = new CompletableFuture<>();
         CompletableFuture<Boolean> unwanted = new CompletableFuture<>();
         CompletableFuture<Hold> claim = ReactiveThreads.offEventLoop(() -> {
@@ -214,6 +207,9 @@ final class ScopeLocks {
             }
             CompletableFuture<Hold> sent = acquireInTrace(first ? request : request.waitingSince(start));
             CompletableFuture<?> unusedWithdrawal = unwanted.thenRun(() -> sent.cancel(false));
+            if (sent instanceof PendingHold pending) {
+                CompletableFuture<?> unusedWait = pending.waiting().thenRun(() -> busy.complete(true));
+            }
             return sent;
         });
         CompletableFuture<?> unused = claim.handle(
@@ -222,7 +218,7 @@ final class ScopeLocks {
             unwanted.complete(true);
             return ofThread == null ? claim.thenCompose(Hold::releaseAsync) : claim.thenCompose(ofThread::release);
         });
-        return starting.await(granted, !request.mayWait()).map(hold -> {
+        return starting.await(granted, busy).map(hold -> {
             acquired.add(hold);
             return ScopedHold.of(hold, request.permits(), stages);
         });

@@ -2,6 +2,7 @@ package io.locker.spring.reactive;
 
 import io.locker.api.Hold;
 import io.locker.api.LockName;
+import io.locker.spring.hold.LockRequest;
 import io.locker.spring.hold.ReentrantHold;
 import io.locker.spring.hold.ThreadHolds;
 import io.locker.spring.method.LockedMethod;
@@ -9,6 +10,7 @@ import io.locker.spring.transaction.CallersTransaction;
 import io.locker.spring.transaction.ThreadTransaction;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -22,20 +24,28 @@ import reactor.util.context.ContextView;
 final class TransactionHolds {
     private final ThreadTransaction transaction;
     private final ThreadHolds threads;
+    private final boolean isDetached;
     private final CompletableFuture<Boolean> use = new CompletableFuture<>();
     private final Map<LockName, ReentrantHold> used = new ConcurrentHashMap<>();
     private final Map<LockName, ScopedHold> offered = new ConcurrentHashMap<>();
 
-    private TransactionHolds(ThreadTransaction transaction, ThreadHolds threads) {
+    private TransactionHolds(ThreadTransaction transaction, ThreadHolds threads, boolean isDetached) {
+        this.isDetached = isDetached;
         this.transaction = transaction;
         this.threads = threads;
     }
 
     /** Returns null unless this call or its subscription has begun in the transaction of a thread. */
-    static @Nullable TransactionHolds of(ContextView context, ThreadHolds threads) {
-        ThreadTransaction own = ThreadTransaction.current();
-        ThreadTransaction transaction = own != null ? own : context.getOrDefault(ThreadTransaction.class, null);
-        return transaction != null && transaction.isOpen() ? new TransactionHolds(transaction, threads) : null;
+    static @Nullable TransactionHolds of(ReactiveCall.Assembly call, ContextView context, boolean isDetached) {
+        return Optional.ofNullable(ThreadTransaction.current())
+                .or(() -> context.getOrEmpty(ThreadTransaction.class))
+                .or(() -> call.method().hasCoroutines()
+                        ? Coroutines.blockedThread(call.method(), call.call().getArguments(), context)
+                                .map(ThreadTransaction::of)
+                        : Optional.empty())
+                .filter(ThreadTransaction::isOpen)
+                .map(transaction -> new TransactionHolds(transaction, call.threads(), isDetached))
+                .orElse(null);
     }
 
     ThreadTransaction transaction() {
@@ -55,6 +65,20 @@ final class TransactionHolds {
                         .filter(held -> held.permits() == 0 && !held.isInCall())
                         .map(ReentrantHold::hold)
                 : Stream.empty();
+    }
+
+    CompletableFuture<Boolean> makeWayFor(LockRequest request) {
+        return transaction.isOpen()
+                ? threads.makeWayFor(transaction.thread(), request)
+                : CompletableFuture.completedFuture(true);
+    }
+
+    /**
+     * A call that may not be awaited must not run beside a blocking method. If it is detached, it must not overtake the
+     * commit of that method's writes either.
+     */
+    boolean mayShare(ReentrantHold held) {
+        return transaction.isOpen() && !held.isInCall() && (!isDetached || held.isOfSubscriptions());
     }
 
     /** Begins to use a hold of the thread, unless something else is using it. */
@@ -77,8 +101,7 @@ final class TransactionHolds {
         offered.forEach((name, acquired) -> {
             transaction.keep(() -> {
                 ReentrantHold held = threads.add(transaction.thread(), acquired.hold(), acquired.permits());
-                held.call().detach();
-                held.keepFor(use);
+                held.passTo(use);
                 used.put(name, held);
                 return held;
             });

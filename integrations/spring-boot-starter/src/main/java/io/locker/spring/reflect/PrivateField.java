@@ -5,7 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
-/** A private field of Spring that Locker reads or overwrites. Any version of Spring may remove it, or stop using it. */
+/** A private field of a library that Locker reads or overwrites. Any version may remove it, or stop using it. */
 public final class PrivateField {
     private final String name;
     private final @Nullable Field field;

@@ -18,11 +18,13 @@ public final class ThreadTransaction {
     /** A transaction shares its turns with those that suspend it. */
     private static final Map<Thread, Map<LockName, Turns>> TURNS = new ConcurrentHashMap<>();
 
-    private final Thread thread = Thread.currentThread();
+    private final Thread thread;
     private final Map<LockName, Turns> turns;
     private final TransactionHoldBinder.@Nullable Keeper keeper;
 
-    private ThreadTransaction(Map<LockName, Turns> turns, TransactionHoldBinder.@Nullable Keeper keeper) {
+    private ThreadTransaction(
+            Thread thread, Map<LockName, Turns> turns, TransactionHoldBinder.@Nullable Keeper keeper) {
+        this.thread = thread;
         this.turns = turns;
         this.keeper = keeper;
     }
@@ -34,8 +36,17 @@ public final class ThreadTransaction {
         if (keeper != null && TURNS.putIfAbsent(thread, new ConcurrentHashMap<>()) == null) {
             CompletableFuture<?> unused = keeper.ended().thenRun(() -> TURNS.remove(thread));
         }
+        return of(thread, keeper);
+    }
+
+    /** Returns the transaction of another thread, if it has had a subscription. It keeps no further holds. */
+    public static @Nullable ThreadTransaction of(Thread thread) {
+        return of(thread, null);
+    }
+
+    private static @Nullable ThreadTransaction of(Thread thread, TransactionHoldBinder.@Nullable Keeper keeper) {
         Map<LockName, Turns> turns = TURNS.get(thread);
-        return turns == null ? null : new ThreadTransaction(turns, keeper);
+        return turns == null ? null : new ThreadTransaction(thread, turns, keeper);
     }
 
     /** Queues a blocking call behind the subscriptions of its transaction. Returns null if there have been none. */

@@ -136,7 +136,7 @@ public final class TransactionHoldBinder {
 
         @Override
         public void beforeCommit(boolean readOnly) {
-            kept.forEach(held -> held.hold().check());
+            kept.forEach(ReentrantHold::checkForTransaction);
         }
 
         /**

@@ -1,0 +1,47 @@
+package io.locker.spring.reactive;
+
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import reactor.core.CoreSubscriber;
+import reactor.core.Scannable;
+import reactor.core.publisher.Flux;
+
+/** As {@link Flux#defer}, but the source can depend on the subscriber. */
+final class SubscriberDefer extends Flux<Object> implements Scannable {
+    private final Function<CoreSubscriber<?>, Flux<Object>> source;
+
+    SubscriberDefer(Function<CoreSubscriber<?>, Flux<Object>> source) {
+        this.source = source;
+    }
+
+    /** Returns whether the chain ends in {@code subscribe()}, with or without callbacks. */
+    static boolean endsInCallbacks(CoreSubscriber<?> subscriber) {
+        return chainOf(subscriber)
+                .anyMatch(each -> each.getClass().getName().startsWith("reactor.core.publisher.Lambda"));
+    }
+
+    /** Returns whether the subscribing thread means to go on, as after {@code subscribe()} or {@code toFuture()}. */
+    static boolean isDetached(CoreSubscriber<?> subscriber) {
+        return endsInCallbacks(subscriber) || chainOf(subscriber).anyMatch(Future.class::isInstance);
+    }
+
+    private static Stream<Object> chainOf(Object subscriber) {
+        return Stream.iterate(
+                subscriber, Objects::nonNull, each -> Scannable.from(each).scanUnsafe(Attr.ACTUAL));
+    }
+
+    @Override
+    public void subscribe(CoreSubscriber<? super Object> subscriber) {
+        Flux.defer(() -> source.apply(subscriber)).subscribe(subscriber);
+    }
+
+    /** Automatic context propagation clears the thread-local values around any publisher that is not Reactor's own. */
+    @Override
+    @SuppressWarnings("rawtypes") // as in the interface
+    public @Nullable Object scanUnsafe(Attr key) {
+        return Scannable.from(Flux.never()).scanUnsafe(key);
+    }
+}
