@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * write or under a row lock, with a locking read on PostgreSQL and MySQL. Any read may show that a token is stale,
  * because tokens only rise. If reads and writes keep disagreeing, a locking read decides on PostgreSQL.
  */
-@SuppressWarnings("doclint:missing")
 public final class GuardTable {
     /**
      * Other transactions can add or remove the row between two attempts, but each such change takes a whole
@@ -48,6 +47,13 @@ public final class GuardTable {
     /** The store in memory whose rows this instance uses; null for the ordinary rows. */
     private final @Nullable String memoryId;
 
+    /**
+     * Identifies the database.
+     *
+     * @param guard names the table
+     * @param statements the connection
+     * @throws SQLException if the guard does not support the database
+     */
     public GuardTable(JdbcGuard guard, Statements statements) throws SQLException {
         this(guard.table(), statements, null);
     }
@@ -59,10 +65,16 @@ public final class GuardTable {
         this.memoryId = memoryId;
     }
 
+    /** {@return the statements that create the table} */
     public String script() {
         return String.join(";\n", dialect.schema(table)) + ";\n";
     }
 
+    /**
+     * Creates the table unless it exists.
+     *
+     * @throws SQLException if the database fails
+     */
     public void create() throws SQLException {
         for (String sql : dialect.schema(table)) {
             create(statements, sql);
@@ -98,6 +110,9 @@ public final class GuardTable {
     /**
      * Accepts holds of one client for the resources that are named after their locks. Each store in memory has rows of
      * its own, which neither obey nor raise the floor, so that a test can share the table with an application.
+     *
+     * @param holds in the order in which to check them
+     * @throws SQLException if the database fails
      */
     public void admitHolds(List<Hold> holds) throws SQLException {
         String id = holds.stream()

@@ -23,6 +23,13 @@ public final class ReentrantHold {
     @GuardedBy("this")
     private int entries = 1;
 
+    /** How many of the entries are transactions. */
+    @GuardedBy("this")
+    private int transactions;
+
+    @GuardedBy("this")
+    private boolean ofSubscriptions;
+
     @GuardedBy("this")
     private final List<CompletableFuture<?>> futures = new ArrayList<>();
 
@@ -41,6 +48,10 @@ public final class ReentrantHold {
         return call;
     }
 
+    public int permits() {
+        return permits;
+    }
+
     boolean isSemaphore() {
         return permits > 0;
     }
@@ -55,24 +66,88 @@ public final class ReentrantHold {
                     "A nested call must use the same semaphore, with no more permits than the thread holds. name="
                             + hold.name() + " held=" + permits + " wanted=" + wantedPermits);
         }
-        if (!isSemaphore() && hold.mode() != mode && hold.mode() != LockMode.EXCLUSIVE && mode != LockMode.SHARED) {
+        if (!isSemaphore() && isWeakerThan(mode)) {
             throw new IllegalStateException(
                     "The thread already holds the lock in a weaker mode, so waiting would deadlock. name=" + hold.name()
                             + " held=" + hold.mode() + " wanted=" + mode);
         }
-        if ((isSemaphore() || hold.mode() != LockMode.SHARED)
-                && !futures.stream().allMatch(Future::isDone)) {
+        if (isUsedByFuture()) {
             throw new IllegalStateException(
                     "The future of an earlier call is still using this thread's hold; wait for it to complete. name="
                             + hold.name());
         }
         hold.check();
+        ofSubscriptions = false;
         entries++;
         return true;
     }
 
-    public synchronized void keepForTransaction() {
+    private synchronized boolean isUsedByFuture() {
+        return (isSemaphore() || hold.mode() != LockMode.SHARED)
+                && !futures.stream().allMatch(Future::isDone);
+    }
+
+    /** Returns whether the thread is inside a blocking method that has this hold. */
+    public synchronized boolean isInCall() {
+        return entries > transactions;
+    }
+
+    /** Returns whether no blocking method has used this hold. */
+    public synchronized boolean isOfSubscriptions() {
+        return ofSubscriptions;
+    }
+
+    /** Makes a subscription the user of a new hold, in place of the call that is about to {@link #leave()}. */
+    public synchronized void passTo(CompletableFuture<?> subscription) {
+        ofSubscriptions = true;
+        call.detach();
+        futures.add(subscription);
+    }
+
+    /**
+     * Takes a hold of subscriptions from its transactions if it is too weak; says whether the caller has to release.
+     */
+    synchronized boolean giveWayTo(LockRequest request) {
+        LockMode wanted = request.locked().mode();
+        boolean isTooWeak = request.permits() > permits || (!isSemaphore() && isWeakerThan(wanted));
+        if (!isTooWeak || !ofSubscriptions || entries == 0 || isInCall()) {
+            return false;
+        }
+        transactions = 0;
+        entries = 1;
+        return countDown();
+    }
+
+    private boolean isWeakerThan(LockMode mode) {
+        return hold.mode() != mode && hold.mode() != LockMode.EXCLUSIVE && mode != LockMode.SHARED;
+    }
+
+    /** Throws if the hold is lost, unless it has given way. */
+    public synchronized void checkForTransaction() {
+        if (transactions > 0) {
+            hold.check();
+        }
+    }
+
+    /** As {@link #keepFor}, but only if transactions keep the hold, and nothing uses it. */
+    public synchronized boolean lendTo(CompletableFuture<?> future) {
+        return entries > 0 && !isInCall() && !isUsedByFuture() && futures.add(future);
+    }
+
+    /** Completes when the futures that use the hold now have ended. */
+    public synchronized CompletableFuture<Boolean> futuresEnded() {
+        return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new))
+                .handle((results, failure) -> true);
+    }
+
+    /** Counts a transaction; false if the thread has left the hold. */
+    public synchronized boolean keepForTransaction() {
+        if (entries == 0) {
+            return false;
+        }
         entries++;
+        transactions++;
+        return true;
     }
 
     public synchronized void keepFor(CompletableFuture<?> future) {
@@ -86,9 +161,26 @@ public final class ReentrantHold {
         return entries == 0 && futures.isEmpty();
     }
 
-    /** Ends a call or a transaction, and releases if it was the last. */
+    /** Ends a call, and releases if it was the last user. */
     public void leave() {
-        if (countDown()) {
+        releaseIf(countDown());
+    }
+
+    /** Ends a transaction, and releases if it was the last user. */
+    public void leaveTransaction() {
+        releaseIf(countDownTransaction());
+    }
+
+    private synchronized boolean countDownTransaction() {
+        if (transactions == 0) {
+            return false;
+        }
+        transactions--;
+        return countDown();
+    }
+
+    private void releaseIf(boolean unused) {
+        if (unused) {
             call.markAsEnded(); // before the next call can get the lock
             try (call) {
                 hold.close();

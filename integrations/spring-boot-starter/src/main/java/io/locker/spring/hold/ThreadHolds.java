@@ -6,6 +6,7 @@ import io.locker.internal.holding.RunningCalls;
 import io.locker.spi.TimeSource;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +18,16 @@ public final class ThreadHolds {
 
     private final RunningCalls runningCalls = new RunningCalls(TimeSource.system());
 
-    private List<ReentrantHold> ofThisThread() {
-        return holds.getOrDefault(Thread.currentThread(), List.of());
+    public List<ReentrantHold> of(Thread thread) {
+        return holds.getOrDefault(thread, List.of());
     }
 
     public @Nullable ReentrantHold find(LockName name) {
-        return ofThisThread().stream()
+        return find(Thread.currentThread(), name);
+    }
+
+    public @Nullable ReentrantHold find(Thread thread, LockName name) {
+        return of(thread).stream()
                 .filter(held -> held.hold().name().equals(name))
                 .findAny()
                 .orElse(null);
@@ -34,14 +39,27 @@ public final class ThreadHolds {
         return held != null && held.enterAgain(request.locked().mode(), request.permits()) ? held : null;
     }
 
+    /**
+     * Releases the weaker holds that a thread's transaction keeps only for subscriptions, because the request would
+     * wait for them. The future does not fail.
+     */
+    public CompletableFuture<Boolean> makeWayFor(Thread thread, LockRequest request) {
+        return CompletableFuture.allOf(of(thread).stream()
+                        .filter(held -> held.hold().name().equals(request.name()) && held.giveWayTo(request))
+                        .map(ReentrantHold::releaseAsync)
+                        .toArray(CompletableFuture<?>[]::new))
+                .handle((released, unanswered) -> true);
+    }
+
     /** Acquires a hold for this thread. */
     public ReentrantHold acquire(LockRequest request) throws InterruptedException {
-        return add(DeadlockWatch.acquire(request, ofThisThread()), request.permits());
+        Thread thread = Thread.currentThread();
+        return add(thread, DeadlockWatch.acquire(request, of(thread)), request.permits());
     }
 
     /** Runs a body that can enter a hold which the caller has acquired, and will release. */
     public @Nullable Object lend(Hold hold, Body body) throws Throwable {
-        ReentrantHold held = add(hold, 0);
+        ReentrantHold held = add(Thread.currentThread(), hold, 0);
         try {
             return body.run();
         } finally {
@@ -50,8 +68,8 @@ public final class ThreadHolds {
         }
     }
 
-    private ReentrantHold add(Hold hold, int permits) {
-        Thread thread = Thread.currentThread();
+    /** Makes a hold that of a thread, as if a call of that thread had acquired it. */
+    public ReentrantHold add(Thread thread, Hold hold, int permits) {
         ReentrantHold held =
                 new ReentrantHold(hold, permits, runningCalls.begin(hold.name().value()), left -> remove(thread, left));
         holds.merge(

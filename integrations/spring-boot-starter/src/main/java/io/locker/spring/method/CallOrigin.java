@@ -12,14 +12,15 @@ import org.springframework.stereotype.Controller;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.context.request.RequestContextHolder;
 
-/** Tells whether a method is called for a schedule or for a web request. Spring Web may be missing. */
-final class CallOrigin {
+/** Tells whether a method is called for a schedule, a message or a web request. Spring Web may be missing. */
+public final class CallOrigin {
     private static final boolean HAS_SERVLETS = Stream.of(
                     "org.springframework.web.context.request.RequestContextHolder", "jakarta.servlet.Servlet")
             .allMatch(name -> ClassUtils.isPresent(name, CallOrigin.class.getClassLoader()));
 
     private final boolean handler;
     private final boolean job;
+    private final boolean listener;
 
     CallOrigin(Method method, Class<?> beanClass) {
         MergedAnnotations annotations = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
@@ -28,6 +29,12 @@ final class CallOrigin {
                         || annotations.isPresent("org.springframework.web.service.annotation.HttpExchange"))
                 && (!Proxy.isProxyClass(beanClass) || AnnotatedElementUtils.hasAnnotation(beanClass, Controller.class));
         job = annotations.isPresent(LockedJob.class) || annotations.isPresent(Scheduled.class);
+        // The listener annotations of Kafka, RabbitMQ and JMS all carry this one.
+        listener = annotations.isPresent("org.springframework.messaging.handler.annotation.MessageMapping");
+    }
+
+    boolean isListener() {
+        return listener;
     }
 
     boolean isHandler() {
@@ -36,6 +43,11 @@ final class CallOrigin {
 
     /** Also returns true for a method that the calling thread runs on behalf of a servlet request. */
     boolean isJobOrRequest() {
-        return job || handler || (HAS_SERVLETS && RequestContextHolder.getRequestAttributes() != null);
+        return job || handler || isInServletRequest();
+    }
+
+    /** Returns whether the calling thread serves a servlet request. */
+    public static boolean isInServletRequest() {
+        return HAS_SERVLETS && RequestContextHolder.getRequestAttributes() != null;
     }
 }

@@ -140,7 +140,7 @@ public final class LockedMethod {
                 !locked.guard() || !returnKind.isReactive() || TransactionGuard.HAS_R2DBC,
                 "The guard of a reactive or suspending method needs an R2DBC transaction; add spring-r2dbc.");
         require(
-                !locked.interruptOnLoss() || !returnKind.isReactive() || suspending || returnKind == ReturnKind.FLOW,
+                !locked.interruptOnLoss() || !returnKind.isReactive() || hasCoroutines(),
                 "interruptOnLoss must not be set for a Mono or Flux, which is cancelled when the lock is lost.");
     }
 
@@ -234,6 +234,10 @@ public final class LockedMethod {
         return origin.isHandler();
     }
 
+    public boolean isListener() {
+        return origin.isListener();
+    }
+
     /** Tells the shutdown the bean of a call that has just begun on this thread, and whether it ends by itself. */
     public void tellShutdown(RunningCalls.Call call) {
         call.setBean(beanClass);
@@ -246,6 +250,10 @@ public final class LockedMethod {
     /** Returns whether the method is a suspending function of Kotlin. */
     public boolean isSuspending() {
         return suspending;
+    }
+
+    public boolean hasCoroutines() {
+        return suspending || returnKind == ReturnKind.FLOW;
     }
 
     public LazyResults lazyResults() {
@@ -300,7 +308,7 @@ public final class LockedMethod {
         return List.copyOf(requests.values());
     }
 
-    /** Goes on with a copy of the call, so that a retry or another subscription begins at the same place. */
+    /** Goes on with a copy of the call, so that a retry begins at the same place. */
     public @Nullable Object proceed(ProxyMethodInvocation call, List<Hold> holds) throws Throwable {
         Object[] arguments = call.getArguments().clone();
         passHolds(arguments, holds);

@@ -16,9 +16,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.MethodParameter;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedMethod;
 import org.springframework.core.io.InputStreamResource;
+import org.springframework.http.HttpEntity;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.converter.GenericHttpMessageConverter;
+import org.springframework.http.converter.HttpMessageConverter;
+import org.springframework.http.converter.SmartHttpMessageConverter;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.CookieValue;
 import org.springframework.web.bind.annotation.ModelAttribute;
@@ -139,6 +145,25 @@ record BoundParameter(MethodParameter parameter, @Nullable HandlerMethodArgument
         return resolver instanceof AbstractMessageConverterMethodArgumentResolver ? BodyUse.MESSAGE : BodyUse.NONE;
     }
 
+    /** Returns whether resolving the parameter may read the body's stream. */
+    boolean mayReadBody() {
+        return hasCustomResolver() || bodyUse() == BodyUse.MESSAGE || bodyUse() == BodyUse.STREAM;
+    }
+
+    /** Asks a converter as Spring MVC does for a {@code @RequestBody} or an {@code HttpEntity}. */
+    boolean isReadBy(HttpMessageConverter<?> converter, MediaType contentType) {
+        ResolvableType type = ResolvableType.forMethodParameter(parameter.nestedIfOptional());
+        if (HttpEntity.class.isAssignableFrom(type.toClass())) {
+            type = type.getGeneric();
+        }
+        if (converter instanceof GenericHttpMessageConverter<?> generic) {
+            return generic.canRead(type.getType(), parameter.getContainingClass(), contentType);
+        }
+        return converter instanceof SmartHttpMessageConverter<?> smart
+                ? smart.canRead(type, contentType)
+                : converter.canRead(type.toClass(), contentType);
+    }
+
     private boolean isOneOf(Class<?>... types) {
         return Stream.of(types).anyMatch(type -> type.isAssignableFrom(parameter.getParameterType()));
     }
@@ -147,6 +172,7 @@ record BoundParameter(MethodParameter parameter, @Nullable HandlerMethodArgument
     boolean isHarmless() {
         Class<?> type = parameter.getParameterType();
         boolean plainValue = type.isPrimitive()
+                || HandlerSignature.isContinuation(parameter)
                 || (BeanUtils.isSimpleValueType(type) && type.getName().startsWith("java."));
         return !hasCustomResolver()
                 && Stream.of(parameter.getParameterAnnotations())
