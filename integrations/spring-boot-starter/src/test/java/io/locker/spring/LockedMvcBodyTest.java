@@ -12,6 +12,7 @@ import io.locker.test.TestLockerConfiguration;
 import io.locker.testkit.Await;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -94,6 +95,8 @@ class LockedMvcBodyTest {
 
     record Signed(int length) {}
 
+    record Lazy(NativeWebRequest web) {}
+
     @RestController
     static class Orders {
         @PostMapping("/body")
@@ -133,6 +136,12 @@ class LockedMvcBodyTest {
         @Locked("stock")
         public int signed(Signed body) {
             return body.length();
+        }
+
+        @PostMapping("/lazy")
+        @Locked("stock")
+        public int lazy(Lazy body) throws IOException {
+            return lengthOf(body.web());
         }
 
         @PostMapping("/unread")
@@ -185,7 +194,7 @@ class LockedMvcBodyTest {
 
         @Override
         public boolean supportsParameter(MethodParameter parameter) {
-            return List.of(User.class, Signed.class).contains(parameter.getParameterType());
+            return List.of(User.class, Signed.class, Lazy.class).contains(parameter.getParameterType());
         }
 
         @Override
@@ -195,10 +204,10 @@ class LockedMvcBodyTest {
                 NativeWebRequest web,
                 @Nullable WebDataBinderFactory binders)
                 throws Exception {
-            HttpServletRequest request = Objects.requireNonNull(web.getNativeRequest(HttpServletRequest.class));
-            return parameter.getParameterType() == User.class
-                    ? new User()
-                    : new Signed(request.getInputStream().readAllBytes().length);
+            if (parameter.getParameterType() == Lazy.class) {
+                return new Lazy(web);
+            }
+            return parameter.getParameterType() == User.class ? new User() : new Signed(lengthOf(web));
         }
     }
 
@@ -251,6 +260,11 @@ class LockedMvcBodyTest {
         }
     }
 
+    private static int lengthOf(NativeWebRequest web) throws IOException {
+        HttpServletRequest request = Objects.requireNonNull(web.getNativeRequest(HttpServletRequest.class));
+        return request.getInputStream().readAllBytes().length;
+    }
+
     private static byte[] bytes(int length) {
         byte[] content = new byte[length];
         for (int at = 0; at < length; at++) {
@@ -295,6 +309,7 @@ class LockedMvcBodyTest {
         "/entity, 3, model response current",
         "/user, 3, model binder response current",
         "/signed, 15, response current",
+        "/lazy, 15, response current",
         "/unread, 0, response"
     })
     void theBodyPrecedesTheLockAndAdviceGetsTheFiltersWrapper(String path, String answer, String steps)

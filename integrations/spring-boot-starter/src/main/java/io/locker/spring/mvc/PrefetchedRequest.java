@@ -75,17 +75,15 @@ final class PrefetchedRequest extends HttpServletRequestWrapper {
         return CURRENT_REQUEST.holds(attributes, attributes.getRequest());
     }
 
-    /** Stands in for the request of the attributes until the body has been read, or until the result is run. */
-    Runnable lendTo(ServletRequestAttributes attributes) {
+    /** Stands in for the request of the attributes until the body has been read. */
+    void lendTo(ServletRequestAttributes attributes) {
         HttpServletRequest own = attributes.getRequest();
-        Runnable takeBack = () -> CURRENT_REQUEST.set(attributes, own);
         CURRENT_REQUEST.set(attributes, this);
         CompletableFuture<?> unused = body.replayed.thenRun(() -> {
             if (reader == null) { // the container, which has given out its stream, would refuse a reader
-                takeBack.run();
+                CURRENT_REQUEST.set(attributes, own);
             }
         });
-        return takeBack;
     }
 
     /** Frees what the body occupies, as soon as no asynchronous handler can read it any more. */

@@ -25,7 +25,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 final class ReplayingResolver implements HandlerMethodArgumentResolver {
     private static final ThreadLocal<@Nullable Offer> OFFERED = new ThreadLocal<>();
 
-    private final Map<MethodParameter, HandlerMethodArgumentResolver> replaced = new ConcurrentHashMap<>();
+    private final Map<MethodParameter, BoundParameter> replaced = new ConcurrentHashMap<>();
     private final Set<MethodParameter> dependent = ConcurrentHashMap.newKeySet();
 
     /** A step of Locker's that precedes the handler's first argument. */
@@ -59,7 +59,7 @@ final class ReplayingResolver implements HandlerMethodArgumentResolver {
                 || !all.subList(0, all.indexOf(original)).contains(this)) {
             return false;
         }
-        replaced.put(bound.parameter(), original);
+        replaced.put(bound.parameter(), bound);
         return true;
     }
 
@@ -105,16 +105,20 @@ final class ReplayingResolver implements HandlerMethodArgumentResolver {
                 dependent.add(parameter);
             }
         }
-        Runnable takeBack = offer != null && offer.received != null && request instanceof ServletWebRequest web
-                ? offer.received.lendTo(web)
-                : () -> {};
-        try {
-            Object argument = Objects.requireNonNull(replaced.get(parameter))
-                    .resolveArgument(parameter, container, request, binders);
-            // A converter uses up the received body, and the handler may cast the request to the class of a filter.
-            return argument instanceof PrefetchedRequest received ? received.getRequest() : argument;
-        } finally {
-            takeBack.run();
+        BoundParameter bound = Objects.requireNonNull(replaced.get(parameter));
+        NativeWebRequest shown = request;
+        if (offer != null
+                && offer.received != null
+                && bound.mayReadBody()
+                && request instanceof ServletWebRequest web) {
+            // The resolver may keep this one, and read the body later.
+            ServletWebRequest lent = new ServletWebRequest(web.getRequest(), web.getResponse());
+            offer.received.lendTo(lent);
+            shown = lent;
         }
+        Object argument =
+                Objects.requireNonNull(bound.resolver()).resolveArgument(parameter, container, shown, binders);
+        // A converter uses up the received body, and the handler may cast the request to the class of a filter.
+        return argument instanceof PrefetchedRequest received ? received.getRequest() : argument;
     }
 }
