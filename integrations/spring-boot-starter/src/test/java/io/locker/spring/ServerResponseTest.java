@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,11 +26,14 @@ import org.springframework.web.reactive.function.BodyInserters;
 import org.springframework.web.reactive.function.server.EntityResponse;
 import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerResponse;
+import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebFilterChain;
 import org.springframework.web.server.WebHandler;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Schedulers;
 
 /** A functional WebFlux handler, whose work is in the body of its response. */
 class ServerResponseTest {
@@ -51,6 +55,11 @@ class ServerResponseTest {
             return response;
         }
 
+        @Locked("a")
+        public String count() {
+            return "counted";
+        }
+
         @Locked("b")
         public Mono<String> audit() {
             return Mono.just("noted");
@@ -62,10 +71,20 @@ class ServerResponseTest {
         }
     }
 
-    private Mono<Void> serve(Mono<ServerResponse> response) {
-        WebHandler routes = RouterFunctions.toWebHandler(
+    static class OwnFilter implements WebFilter {
+        @Override
+        public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+            return chain.filter(exchange);
+        }
+    }
+
+    private static WebHandler routeTo(Mono<ServerResponse> response) {
+        return RouterFunctions.toWebHandler(
                 RouterFunctions.route().POST("/", request -> response).build());
-        return application.bean(WebFilter.class).filter(exchange, routes::handle);
+    }
+
+    private Mono<Void> serve(Mono<ServerResponse> response) {
+        return application.bean(WebFilter.class).filter(exchange, routeTo(response)::handle);
     }
 
     /** Starts a request whose filter has got the handler's response, and waits for {@link #filterGoesOn}. */
@@ -73,6 +92,16 @@ class ServerResponseTest {
         CompletableFuture<Void> served = serve(withBody("publisher")
                         .delayUntil(any -> filterGoesOn.asMono())
                         .flatMap(filter))
+                .toFuture();
+        Await.until("the filter has the response", () -> filterGoesOn.currentSubscriberCount() > 0);
+        return served;
+    }
+
+    /** Starts a request whose filter reads the entity, so that only the end of the request can release. */
+    private CompletableFuture<Void> startCopying() {
+        CompletableFuture<Void> served = serve(withBody("publisher")
+                        .doOnNext(response -> ((EntityResponse<?>) response).entity())
+                        .delayUntil(any -> filterGoesOn.asMono()))
                 .toFuture();
         Await.until("the filter has the response", () -> filterGoesOn.currentSubscriberCount() > 0);
         return served;
@@ -172,15 +201,15 @@ class ServerResponseTest {
 
     @Test
     void aFailureOfTheFilterReleases() {
-        CompletableFuture<Void> served = startDelayed(response -> Mono.error(new IllegalStateException()));
-        filterGoesOn.tryEmitEmpty();
+        CompletableFuture<Void> served = startCopying();
+        filterGoesOn.tryEmitError(new IllegalStateException());
         awaitRelease();
         assertThatThrownBy(() -> Await.get(served)).hasCauseInstanceOf(IllegalStateException.class);
     }
 
     @Test
     void aDisconnectDuringTheFilterReleases() {
-        startDelayed(Mono::just).cancel(true);
+        startCopying().cancel(true);
         awaitRelease();
     }
 
@@ -233,6 +262,44 @@ class ServerResponseTest {
     }
 
     @Test
+    @Tag("ci")
+    void aFiltersBlockingCallGetsTheLockOfAnUnwrittenResponse() {
+        body.tryEmitValue("done");
+        serve(withBody("publisher")
+                        .delayUntil(any -> Mono.fromCallable(handler::count).subscribeOn(Schedulers.boundedElastic())))
+                .block(Await.SOON);
+        assertThat(exchange.getResponse().getBodyAsString().block()).isEqualTo("done");
+    }
+
+    @Test
+    void withoutTheFilterBeansADelayedResponseKeepsItsHold() {
+        body.tryEmitValue("done");
+        routeTo(withBody("publisher").delayUntil(any -> handler.audit()))
+                .handle(exchange)
+                .block(Await.SOON);
+        assertThat(exchange.getResponse().getBodyAsString().block()).isEqualTo("done");
+        assertThat(warnings.all()).isEmpty();
+    }
+
+    @Test
+    void withoutTheFilterBeansAReplacedResponseGivesItsHoldUp() {
+        body.tryEmitValue("done");
+        Mono<ServerResponse> replaced = withBody("publisher")
+                .delayUntil(response -> ServerResponse.from(response).build())
+                .delayUntil(any -> handler.audit());
+        routeTo(replaced).handle(exchange).block(Await.SOON);
+        assertThat(warnings.all()).singleElement().asString().contains("written late");
+    }
+
+    @Test
+    void theApplicationsOnlyFilterIsFoundByItsType() {
+        try (TestApplication filtered = new TestApplication(OwnFilter.class)) {
+            assertThat(filtered.bean(WebFilter.class)).isInstanceOf(OwnFilter.class);
+        }
+    }
+
+    @Test
+    @Tag("ci")
     void outsideARequestALateWriteTakesTheLockAgain() throws Exception {
         ServerResponse response = Objects.requireNonNull(withBody("publisher").block(Await.SOON));
         assertThat(response).isInstanceOf(EntityResponse.class);

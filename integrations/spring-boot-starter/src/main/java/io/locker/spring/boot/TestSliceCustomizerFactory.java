@@ -71,7 +71,7 @@ final class TestSliceCustomizerFactory implements ContextCustomizerFactory {
         if (ClassUtils.isPresent(
                 "org.springframework.web.reactive.config.WebFluxConfigurer", context.getClassLoader())) {
             context.registerBean(HoldParameters.WebFluxResolver.class);
-            context.registerBean(UnwrittenResponses.Filter.class);
+            context.registerBean(UnwrittenResponses.Filter.class, filter -> filter.setFallback(true));
         }
     }
 

@@ -3,7 +3,11 @@ package io.locker.spring.reactive;
 import io.locker.spring.hold.LockRequest;
 import io.locker.spring.reflect.PrivateField;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -27,11 +31,17 @@ final class ResponseBody {
     /** The methods with which a filter can copy the body into another response. */
     private static final Set<String> BODY_GETTERS = Set.of("entity", "inserter", "model");
 
+    /** A filter that delays a response may be waiting for its lock, in a call that has no subscriber's context. */
+    private static final long GRACE_SECONDS = 2;
+
     private final ReactiveCall.Assembly call;
     private final LockedWork work;
     private final UnaryOperator<Flux<Object>> lockAgain;
     private final AtomicBoolean taken = new AtomicBoolean();
     private volatile boolean mayBeCopied;
+
+    /** Whether the cookies have been read, as {@code ServerResponse.from} does. */
+    private volatile boolean mayBeReplaced;
 
     /**
      * Creates a body that has not been written.
@@ -66,10 +76,13 @@ final class ResponseBody {
     Object coverIn(Object response) {
         ProxyFactory factory = new ProxyFactory(response);
         factory.addAdvice((MethodInterceptor) invocation -> {
-            if (BODY_GETTERS.contains(invocation.getMethod().getName())) {
+            String name = invocation.getMethod().getName();
+            if (BODY_GETTERS.contains(name)) {
                 mayBeCopied = true;
+            } else if (name.equals("cookies")) {
+                mayBeReplaced = true;
             }
-            if (!invocation.getMethod().getName().equals("writeTo")) {
+            if (!name.equals("writeTo")) {
                 return invocation.proceed();
             }
             Flux<Object> body = Publishers.deferred(() -> {
@@ -84,12 +97,24 @@ final class ResponseBody {
         return factory.getProxy(response.getClass().getClassLoader());
     }
 
-    /** Follows the delivery of the response. Outside a request, nothing would say that the write is not to come. */
+    /** Follows the delivery of the response. A handler that was built without the filter beans has no request here. */
     void expectWrite(ContextView context) {
-        if (!taken.get()) {
-            context.<UnwrittenResponses>getOrEmpty(UnwrittenResponses.class)
-                    .ifPresentOrElse(request -> request.add(this), this::abandon);
+        if (taken.get()) {
+            return;
         }
+        Optional<UnwrittenResponses> request = context.getOrEmpty(UnwrittenResponses.class);
+        if (request.isPresent()) {
+            request.get().add(this);
+        } else if (mayBeReplaced && !mayBeCopied) {
+            abandon();
+        }
+        Executor later = CompletableFuture.delayedExecutor(GRACE_SECONDS, TimeUnit.SECONDS, call.stages());
+        call.stages()
+                .execute(() -> later.execute(() -> {
+                    if (request.isEmpty() || !mayBeCopied) { // a copy may be running until the request ends
+                        abandon();
+                    }
+                }));
     }
 
     /** Gives the locks up, unless the answer is this body or may be a copy of it. */

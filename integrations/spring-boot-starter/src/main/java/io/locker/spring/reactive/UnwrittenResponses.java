@@ -12,7 +12,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * The responses that locked handlers have returned in one WebFlux request, and that a filter is delaying or has
- * dropped. Each keeps its locks until the request is answered without it, ends, or itself asks for one of those locks.
+ * dropped. Each gives its locks up when the request is answered without it, ends, or asks for one of those locks.
  */
 public final class UnwrittenResponses {
     private final ServerHttpResponse answer;
