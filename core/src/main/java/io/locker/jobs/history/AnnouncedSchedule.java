@@ -397,7 +397,8 @@ final class AnnouncedSchedule {
 
     /**
      * Expects no run of the interval before the first call of an instance that has just started. Returns false, and
-     * changes nothing, if the last run is too old to keep the job from being overdue, so that a crash loop alarms.
+     * changes nothing, if the last run ended too long ago to keep the job from being overdue, so that a crash loop
+     * alarms. A run in progress is recent enough.
      */
     boolean awaitFirstCall(Duration delay, TickEvidence evidence) {
         Interval every = interval;
@@ -405,7 +406,7 @@ final class AnnouncedSchedule {
             return false;
         }
         Tick afterLastRun = nextRunOf(every.withFirstCall(Instant.MIN), evidence);
-        if (pause == null && isOverdue(afterLastRun)) {
+        if (pause == null && evidence.history().running().isEmpty() && isOverdue(afterLastRun)) {
             return false;
         }
         interval = every.withFirstCall(now.plus(delay));

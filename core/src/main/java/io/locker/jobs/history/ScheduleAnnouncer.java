@@ -18,6 +18,9 @@ public final class ScheduleAnnouncer {
     /** After a deploy or a rollback, the schedule of the remaining instances prevails within this time. */
     public static final Duration REVIEW_PERIOD = Duration.ofMinutes(1);
 
+    /** A longer initial delay switches the job off on one instance, and must not silence the alarm for the others. */
+    private static final Duration LONGEST_INITIAL_DELAY = Duration.ofDays(7);
+
     private final JobClient client;
     private final ScheduleStore store;
     private final Timetable timetable;
@@ -69,7 +72,7 @@ public final class ScheduleAnnouncer {
                     .interval()
                     .map(every -> Duration.between(timetable.now(), every.firstCall()))
                     .orElse(Duration.ZERO);
-            if (delay.compareTo(Duration.ZERO) > 0) {
+            if (delay.compareTo(Duration.ZERO) > 0 && delay.compareTo(LONGEST_INITIAL_DELAY) <= 0) {
                 update((schedule, evidence) -> schedule.awaitFirstCall(delay, evidence));
             }
         };

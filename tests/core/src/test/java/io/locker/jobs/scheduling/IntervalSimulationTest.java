@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A job with a fixed delay and an initial delay raises no alarm for a deploy, and does for all that starves it. */
 @Tag("ci")
@@ -60,6 +61,42 @@ class IntervalSimulationTest {
         world.store.writeFilter = text -> text.replaceAll("(\ndelay \\d+) \\d+", "$1 0");
         assertThatThrownBy(() -> playEachEpisode(ofMinutes(1), ofMinutes(10)))
                 .hasMessageContainingAll("overdue at", "expected: false");
+    }
+
+    @Test
+    void aDeployDuringARunThatOutlastsTheIntervalRaisesNoAlarm() {
+        world.gap = ofMinutes(1);
+        initialDelay = ofMinutes(30);
+        start();
+        world.longRun = Optional.of(ofMinutes(10));
+        world.time.advance(initialDelay.plus(ofMinutes(10)).plus(STEP));
+        world.longRun = Optional.of(ofMinutes(10));
+        expect(false, ofMinutes(6));
+        assertThat(world.ledger.isRunning()).isTrue();
+
+        SimulatedInstance old = world.up.get(0);
+        start();
+        while (world.ledger.isRunning()) {
+            expect(false, STEP);
+        }
+        world.stop(old);
+
+        expectNoAlarmUntilRun();
+    }
+
+    @ParameterizedTest(name = "an initial delay of {0} ms")
+    @ValueSource(longs = {Integer.MAX_VALUE, 365 * 86_400_000L})
+    void anInstanceThatNeverCallsTheJobDoesNotSilenceTheAlarm(long never) {
+        world.gap = ofMinutes(5);
+        start();
+        expectNoAlarmUntilRun();
+        SimulatedInstance worker = world.up.get(0);
+
+        initialDelay = Duration.ofMillis(never);
+        start();
+        world.stop(worker);
+
+        expectAlarmAtLimit();
     }
 
     private void playEachEpisode(Duration interval, Duration delay) {
