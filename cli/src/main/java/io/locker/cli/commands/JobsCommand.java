@@ -78,7 +78,9 @@ final class JobsCommand implements Callable<Integer> {
                 succeededWithin == null ? null : Durations.parsePositive("--succeeded-within", succeededWithin);
         List<JobHistory> histories = read(jobs);
         print(histories, jobs.isEmpty() || check || limit != null);
-        if (!jobs.isEmpty() && histories.stream().allMatch(JobsCommand::hasNoRecords)) {
+        // A program that reads JSON may get both streams as one.
+        boolean isForPeople = !json || Terminal.isTerminal();
+        if (isForPeople && !jobs.isEmpty() && histories.stream().allMatch(JobsCommand::hasNoRecords)) {
             where.reportNone("runs or schedules of the named jobs");
         }
         if (check || limit != null) {
@@ -89,7 +91,7 @@ final class JobsCommand implements Callable<Integer> {
                             .toList(),
                     limit);
         }
-        if (histories.isEmpty()) {
+        if (isForPeople && histories.isEmpty()) {
             where.reportNone("recorded jobs");
         }
         return ExitCode.OK;

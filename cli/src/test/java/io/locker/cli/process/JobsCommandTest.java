@@ -50,10 +50,12 @@ final class JobsCommandTest extends CommandTest {
 
         assertThat(output(0, "jobs", "--forget", "b")).isEmpty();
 
-        TestProcess none = locker("jobs", "--json");
+        TestProcess none = locker("jobs");
         assertThat(none.exitCode()).isZero();
-        assertThat(none.out()).isEqualTo("[]\n");
         assertThat(none.err()).contains("No recorded jobs were found. place=file:");
+        TestProcess json = locker("jobs", "--json");
+        assertThat(json.exitCode()).isZero();
+        assertThat(json.out() + json.err()).isEqualTo("[]\n");
     }
 
     @Test
