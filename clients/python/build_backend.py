@@ -3,13 +3,16 @@
 import base64
 import email
 import hashlib
+import io
 import tarfile
 import zipfile
 from pathlib import Path
 
-METADATA = Path("PKG-INFO").read_bytes()
-STEM = f"locker_client-{email.message_from_bytes(METADATA)['Version']}"
 SOURCES = [*sorted(Path("src").rglob("*.py")), Path("src/locker/py.typed")]
+# Pip keeps an installed package whose version has not changed, so that of a checkout names its sources.
+DIGEST = hashlib.sha256(b"".join(path.read_bytes() for path in SOURCES)).hexdigest()[:12]
+METADATA = Path("PKG-INFO").read_bytes().replace(b"+checkout", f"+h{DIGEST}".encode())
+STEM = f"locker_client-{email.message_from_bytes(METADATA)['Version']}"
 WHEEL = b"Wheel-Version: 1.0\nGenerator: locker\nRoot-Is-Purelib: true\nTag: py3-none-any\n"
 
 
@@ -38,6 +41,9 @@ def _write_wheel(wheel_directory: str, files: dict[str, bytes]) -> str:
 def build_sdist(sdist_directory: str, config_settings: object = None) -> str:
     name = f"{STEM}.tar.gz"
     with tarfile.open(Path(sdist_directory, name), "w:gz") as archive:
-        for path in ["PKG-INFO", "README.md", "build_backend.py", "pyproject.toml", *map(Path.as_posix, SOURCES)]:
+        metadata = tarfile.TarInfo(f"{STEM}/PKG-INFO")
+        metadata.size = len(METADATA)
+        archive.addfile(metadata, io.BytesIO(METADATA))
+        for path in ["README.md", "build_backend.py", "pyproject.toml", *map(Path.as_posix, SOURCES)]:
             archive.add(path, f"{STEM}/{path}")
     return name

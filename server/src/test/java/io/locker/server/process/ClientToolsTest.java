@@ -35,6 +35,26 @@ final class ClientToolsTest {
     }
 
     @Test
+    void theVersionOfACheckoutChangesWithItsSources() {
+        String program = """
+                import os, shutil, subprocess, sys
+                os.chdir(shutil.copytree(sys.argv[1], 'copy'))
+                for change in '', '', '# changed':
+                    with open('src/locker/_lock.py', 'a') as source:
+                        source.write(change)
+                    subprocess.run([sys.executable, '-c', 'import build_backend as b; print(b.build_wheel(".."))'])
+                """;
+        List<String> wheels = new ClientInstallation(directory, Interpreters.ofSystem())
+                .command(Language.PYTHON, List.of("-c", program, ClientInstallation.CHECKOUT + "/clients/python"))
+                .run()
+                .requireSuccess()
+                .lines()
+                .toList();
+        assertThat(wheels).hasSize(3).allMatch(wheel -> wheel.endsWith(".whl"));
+        assertThat(wheels.get(0)).isEqualTo(wheels.get(1)).isNotEqualTo(wheels.get(2));
+    }
+
+    @Test
     @Tag("slow")
     void jestLoadsThePackageAtItsDefaults(@TempDir Path data) throws IOException {
         String jest = ClientInstallation.provisionedProgram("jest", "node_modules/.bin/jest");
