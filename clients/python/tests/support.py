@@ -29,6 +29,17 @@ def until(condition: Callable[[], object]) -> None:
         time.sleep(0.01)
 
 
+def descriptors() -> int:
+    return len(os.listdir("/dev/fd"))
+
+
+def ask(path: str, body: object = None) -> Any:
+    data = None if body is None else json.dumps(body).encode()
+    request = urllib.request.Request(URLS.split(",")[0] + path, data, {"Content-Type": "application/json"})
+    with _web.open(request) as response:
+        return json.load(response)
+
+
 class LockTestCase(unittest.TestCase):
     """Gives each test a client, and a lock with a name of its own."""
 
@@ -39,10 +50,7 @@ class LockTestCase(unittest.TestCase):
         self.addCleanup(self.client.close)
 
     def ask_server(self, action: str = "", body: object = None) -> Any:
-        data = None if body is None else json.dumps(body).encode()
-        url = f"{URLS.split(',')[0]}/v1/locks/{self.name}{action}"
-        with _web.open(urllib.request.Request(url, data, {"Content-Type": "application/json"})) as response:
-            return json.load(response)
+        return ask(f"/v1/locks/{self.name}{action}", body)
 
     def is_free(self) -> bool:
         return bool(self.ask_server()["free"])

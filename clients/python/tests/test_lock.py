@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
-from support import LONG, PATIENCE, URLS, LockTestCase, until
+from support import LONG, PATIENCE, URLS, LockTestCase, descriptors, until
 
 import locker
 
@@ -60,21 +60,33 @@ class LockTest(LockTestCase):
             self.assertIn("it hangs", logs.output[0])
             other.check()
 
-    def test_close_ends_waits_and_holds(self) -> None:
+    def test_close_ends_waits_and_tells_holders(self) -> None:
         self.lock.acquire()
         with ThreadPoolExecutor() as threads:
             waiting = threads.submit(self.client.lock(self.name, None, LONG).acquire)
             self.await_waiters(1)
             self.client.close()
             self.assertRaisesRegex(locker.LockerError, "closed", waiting.result)
-        self.assertTrue(self.is_free())
         self.assertTrue(self.lock.hold.lost.is_set())
         self.assertRaisesRegex(locker.LockerError, "closed", self.lock.acquire)
+        self.assertFalse(self.is_free())
+        self.assertRaisesRegex(locker.LostError, "closed", self.lock.release)
+        self.assertTrue(self.is_free())
+
+    def test_a_block_keeps_its_lock_for_more_than_a_lease_after_close(self) -> None:
+        other = locker.Client(URLS, failover_timeout=PATIENCE).lock(self.name)
+        with self.assertRaisesRegex(locker.LostError, "closed"), self.client.lock(self.name, PATIENCE, 5):
+            self.client.close()
+            self.assertFalse(other.acquire(timeout=5))
+        self.assertTrue(self.is_free())
+
+    def test_a_nested_call_is_told_why_the_lock_is_busy(self) -> None:
+        with self.lock:
+            self.assertRaisesRegex(locker.BusyError, "nested", self.client.lock(self.name, 0).__enter__)
+            other = locker.Client(URLS, failover_timeout=PATIENCE)
+            self.assertRaisesRegex(locker.BusyError, "others", other.lock(self.name, 0).__enter__)
 
     def test_clients_that_are_never_closed_leave_few_connections(self) -> None:
-        def descriptors() -> int:
-            return len(list(Path("/dev/fd").iterdir()))
-
         before, threads = descriptors(), threading.active_count()
         for _ in range(100):
             with locker.Client(URLS.split(",")[0], failover_timeout=PATIENCE).lock(self.name, PATIENCE, LONG):

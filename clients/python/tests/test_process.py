@@ -6,8 +6,9 @@ import signal
 import subprocess
 import sys
 import textwrap
+from urllib.error import HTTPError
 
-from support import LONG, PATIENCE, URLS, LockTestCase
+from support import LONG, PATIENCE, URLS, LockTestCase, ask
 
 HEAD = f"""
 import atexit, contextlib, gc, multiprocessing, os, sys, threading, locker
@@ -65,6 +66,40 @@ class ProcessTest(LockTestCase):
             self.await_waiters(1)
             self.assertEqual(process.communicate(timeout=PATIENCE)[0], "")
         self.assertTrue(self.is_free())
+
+    def test_the_exit_leaves_the_lock_of_a_running_daemon_thread_to_its_lease(self) -> None:
+        program = """
+            entered = threading.Event()
+            @lock
+            def work():
+                entered.set()
+                threading.Event().wait()
+            threading.Thread(target=work, daemon=True).start()
+            entered.wait()
+        """
+        self.assertEqual(self.start(program).communicate(timeout=PATIENCE)[0], "")
+        self.assertFalse(self.is_free())
+
+    def test_the_exit_releases_the_lock_of_a_thread_that_has_ended(self) -> None:
+        self.assertEqual(self.output("threading.Thread(target=lock.acquire).start()"), "")
+
+    def test_a_forked_job_leaves_no_session_to_expire(self) -> None:
+        program = """
+            if os.fork() == 0:
+                with lock:
+                    print("held")
+                    sys.stdin.read()
+                os._exit(0)
+            os.wait()
+        """
+        process = self.start(program)
+        assert process.stdout
+        process.stdout.readline()
+        session = self.ask_server()["holders"][0]["session"]
+        process.communicate(timeout=PATIENCE)
+        with self.assertRaisesRegex(HTTPError, "410") as ended:
+            ask(f"/v1/sessions/{session}")
+        ended.exception.close()
 
     def test_an_interrupted_wait_leaves_the_queue(self) -> None:
         program = """

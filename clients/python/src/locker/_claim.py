@@ -7,21 +7,20 @@ import logging
 import os
 import socket
 import time
-from concurrent.futures import Future
-from typing import NamedTuple
 
 from ._cluster import Reply
 from ._errors import BusyError, LockerError, LostError, RefusedError, UnavailableError, is_claim_gone
+from ._event import Outcome
 from ._hold import Hold
-from ._node import Json
 from ._pool import SessionPool
-from ._session import Session, lease_end
+from ._session import LockRequest, Session, Wait, lease_end
+from ._threads import current_thread, log
 from ._tokens import HighestTokens
 from ._worker import worker
 
 # The program learns of a loss by an exception, so these records appear only if it has configured logging.
-log = logging.getLogger("locker.hold")
-log.addHandler(logging.NullHandler())
+logger = logging.getLogger("locker.hold")
+logger.addHandler(logging.NullHandler())
 
 # The claims that have not ended, including those that a forked child has inherited.
 open_claims: set[Claim] = set()
@@ -36,34 +35,27 @@ class ClientState:
         self.is_closed = False
 
 
-class LockRequest(NamedTuple):
-    name: str
-    ttl: float
-    fields: Json  # of the HTTP request
-
-
 class Claim:
-    """A task of the worker that waits for a lock, renews it and releases it. Callers only await its two futures.
+    """A task of the worker that waits for a lock, renews it and releases it. Callers only await its two outcomes.
 
     Attributes:
         granted: The hold, or why there is none. A failure is reported after the claim has left the queue.
-        ended: Done once the server has the release, or the client has given up. The result is a loss that it revealed.
+        ended: Set once the server has the release, or the client has given up. The result is a loss that it revealed.
+        thread: The thread or greenlet that has asked for the lock.
     """
 
     def __init__(self, client: ClientState, request: LockRequest, wait: float) -> None:
         self.client = client
         self.worker = worker()
         self.hold: Hold | None = None
-        self.granted: Future[Hold] = Future()
-        self.ended: Future[LostError | None] = Future()
-        # A running future cannot be cancelled by a task that awaits it.
-        self.granted.set_running_or_notify_cancel()
-        self.ended.set_running_or_notify_cancel()
+        self.thread = current_thread()
+        self.granted: Outcome[Hold] = Outcome()
+        self.ended: Outcome[LostError | None] = Outcome()
+        self.is_stopped = False
         self._request = request
         self._give_up = time.monotonic() + wait
         self._session: Session | None = None
         self._task: asyncio.Task[None] | None = None  # only while a cancellation is welcome
-        self._is_stopped = False
         self._is_lost = False
         self._failure: BaseException = LockerError(f"The wait was cancelled. name={request.name}")
 
@@ -83,7 +75,7 @@ class Claim:
         return loss
 
     def abort(self, failure: BaseException) -> None:
-        """Ends a wait with a failure. A hold is reported as lost, but stays on the server until `stop`."""
+        """Ends a wait with a failure. A hold is reported as lost, but is renewed until `stop`."""
         self._failure = failure
         if self.hold:
             self.hold._end(str(failure) or "The process exits.")
@@ -91,7 +83,7 @@ class Claim:
             self.stop()
 
     def stop(self) -> None:
-        self._is_stopped = True
+        self.is_stopped = True
         if self._task:
             self._task.cancel()
             self._task = None
@@ -99,15 +91,18 @@ class Claim:
     def _begin(self) -> None:
         if self.client.is_closed:
             self.abort(closed_error())
+        elif self.worker.is_exiting:
+            self.abort(SystemExit())
         open_claims.add(self)
         self.worker.spawn(self._run())
 
     async def _run(self) -> None:
         try:
-            if not self._is_stopped:
+            if not self.is_stopped:
                 self._task = asyncio.current_task()
                 self.hold = await self._acquire()
-                self.granted.set_result(self.hold)
+                self.client.pool.holds[self._request.name] += 1
+                self.granted.succeed(self.hold)
                 await self._keep_renewing(self.hold)
         except asyncio.CancelledError:
             pass
@@ -116,13 +111,15 @@ class Claim:
         self._task = None
         loss = None
         try:
-            loss = await self._give_back()
-        except Exception:
-            log.exception("The release has failed. name=%s", self._request.name)
+            loss = await self._give_back(is_certain=bool(self.hold) and not self._is_lost)
+        except Exception as error:
+            log(logger, logging.ERROR, "The release has failed. name=%s reason=%r", self._request.name, error)
         open_claims.discard(self)
-        self.ended.set_result(loss)
-        if not self.hold:
-            self.granted.set_exception(self._failure)
+        if self.hold:
+            self.client.pool.released(self._request)
+        else:
+            self.granted.fail(self._failure)
+        self.ended.succeed(loss)
 
     async def _acquire(self) -> Hold:
         name, tokens = self._request.name, self.client.tokens
@@ -135,21 +132,35 @@ class Claim:
             message = 'The server\'s tokens have decreased, so the grant was rejected; see "After a loss of data"'
             raise UnavailableError(f"{message} in docs/backends/locker.md. name={name} token={token} seen={seen}")
         tokens.record(name, token)
-        log.debug("The lock is held. name=%s token=%s", name, token)
+        log(logger, logging.DEBUG, "The lock is held. name=%s token=%s", name, token)
         return Hold(name, token, lease_end(grant))
 
     async def _await_grant(self) -> Reply:
+        name, pool = self._request.name, self.client.pool
+        pool.mark_used()
+        try:
+            return await pool.waiters.acquire(self._request, self._give_up, self._ask)
+        except BusyError:
+            if name in pool.holds:
+                message = "The lock is held by another call of this client; a nested call waits for the outer one."
+                raise BusyError(f"{message} name={name}") from None
+            raise
+
+    async def _ask(self, wait: Wait) -> Reply:
         """Queues again with a new session if one has ended, as after a pause of this process."""
         name, ttl, fields = self._request
         cluster = self.client.pool.cluster
         holder = f"{socket.gethostname()}:{os.getpid()}"
-        deadline = self._give_up + cluster.failover_timeout
         self._session = self.client.pool.take(ttl)
         while True:
             try:
                 if not self._session.id:
-                    await self._session.open(holder, deadline)
-                return await self._session.acquire(name, {**fields, "holder": holder}, self._give_up, deadline)
+                    await self._session.open(holder, wait)
+                return await self._session.acquire(name, {**fields, "holder": holder}, wait)
+            except BusyError:
+                await self._give_back(is_certain=True)
+                self._session = None
+                raise
             except RefusedError as error:
                 if not is_claim_gone(error):
                     raise
@@ -169,28 +180,34 @@ class Claim:
         except Exception as error:
             self._is_lost = True
             hold._end(str(error))
-            log.warning("%s", hold._loss())
-        await asyncio.Event().wait()
+            log(logger, logging.WARNING, "%s", hold._loss())
+        await self.worker.loop.create_future()
 
-    async def _give_back(self) -> LostError | None:
+    async def _give_back(self, is_certain: bool) -> LostError | None:
         """Keeps the session for the next claim only if the server has confirmed the end of this one."""
         session, hold, pool = self._session, self.hold, self.client.pool
         if not session:
             return None
         deadline, loss = pool.cluster.deadline(), None
-        if (hold and not self._is_lost) or isinstance(self._failure, BusyError):
+        if is_certain:
             try:
                 await session.release(deadline)
-                pool.put(session)
-                log.debug("The claim has ended. name=%s", self._request.name)
+                await (session.close(deadline) if self.client.is_closed else pool.put(session, deadline))
+                log(logger, logging.DEBUG, "The claim has ended. name=%s", self._request.name)
                 return None
             except LockerError as error:
                 # A lease that ends during an outage after the work is no loss.
                 if hold and is_claim_gone(error) and time.monotonic() < hold._expires:
                     loss = hold._error(str(error))
-                    log.warning("%s", loss)
+                    log(logger, logging.WARNING, "%s", loss)
                 else:
-                    log.warning("A release is not confirmed. name=%s reason=%s", self._request.name, error)
+                    log(
+                        logger,
+                        logging.WARNING,
+                        "A release is not confirmed. name=%s reason=%s",
+                        self._request.name,
+                        error,
+                    )
         await session.close(deadline)
         return loss
 

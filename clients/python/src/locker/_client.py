@@ -9,12 +9,12 @@ import ssl
 from collections.abc import Sequence
 
 from . import _shutdown
-from ._claim import ClientState, LockRequest
+from ._claim import ClientState
 from ._cluster import Cluster
 from ._lock import Lock, seconds
 from ._node import Json, Node
 from ._pool import SessionPool
-from ._worker import running_worker
+from ._session import LockRequest
 
 
 class _Default(enum.Enum):
@@ -85,11 +85,12 @@ class Client:
         return Lock(self._state, request, math.inf if wait is None else seconds("wait", wait, 0, math.inf))
 
     def close(self) -> None:
-        """Ends all waits with LockerError, and reports all holds as lost. Their work has a second to stop, and then
-        the locks are released. Later calls of this client's locks fail."""
-        self._state.is_closed = True
-        if (running := running_worker()) and running.can_be_awaited():
-            running.submit(_shutdown.close(self._state)).result()
+        """Ends all waits and later calls with LockerError, and reports all holds as lost.
+
+        Each lock stays held until its block ends, or the program releases it. This waits a second for that, and at most
+        five seconds in all.
+        """
+        _shutdown.close(self._state)
 
 
 def _text(what: str, value: object) -> str:

@@ -7,7 +7,10 @@ import functools
 import inspect
 from collections.abc import AsyncGenerator, Callable, Generator
 from contextlib import AbstractAsyncContextManager, AbstractContextManager, suppress
-from typing import Any
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from ._lock import Lock
 
 Function = Callable[..., Any]
 
@@ -19,15 +22,10 @@ def current_task() -> asyncio.Task[Any] | None:
 
 
 class Decorator:
-    """Opens a new context for each call: a blocking one, or an asynchronous one for the kinds of `async def`."""
+    """Enters a lock for each call: with `with`, or with `async with` for the kinds of `async def`."""
 
-    def __init__(
-        self,
-        blocking: Callable[[], AbstractContextManager[object]],
-        awaitable: Callable[[], AbstractAsyncContextManager[object]],
-    ) -> None:
-        self._blocking = blocking
-        self._awaitable = awaitable
+    def __init__(self, lock: Lock) -> None:
+        self._lock = lock
 
     def wrap(self, function: Function) -> Function:
         if not callable(function):
@@ -49,7 +47,7 @@ class Decorator:
         def call(*args: Any, **kwargs: Any) -> Any:
             if hidden == self._coroutine and current_task():
                 return self._coroutine(function)(*args, **kwargs)
-            with self._blocking():
+            with self._lock:
                 result = function(*args, **kwargs)
             if inspect.iscoroutine(result):
                 return self._coroutine(lambda: result)()
@@ -63,7 +61,7 @@ class Decorator:
 
     def _coroutine(self, function: Function) -> Function:
         async def call(*args: Any, **kwargs: Any) -> Any:
-            async with self._awaitable():
+            async with self._lock:
                 result = function(*args, **kwargs)
                 return await result if inspect.isawaitable(result) else result
 
@@ -71,14 +69,14 @@ class Decorator:
 
     def _generator(self, function: Function) -> Function:
         def call(*args: Any, **kwargs: Any) -> Generator[Any, Any, Any]:
-            with self._blocking():
+            with self._lock:
                 return (yield from function(*args, **kwargs))
 
         return call
 
     def _async_generator(self, function: Function) -> Function:
         async def call(*args: Any, **kwargs: Any) -> AsyncGenerator[Any, Any]:
-            async with self._awaitable():
+            async with self._lock:
                 source = function(*args, **kwargs)
                 step = source.asend(None)
                 while True:

@@ -2,7 +2,7 @@
 
 
 class LockerError(Exception):
-    """The base of all failures. It is raised itself if the client is closed, or its URLs or certificates are wrong."""
+    """The base of all failures. It is raised itself if the client is closed, or its URLs, proxy or trust are wrong."""
 
 
 class BusyError(LockerError):
@@ -23,6 +23,10 @@ class RefusedError(LockerError):
     def __init__(self, message: str, code: str = "") -> None:
         super().__init__(message)
         self.code = code
+
+
+def busy_error(name: str) -> BusyError:
+    return BusyError(f"The lock is held by others. name={name}")
 
 
 def is_claim_gone(error: BaseException) -> bool:

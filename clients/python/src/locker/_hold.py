@@ -7,6 +7,7 @@ import threading
 import time
 
 from ._errors import LostError
+from ._event import Event
 
 
 class Hold:
@@ -21,7 +22,7 @@ class Hold:
         self._name = name
         self._expires = expires
         self._pid = os.getpid()
-        self._ended = threading.Event()
+        self._ended = Event()
         self._reason = ""
 
     @property
@@ -29,7 +30,7 @@ class Hold:
         """Set when the hold is lost, and at the latest when it is released, so that no thread waits for ever."""
         if self._pid == os.getpid():
             return self._ended
-        inherited = threading.Event()  # another thread may have had the mutex of the parent's event at the fork
+        inherited = Event()  # the waiters of the parent's event are not this process's
         inherited.set()
         return inherited
 

@@ -4,20 +4,18 @@ from __future__ import annotations
 
 import asyncio
 import math
-import os
 import sys
-import threading
-from collections.abc import AsyncIterator, Callable, Iterator
-from concurrent import futures
-from contextlib import asynccontextmanager, contextmanager
+import time
+from collections.abc import Callable
 from typing import Any, TypeVar, cast
 
-from ._claim import Claim, ClientState, LockRequest, closed_error
+from ._claim import Claim, ClientState, closed_error
 from ._decorator import Decorator, current_task
-from ._errors import BusyError
+from ._entries import Call, Ending, Entries
+from ._errors import BusyError, LostError
 from ._hold import Hold
 from ._node import Request
-from ._session import lock_path, node_timeout
+from ._session import LockRequest, lock_path, node_timeout
 from ._shutdown import watch_child_exit
 from ._worker import worker
 
@@ -39,8 +37,7 @@ class Lock:
         self._request = request
         self._block_wait = DEFAULT_WAIT if wait is None else wait
         self._acquire_wait = math.inf if wait is None else wait
-        # Each claim's task or thread, oldest first. A mutex would be unsafe in a forked child, and in a finalizer.
-        self._owners: dict[Claim, object] = {}
+        self._entries = Entries(request.name)
 
     def acquire(self, blocking: bool = True, timeout: float | None = None) -> bool:
         """Returns true with the lock, and false if others held it for the whole wait.
@@ -54,7 +51,7 @@ class Lock:
             LockerError: The lock could not be requested.
         """
         try:
-            self._enter(self._wait(blocking, timeout))
+            self._enter(self._wait(blocking, timeout), _call(), is_block=False)
         except BusyError:
             return False
         return True
@@ -62,72 +59,54 @@ class Lock:
     async def acquire_async(self, blocking: bool = True, timeout: float | None = None) -> bool:
         """Like `acquire`, but blocks no event loop. A cancelled task leaves the queue."""
         try:
-            await self._enter_async(self._wait(blocking, timeout))
+            await self._enter_async(self._wait(blocking, timeout), _call(), is_block=False)
         except BusyError:
             return False
         return True
 
     def release(self) -> None:
-        """Releases `hold`.
+        """Releases the caller's latest hold, or else the oldest that `acquire` has taken.
 
         Raises:
             LostError: The hold was lost before, or belongs to the parent process.
-            RuntimeError: The lock was not acquired through this object.
+            RuntimeError: The lock was not acquired through this object, except in other blocks.
         """
-        self._exit(self._take_own_claim(), report_loss=True)
+        _end(self._entries.release(_call()), report_loss=True)
 
     async def release_async(self) -> None:
         """Like `release`, but blocks no event loop. A cancellation does not stop the release."""
-        await self._exit_async(self._take_own_claim(), report_loss=True)
+        await _end_async(self._entries.release(_call()), report_loss=True)
 
     @property
     def hold(self) -> Hold:
         """The latest hold that the calling task or thread has through this object, or else the oldest of any other."""
-        return self._own_claim().granted.result()
+        return self._entries.find(_call()).granted.result()
 
     def locked(self) -> bool:
         """Asks the server whether anyone holds the lock, in any process."""
         if sys.is_finalizing() or not worker().can_be_awaited():
-            return bool(self._owners)  # a finalizer cannot wait for the server
+            return bool(self._entries)  # a finalizer cannot wait for the server
         return worker().submit(self._is_held()).result()
 
     async def locked_async(self) -> bool:
         """Like `locked`, but blocks no event loop."""
-        return await asyncio.wrap_future(worker().submit(self._is_held()))
+        return await worker().submit(self._is_held()).result_async()
 
     def __enter__(self) -> Hold:
-        return self._enter(self._block_wait).granted.result()
+        return self._enter(self._block_wait, _call(), is_block=True)
 
     def __exit__(self, kind: type[BaseException] | None, *_: object) -> None:
-        self._exit(self._take_own_claim(), report_loss=kind is None)
+        _end(self._entries.exit(_call()), report_loss=kind is None)
 
     async def __aenter__(self) -> Hold:
-        return (await self._enter_async(self._block_wait)).granted.result()
+        return await self._enter_async(self._block_wait, _call(), is_block=True)
 
     async def __aexit__(self, kind: type[BaseException] | None, *_: object) -> None:
-        await self._exit_async(self._take_own_claim(), report_loss=kind is None)
+        await _end_async(self._entries.exit(_call()), report_loss=kind is None)
 
     def __call__(self, function: F) -> F:
         """Holds the lock during each call of a function or coroutine, or from a generator's first step to its end."""
-        return cast(F, Decorator(self._held, self._held_async).wrap(function))
-
-    @contextmanager
-    def _held(self) -> Iterator[None]:
-        claim, completed = self._enter(self._block_wait), False
-        try:
-            yield
-            completed = True
-        finally:
-            self._exit(claim, report_loss=completed)
-
-    @asynccontextmanager
-    async def _held_async(self) -> AsyncIterator[None]:
-        claim, completed = await self._enter_async(self._block_wait), False
-        try:
-            yield
-            completed = True
-        finally:
-            await self._exit_async(claim, report_loss=completed)
+        return cast(F, Decorator(self).wrap(function))
 
     def _wait(self, blocking: bool, timeout: float | None) -> float:
         if not blocking:
@@ -138,75 +117,73 @@ class Lock:
             return self._acquire_wait
         return math.inf if timeout == -1 else seconds("timeout", timeout, 0, math.inf)
 
-    def _enter(self, wait: float) -> Claim:
+    def _enter(self, wait: float, call: Call, is_block: bool) -> Hold:
         watch_child_exit()
         claim = Claim(self._client, self._request, wait)
         try:
             claim.start()
-            claim.granted.result()
-            self._owners[claim] = _caller()
+            hold = claim.granted.result()
+            self._entries.add(claim, call, is_block)
+            return hold
         except BaseException:  # a signal handler may raise anything
+            self._entries.discard(claim)
             claim.leave()
             if claim.worker.can_be_awaited():
-                futures.wait([claim.ended], LEAVE_TIMEOUT)
+                claim.ended.wait(LEAVE_TIMEOUT)
             raise
-        return claim
 
-    async def _enter_async(self, wait: float) -> Claim:
+    async def _enter_async(self, wait: float, call: Call, is_block: bool) -> Hold:
         watch_child_exit()
         claim = Claim(self._client, self._request, wait)
         try:
             claim.start()
-            await asyncio.wrap_future(claim.granted)
-            self._owners[claim] = _caller()
+            hold = await claim.granted.result_async()
+            self._entries.add(claim, call, is_block)
+            return hold
         except BaseException as error:
+            self._entries.discard(claim)
             claim.leave()
             if isinstance(error, asyncio.CancelledError):
-                ended = asyncio.wrap_future(claim.ended)
-                try:
-                    await asyncio.wait([ended], timeout=LEAVE_TIMEOUT)
-                finally:
-                    ended.cancel()  # this loop may be closed before the claim ends
+                await claim.ended.wait_async(time.monotonic() + LEAVE_TIMEOUT)
             raise
-        return claim
-
-    def _exit(self, claim: Claim, report_loss: bool) -> None:
-        self._owners.pop(claim, None)
-        loss = claim.leave()
-        revealed = claim.ended.result() if claim.worker.can_be_awaited() else None
-        if report_loss and (loss := loss or revealed) and not sys.is_finalizing():
-            raise loss
-
-    async def _exit_async(self, claim: Claim, report_loss: bool) -> None:
-        self._owners.pop(claim, None)
-        loss = claim.leave()
-        can_wait = current_task() and claim.worker.can_be_awaited()
-        revealed = await asyncio.wrap_future(claim.ended) if can_wait else None
-        if report_loss and (loss := loss or revealed):
-            raise loss
-
-    def _own_claim(self) -> Claim:
-        owners, caller = self._owners.copy(), _caller()
-        claims = [claim for claim in owners if claim.worker.pid == os.getpid()] or list(owners)
-        if not claims:
-            raise RuntimeError(f"The lock was not acquired through this object. name={self._request.name}")
-        return next((claim for claim in reversed(claims) if owners[claim] is caller), claims[0])
-
-    def _take_own_claim(self) -> Claim:
-        while not self._owners.pop(claim := self._own_claim(), None):
-            pass  # another thread has just taken it
-        return claim
 
     async def _is_held(self) -> bool:
         if self._client.is_closed:
             raise closed_error()
         self._client.pool.mark_used()
-        cluster, request = self._client.pool.cluster, Request("GET", lock_path(self._request.name))
+        name, cluster = self._request.name, self._client.pool.cluster
+        request = Request("GET", lock_path(name), lock=name)
         return bool((await cluster.call(request, node_timeout(self._request.ttl), cluster.deadline())).body["holders"])
 
 
-def _caller() -> object:
-    return current_task() or threading.current_thread()
+def _call() -> Call:
+    """Describes the call of the method that calls this."""
+    return Call(sys._getframe(1).f_back)
+
+
+def _end(ending: Ending, report_loss: bool) -> None:
+    known = [claim.leave() for claim in ending.claims]
+    for claim in ending.claims:
+        if claim.worker.can_be_awaited():
+            claim.ended.wait()
+    if report_loss and not sys.is_finalizing():
+        _report_loss(ending, known)
+
+
+async def _end_async(ending: Ending, report_loss: bool) -> None:
+    known = [claim.leave() for claim in ending.claims]
+    for claim in ending.claims:
+        if current_task() and claim.worker.can_be_awaited():
+            await claim.ended.wait_async()
+    if report_loss:
+        _report_loss(ending, known)
+
+
+def _report_loss(ending: Ending, known: list[LostError | None]) -> None:
+    """Raises a loss that was known before the release, or that the release has revealed."""
+    for claim, loss in zip(ending.claims, known):
+        if claim in ending.suspects and (loss := loss or (claim.ended.result() if claim.ended.is_set() else None)):
+            raise loss
 
 
 def seconds(option: str, value: float, least: float, most: float) -> float:

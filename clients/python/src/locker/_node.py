@@ -6,21 +6,28 @@ import asyncio
 import json
 import ssl
 import time
+from collections import OrderedDict
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
 from ._connection import Connection, Response
+from ._time import sleep_until, wake
 
 Json = dict[str, Any]
 
 # Half of the time after which a node closes an idle connection by default.
 IDLE_TIMEOUT = 60.0
+# Many handshakes at once would all time out, and each timeout would cause another. Renewals may begin two more.
+MOST_OPENING = 4
+OPENING_FOR_RENEWALS = 2
 
 
 class Request(NamedTuple):
     method: str
     path: str
     body: Json | None = None
+    lock: str = ""  # the name that the response must have, if it has any
+    is_renewal: bool = False
 
 
 class Node:
@@ -38,32 +45,85 @@ class Node:
         self._host = parts.hostname
         self._port = parts.port or (443 if self._tls else 80)
         self._authority = parts.netloc if parts.netloc.isascii() else parts.netloc.encode("idna").decode()
-        self._idle: dict[Connection, asyncio.TimerHandle] = {}
+        self.forget_connections()
 
     async def send(self, request: Request, headers: dict[str, str], timeout: float) -> Response:
-        """The timeout covers everything from the name lookup to the end of the response."""
-        deadline = time.monotonic() + timeout
+        """The timeout covers everything from the name lookup to the end of the response.
+
+        The wait for a connection has the same limit, which it shares with the rest only for a renewal.
+        """
+        began = time.monotonic()
+        connection = await self._await_turn(request.is_renewal, began + timeout)
+        deadline = (began if request.is_renewal else time.monotonic()) + timeout
+        if not connection:
+            try:
+                connection = await self._connect(deadline - time.monotonic())
+            finally:
+                self._give_back(None)
         body = "" if request.body is None else json.dumps(request.body)
         fields = "".join(f"{name}: {value}\r\n" for name, value in headers.items())
         head = f"{request.method} {request.path} HTTP/1.1\r\nHost: {self._authority}\r\nContent-Length: {len(body)}\r\n"
-        connection = self._take_idle() or await self._connect(timeout)
         try:
             response = await connection.exchange(f"{head}{fields}\r\n{body}".encode(), deadline - time.monotonic())
         except OSError:
             self.disconnect()  # the other connections may be dead too, and each would cost a timeout
             raise
-        if connection.is_open:
-            self._idle[connection] = asyncio.get_running_loop().call_later(IDLE_TIMEOUT, self._expire, connection)
+        self._give_back(connection)
         return response
 
     def disconnect(self) -> None:
         """Closes the idle connections."""
-        while connection := self._take_idle():
+        while self.close_one_idle():
+            pass
+
+    def has_idle(self) -> bool:
+        return any(connection.is_open for connection in self._idle)
+
+    def close_one_idle(self) -> bool:
+        """Returns whether there was one."""
+        if connection := self._take_idle():
             connection.close()
+        return connection is not None
 
     def forget_connections(self) -> None:
-        """Leaves the idle connections to the parent process."""
-        self._idle = {}
+        """Leaves the connections to the parent process."""
+        self._idle: dict[Connection, asyncio.TimerHandle] = {}
+        self._opening = 0
+        # The requests that await a connection, each with the list that receives its turn.
+        self._renewals: OrderedDict[asyncio.Future[None], list[Connection | None]] = OrderedDict()
+        self._others: OrderedDict[asyncio.Future[None], list[Connection | None]] = OrderedDict()
+
+    async def _await_turn(self, is_renewal: bool, deadline: float) -> Connection | None:
+        """Returns an idle connection, or None for the right to open one."""
+        queue, alarm = self._renewals if is_renewal else self._others, asyncio.get_running_loop().create_future()
+        turn = queue[alarm] = []
+        self._admit()
+        try:
+            await sleep_until(deadline, alarm)
+        except asyncio.CancelledError:
+            if turn:
+                self._give_back(turn[0])
+            raise
+        finally:
+            queue.pop(alarm, None)
+        if not turn:
+            raise TimeoutError
+        return turn[0]
+
+    def _give_back(self, turn: Connection | None) -> None:
+        if not turn:
+            self._opening -= 1
+        elif turn.is_open:
+            self._idle[turn] = asyncio.get_running_loop().call_later(IDLE_TIMEOUT, self._expire, turn)
+        self._admit()
+
+    def _admit(self) -> None:
+        for queue, most in (self._renewals, MOST_OPENING + OPENING_FOR_RENEWALS), (self._others, MOST_OPENING):
+            while queue and ((connection := self._take_idle()) or self._opening < most):
+                alarm, turn = queue.popitem(last=False)
+                turn.append(connection)
+                self._opening += connection is None
+                wake(alarm)
 
     def _take_idle(self) -> Connection | None:
         while self._idle:

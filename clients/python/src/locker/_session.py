@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Callable
 from contextlib import suppress
+from typing import NamedTuple
 from urllib.parse import quote
 
 from ._cluster import Cluster, Reply
-from ._errors import BusyError, LockerError, RefusedError
+from ._errors import BusyError, LockerError, RefusedError, busy_error
 from ._node import Json, Request
 
 # The share of a lease on which the client relies, because the server's clock may run faster.
@@ -16,6 +18,21 @@ CLOCK_MARGIN = 0.99
 RECALL_TIME = 0.5
 # The server remembers its replies to this many request numbers. Skipping them frees the replies of earlier claims.
 REQUEST_WINDOW = 5000
+
+
+class LockRequest(NamedTuple):
+    name: str
+    ttl: float
+    fields: Json  # of the HTTP request
+
+
+class Wait(NamedTuple):
+    """The monotonic times of a claim, and what to call when the server says that it must wait."""
+
+    began: float
+    give_up: float
+    deadline: float  # for reaching a node
+    on_queued: Callable[[], None]
 
 
 def lease_end(reply: Reply) -> float:
@@ -44,50 +61,57 @@ class Session:
         self.id = ""
         self._cluster = cluster
         self._timeout = node_timeout(ttl)
-        self._path = ""  # of the claim's lock; empty if the server has no claim
+        self._lock = ""  # the name of the claim's lock; empty if the server has no claim
         self._claim = 1 - REQUEST_WINDOW
 
-    async def open(self, holder: str, deadline: float) -> None:
+    async def open(self, holder: str, wait: Wait) -> None:
         request = Request("POST", "/v1/sessions", {"ttl": _duration(self.ttl), "holder": holder})
-        self.id = (await self._cluster.call(request, self._timeout, deadline)).body["session"]
+        self.id = (await self._cluster.call(request, self._timeout, wait.deadline, wait.began)).body["session"]
 
-    async def acquire(self, name: str, fields: Json, give_up: float, deadline: float) -> Reply:
-        """Returns a grant whose lease still runs, or raises BusyError at `give_up`."""
-        self._path = lock_path(name)
+    async def acquire(self, name: str, fields: Json, wait: Wait) -> Reply:
+        """Returns a grant whose lease still runs, or raises BusyError when the wait is over."""
+        self._lock = name
         self._claim += REQUEST_WINDOW
-        reply = await self._submit(fields, give_up - time.monotonic(), deadline)
+        reply = await self._submit(fields, wait.give_up - time.monotonic(), wait.deadline)
         while reply.body["state"] != "held" or lease_end(reply) <= time.monotonic():
-            # Short waits renew the session, and reveal a node that has stalled.
-            wait = max(0, min(self._timeout, self.ttl / 6, give_up - time.monotonic()))
-            if wait == 0 and reply.body["state"] != "held":
-                raise BusyError(f"The lock is held by others. name={name}")
-            path = f"{self._path}/ticket?session={quote(self.id)}&claim={self._claim}&wait={_duration(wait)}"
-            reply = await self._cluster.call(Request("GET", path), wait + self._timeout, deadline)
+            # Short polls renew the session, and reveal a node that has stalled.
+            poll = max(0, min(self._timeout, self.ttl / 6, wait.give_up - time.monotonic()))
+            if reply.body["state"] != "held":
+                if poll == 0:
+                    raise busy_error(name)
+                wait.on_queued()
+            query = f"session={quote(self.id)}&claim={self._claim}&wait={_duration(poll)}"
+            request = Request("GET", f"{lock_path(name)}/ticket?{query}", lock=name)
+            reply = await self._cluster.call(request, poll + self._timeout, wait.deadline)
         return reply
 
     async def _submit(self, fields: Json, wait: float, deadline: float) -> Reply:
-        body = {**fields, "session": self.id, "request": str(self._claim)}
+        fields = {**fields, "request": str(self._claim)}
         if wait > RECALL_TIME:
-            return await self._cluster.call(Request("POST", f"{self._path}/ticket", body), self._timeout, deadline)
+            return await self._cluster.call(self._post("ticket", fields), self._timeout, deadline)
         try:
-            request = Request("POST", f"{self._path}/acquire", {**body, "wait": _duration(wait)})
+            request = self._post("acquire", {**fields, "wait": _duration(wait)})
             return await self._cluster.call(request, RECALL_TIME + self._timeout, deadline)
         except RefusedError as error:
             if error.code == "busy":
-                self._path = ""
+                self._lock = ""
                 raise BusyError(str(error)) from None
             raise
 
     async def renew(self, deadline: float) -> float:
         """Returns the new end of the lease."""
-        request = Request("POST", f"{self._path}/renew", {"session": self.id, "claim": str(self._claim)})
+        request = self._post("renew", {"claim": str(self._claim)})
         return lease_end(await self._cluster.call(request, self._timeout, deadline))
 
     async def release(self, deadline: float) -> None:
         """Releases the lock or leaves the queue. Raises RefusedError if the claim was broken, or has ended."""
-        if self._path:
-            body = {"session": self.id, "claim": str(self._claim), "request": str(self._claim + 1)}
-            await self._cluster.call(Request("POST", f"{self._path}/release", body), self._timeout, deadline)
+        if self._lock:
+            request = self._post("release", {"claim": str(self._claim), "request": str(self._claim + 1)})
+            await self._cluster.call(request, self._timeout, deadline)
+
+    def _post(self, action: str, fields: Json) -> Request:
+        path = f"{lock_path(self._lock)}/{action}"
+        return Request("POST", path, {**fields, "session": self.id}, self._lock, is_renewal=action == "renew")
 
     async def close(self, deadline: float) -> None:
         """Also undoes a request whose outcome is unknown. If that fails, the session ends with its lease."""

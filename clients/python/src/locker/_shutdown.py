@@ -7,49 +7,63 @@ import atexit
 import os
 import sys
 import threading
-from concurrent import futures
+import time
+from collections.abc import Callable
 
 from ._claim import Claim, ClientState, closed_error, open_claims
 from ._pool import recent_pools
+from ._threads import other_threads
 from ._worker import running_worker, worker
 
-# How long the work under a hold may take to stop, before a closing client releases the lock.
-CLOSE_GRACE = 1.0
-EXIT_TIMEOUT = 5.0
+# How long a shutdown waits for the work under a hold to stop, and how long it takes at most.
+GRACE = 1.0
+TIMEOUT = 5.0
 
 _watched_child = 0
 
 
-async def close(client: ClientState) -> None:
+def close(client: ClientState) -> None:
+    client.is_closed = True
+    if (running := running_worker()) and running.can_be_awaited():
+        running.submit(_close(client)).wait(TIMEOUT)
+
+
+async def _close(client: ClientState) -> None:
     claims = [claim for claim in open_claims if claim.client is client and claim.worker is worker()]
     for claim in claims:
         claim.abort(closed_error())
-    await _await_ends(claims, CLOSE_GRACE)
-    for claim in claims:
-        claim.stop()
-    await _await_ends(claims, None)
+    await _await_ends(claims)
     await client.pool.drain()
-
-
-async def _close_all() -> None:
-    claims = [claim for claim in open_claims if claim.worker is worker()]
-    for claim in claims:
-        claim.abort(SystemExit())  # it ends a waiting daemon thread without a traceback
-        claim.stop()
-    await _await_ends(claims, None)
-    await asyncio.gather(*(pool.drain() for pool in recent_pools))
-
-
-async def _await_ends(claims: list[Claim], timeout: float | None) -> None:
-    if claims:
-        await asyncio.wait([asyncio.wrap_future(claim.ended) for claim in claims], timeout=timeout)
 
 
 # Handlers run in reverse order, so those that a program registers after its imports still have their locks.
 @atexit.register
 def _at_exit() -> None:
     if running := running_worker():
-        futures.wait([running.submit(_close_all())], EXIT_TIMEOUT)
+        running.is_exiting = True
+        running.submit(_close_all(other_threads())).wait(TIMEOUT)
+        running.is_exiting = False
+
+
+async def _close_all(still_runs: Callable[[object], bool]) -> None:
+    """Leaves the hold of a daemon thread to its lease, unless that thread ends it in time."""
+    claims = [claim for claim in open_claims if claim.worker is worker()]
+    for claim in claims:
+        claim.abort(SystemExit())  # it ends a waiting daemon thread without a traceback
+        if not still_runs(claim.thread):
+            claim.stop()
+    await _await_ends(claims)
+    await asyncio.gather(*(pool.drain() for pool in recent_pools))
+
+
+async def _await_ends(claims: list[Claim]) -> None:
+    end = time.monotonic() + GRACE
+    for claim in claims:
+        if time.monotonic() < end:
+            await claim.ended.wait_async(end)
+    for claim in claims:
+        if claim.is_stopped:
+            await claim.ended.wait_async()
 
 
 def watch_child_exit() -> None:

@@ -6,28 +6,29 @@ import asyncio
 import os
 import selectors
 import sys
-import threading
-from collections.abc import Callable, Coroutine
-from concurrent.futures import Future, ThreadPoolExecutor
+from collections.abc import Coroutine
 from typing import Any, TypeVar
 
 from ._errors import LockerError
+from ._event import Outcome
+from ._threads import native_id, native_mutex, original, start_daemon
 
 T = TypeVar("T")
 
 
 class Worker:
-    """An event loop on a daemon thread. Leases are thus renewed even while the program blocks its own loop."""
+    """An event loop on a daemon thread of the operating system, also under gevent.
+
+    The program thus never sees this loop, and its leases are renewed even while it blocks its own.
+    """
 
     def __init__(self) -> None:
         self.pid = os.getpid()
-        # A forked child would share an epoll instance with its parent, and could change it. Poll has no such state.
-        can_fork = hasattr(os, "fork") and hasattr(selectors, "PollSelector")
-        self.loop = asyncio.SelectorEventLoop(selectors.PollSelector()) if can_fork else asyncio.new_event_loop()
-        self.loop.set_default_executor(_DaemonExecutor())
+        self.is_exiting = False
+        self.loop = _Loop(_selector()) if hasattr(os, "fork") else _Loop()
         self._tasks: set[asyncio.Task[Any]] = set()
-        self._thread = threading.Thread(target=self.loop.run_forever, name="locker-io", daemon=True)
-        self._thread.start()
+        self._thread_id = 0
+        start_daemon("locker-io", self._run)
 
     def spawn(self, work: Coroutine[Any, Any, object]) -> None:
         """Starts a task, and keeps it from the garbage collector. Only for this worker's thread."""
@@ -35,35 +36,58 @@ class Worker:
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
 
-    def submit(self, work: Coroutine[Any, Any, T]) -> Future[T]:
-        return asyncio.run_coroutine_threadsafe(work, self.loop)
+    def submit(self, work: Coroutine[Any, Any, T]) -> Outcome[T]:
+        outcome: Outcome[T] = Outcome()
+
+        async def run() -> None:
+            try:
+                outcome.succeed(await work)
+            except Exception as error:
+                outcome.fail(error)
+
+        self.loop.call_soon_threadsafe(self.spawn, run())
+        return outcome
 
     def can_be_awaited(self) -> bool:
         """Returns false where a wait would never end: finalizers run on any thread, and after all others stopped."""
-        return self.pid == os.getpid() and not sys.is_finalizing() and threading.get_ident() != self._thread.ident
+        return self.pid == os.getpid() and not sys.is_finalizing() and native_id() != self._thread_id
+
+    def _run(self) -> None:
+        self._thread_id = native_id()
+        self.loop.run_forever()
 
 
-class _DaemonExecutor(ThreadPoolExecutor):
-    """Runs name lookups. The usual executor would delay the exit for a stalled one, and refuses new ones at exit."""
+def _selector() -> selectors.BaseSelector:
+    """A forked child would share an epoll instance with its parent, and could change it. Poll has no such state."""
+    if not hasattr(selectors, "PollSelector"):
+        return selectors.SelectSelector()
 
-    def submit(self, function: Callable[..., T], /, *args: Any, **kwargs: Any) -> Future[T]:
-        result: Future[T] = Future()
-        result.set_running_or_notify_cancel()
+    class NativeSelector(selectors.PollSelector):
+        _selector_cls = original("select", "poll")
 
-        def run() -> None:
+    return NativeSelector()
+
+
+class _Loop(asyncio.SelectorEventLoop):
+    async def getaddrinfo(self, host: Any, port: Any, **hints: int) -> Any:
+        """The usual executor would delay the exit for a stalled lookup, and refuses new ones at exit."""
+        addresses: Outcome[Any] = Outcome()
+        getaddrinfo = original("socket", "getaddrinfo")
+
+        def look_up() -> None:
             try:
-                result.set_result(function(*args, **kwargs))
+                addresses.succeed(getaddrinfo(host, port, **hints))
             except Exception as error:
-                result.set_exception(error)
+                addresses.fail(error)
 
         try:
-            threading.Thread(target=run, name="locker-lookup", daemon=True).start()
+            start_daemon("locker-lookup", look_up)
         except RuntimeError:  # Python 3.12 starts no thread at exit
-            run()
-        return result
+            look_up()
+        return await addresses.result_async()
 
 
-_mutex = threading.Lock()
+_mutex = native_mutex()
 _current: Worker | None = None
 
 
@@ -86,7 +110,7 @@ def worker() -> Worker:
 
 def _forget_parent() -> None:
     global _current, _mutex
-    _current, _mutex = None, threading.Lock()
+    _current, _mutex = None, native_mutex()
 
 
 if hasattr(os, "register_at_fork"):

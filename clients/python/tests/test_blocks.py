@@ -1,0 +1,164 @@
+"""Blocks that share a lock object, and end elsewhere or in another order than they began."""
+
+from __future__ import annotations
+
+import asyncio
+import queue
+import threading
+from collections.abc import AsyncGenerator, Callable, Generator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import AsyncExitStack, ExitStack
+from typing import Any, TypeVar
+
+from support import LONG, PATIENCE, LockTestCase
+
+import locker
+
+T = TypeVar("T")
+Block = Generator[locker.Hold, None, None]
+
+
+class Wrapper:
+    def __init__(self, lock: locker.Lock) -> None:
+        self.lock = lock
+
+    def __enter__(self) -> locker.Hold:
+        return self.lock.__enter__()
+
+    def __exit__(self, *error: Any) -> None:
+        self.lock.__exit__(*error)
+
+
+class BlocksTest(LockTestCase):
+    def setUp(self) -> None:
+        super().setUp()
+        self.permits = self.client.lock(self.name, PATIENCE, LONG, limit=3)
+        self.threads = [ThreadPoolExecutor(1), ThreadPoolExecutor(1)]
+        for thread in self.threads:
+            self.addCleanup(thread.shutdown)
+
+    def on(self, thread: int, step: Callable[..., T], *arguments: object) -> T:
+        return self.threads[thread].submit(step, *arguments).result()
+
+    def assert_holders(self, *holds: locker.Hold) -> None:
+        self.assertEqual({int(each["token"]) for each in self.ask_server()["holders"]}, {each.token for each in holds})
+        for hold in holds:
+            hold.check()
+
+    def test_a_generator_releases_its_own_hold_on_any_thread(self) -> None:
+        def plain() -> Block:
+            with self.permits as hold:
+                yield hold
+
+        def wrapped() -> Block:
+            with Wrapper(self.permits) as hold:
+                yield hold
+
+        def by_hand() -> Block:
+            self.permits.acquire()
+            try:
+                yield self.permits.hold
+            finally:
+                self.permits.release()
+
+        for kind in (plain, wrapped, by_hand):
+            blocks = [kind(), kind(), kind()]
+            first, _, third = (self.on(thread, next, block) for thread, block in zip((0, 0, 1), blocks))
+            self.on(1, blocks[1].close)
+            self.assert_holders(first, third)
+            self.on(1, blocks[0].close)
+            self.assert_holders(third)
+            blocks[2].close()
+            self.assert_holders()
+
+    def test_an_exit_stack_releases_its_own_hold(self) -> None:
+        stacks = [ExitStack(), ExitStack(), ExitStack()]
+        first, _, third = (stack.enter_context(self.permits) for stack in stacks)
+        self.on(0, stacks[1].close)
+        self.assert_holders(first, third)
+        stacks[0].pop_all().close()
+        self.assert_holders(third)
+        stacks[2].close()
+
+    def test_an_asynchronous_block_releases_its_own_hold_on_any_task(self) -> None:
+        async def block() -> AsyncGenerator[locker.Hold, None]:
+            async with self.permits as hold:
+                yield hold
+
+        async def main() -> None:
+            source, stack, last = block(), AsyncExitStack(), block()
+            await asyncio.ensure_future(source.asend(None))
+            second = await asyncio.create_task(stack.enter_async_context(self.permits))
+            third = await last.asend(None)
+            await source.aclose()
+            self.assert_holders(second, third)
+            await stack.aclose()
+            self.assert_holders(third)
+            await last.aclose()
+
+        asyncio.run(main())
+
+    def test_a_block_whose_hold_was_broken_leaves_its_successor(self) -> None:
+        def block() -> Block:
+            with self.lock as hold:
+                yield hold
+
+        first, second = block(), block()
+        self.on(0, next, first)
+        self.ask_server("/break", {"reason": "it hangs"})
+        hold = self.on(1, next, second)
+        self.assertRaisesRegex(locker.LostError, "it hangs", self.on, 1, next, first)
+        self.assert_holders(hold)
+        second.close()
+
+    def test_exits_that_cannot_be_told_apart_release_once_all_have_come(self) -> None:
+        steps: queue.Queue[Any] = queue.Queue()
+        results: queue.Queue[Any] = queue.Queue()
+
+        def pool() -> None:
+            for step, *arguments in iter(steps.get, None):
+                results.put(step(*arguments))
+
+        def run(*step: object) -> Any:
+            steps.put(step)
+            return results.get(timeout=PATIENCE)
+
+        threading.Thread(target=pool).start()
+        self.addCleanup(steps.put, None)
+        holds = run(self.permits.__enter__), run(self.permits.__enter__)
+        run(self.permits.__exit__, None, None, None)
+        self.assert_holders(*holds)
+        run(self.permits.__exit__, None, None, None)
+        self.assert_holders()
+
+    def test_release_takes_no_hold_of_another_block(self) -> None:
+        with self.permits as hold:
+            self.assertRaises(RuntimeError, self.on, 0, self.permits.release)
+            self.on(0, self.permits.acquire)
+            self.on(1, self.permits.release)
+            self.assert_holders(hold)
+
+    def test_a_block_may_release_its_hold_and_take_another(self) -> None:
+        with ExitStack() as other:
+            hold = self.on(0, other.enter_context, self.permits)
+            with self.permits:
+                self.permits.release()
+                self.assert_holders(hold)
+                self.permits.acquire()
+            self.assert_holders(hold)
+            with self.assertRaises(RuntimeError), self.permits:
+                self.permits.release()
+            self.assert_holders(hold)
+
+    def test_a_hold_does_not_keep_its_owner_from_its_finalizer(self) -> None:
+        lock = self.lock
+
+        class Owner:
+            def __init__(self) -> None:
+                lock.acquire()
+
+            def __del__(self) -> None:
+                lock.release()
+
+        Owner()
+        self.assertTrue(self.is_free())
