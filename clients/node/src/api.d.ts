@@ -29,8 +29,9 @@ export class Client {
     acquire(name: string, options?: LockOptions): Promise<Hold>;
 
     /**
-     * Rejects all waits and later calls with {@link LockerError}, and aborts the signals of all holds. Their work has a
-     * second to stop, and then the locks are released. It never rejects.
+     * Rejects all waits and later calls with {@link LockerError}, and aborts the signals of all holds. Each lock stays
+     * held until its body ends, the program releases it, or the process has nothing left to do. This waits a second for
+     * that, and at most five seconds in all. It never rejects.
      */
     close(): Promise<void>;
 
@@ -65,7 +66,10 @@ export interface LockOptions {
     permits?: number;
     /** What those who inspect the lock see of this claim. */
     purpose?: string;
-    /** Ends the wait: the call leaves the queue, and rejects with the signal's reason. It has no effect on a hold. */
+    /**
+     * Ends the wait before `waitMillis` does: the call leaves the queue, and rejects with the signal's reason. It has
+     * no effect on a hold.
+     */
     signal?: AbortSignal;
 }
 
@@ -82,7 +86,7 @@ export interface Hold {
     [Symbol.asyncDispose](): Promise<void>;
 }
 
-/** The base of all failures. It is thrown itself if the client is closed, or its URLs or certificates are wrong. */
+/** The base of all failures. It is thrown itself if the client is closed, or its URLs, proxy or trust are wrong. */
 export class LockerError extends Error {}
 
 /** Others held the lock for the whole wait. The body has not run. */

@@ -1,43 +1,60 @@
 'use strict';
 
-const { hostname } = require('node:os');
+const { builtins } = require('./builtins.js');
 const { BusyError, describe, isClaimGone, LostError, UnavailableError } = require('./errors.js');
 const { leaseEnd, Session } = require('./session.js');
-const { atMost } = require('./time.js');
+const { atMost, inBackground } = require('./time.js');
 
 /** @import * as api from './api.js' */
+/** @import { LockRequest, Wait } from './session.js' */
 /**
  * What the claims of one client share.
- * @typedef {{pool: import('./pool.js').SessionPool, tokens: import('./tokens.js').HighestTokens, claims: Set<Claim>}}
- *     ClientState
+ * @typedef {object} ClientState
+ * @property {import('./pool.js').SessionPool} pool
+ * @property {import('./waiters.js').Waiters} waiters
+ * @property {import('./tokens.js').HighestTokens} tokens
+ * @property {Set<Claim>} claims
+ * @property {Map<string, number>} holds the number of holds of each lock
  */
-/** @typedef {{name: string, ttl: number, fields: {mode?: string}}} LockRequest */
 
 /** How long an aborted call waits until its claim has left the queue. The client goes on trying afterwards. */
 const LEAVE_MILLIS = 1_000;
-/** How long the work under a hold may take to stop, before a closing client releases the lock. */
-const CLOSE_GRACE_MILLIS = 1_000;
+/** How long `close` waits for the work under a hold to stop, and how long it or a later release takes at most. */
+const GRACE_MILLIS = 1_000;
+const CLOSE_MILLIS = 5_000;
 /** @type {typeof Symbol.asyncDispose} */
 const ASYNC_DISPOSE = Symbol.asyncDispose ?? Symbol.for('nodejs.asyncDispose');
+
+/**
+ * The holds of closed clients whose work has not ended.
+ * @type {Set<Claim>}
+ */
+const outlivingClose = new Set();
 
 /** One claim, from the request to the release. The program sees only its hold. */
 class Claim {
     #client;
     #request;
+    /** @type {Session | undefined} */
     #session;
     #token = 0n;
     #expires = 0;
     #waiting = new AbortController();
     #lost = new AbortController();
     #isReleased = false;
+    #isClosed = false;
     /** Whether the server is known to have the claim, so that its session is of further use after a release. */
     #isCertain = false;
     /** @type {NodeJS.Timeout | undefined} */
     #nextRenewal;
+    /** @type {NodeJS.Timeout | undefined} keeps the process running, which renewals do not */
+    #keepAlive;
     /** @type {AbortController | undefined} */
     #renewal;
     /** @type {Promise<void> | undefined} */
     #ending;
+    /** @type {Promise<void> | undefined} the end of an earlier session, for which an aborted call does not wait */
+    #givingBack;
     #onEnd = () => {};
     /** @type {Promise<void>} */
     #ended = new Promise(resolve => this.#onEnd = resolve);
@@ -49,7 +66,6 @@ class Claim {
     constructor(client, request) {
         this.#client = client;
         this.#request = request;
-        this.#session = client.pool.take(request.ttl);
         client.claims.add(this);
     }
 
@@ -63,17 +79,22 @@ class Claim {
         const abort = () => this.#waiting.abort(signal?.reason);
         signal?.addEventListener('abort', abort);
         try {
-            const seen = this.#client.tokens.of(this.#request.name);
-            const grant = await this.#awaitGrant(performance.now() + waitMillis);
+            const { name } = this.#request;
+            const { holds, tokens, waiters } = this.#client;
+            const seen = tokens.of(name);
+            const limits = { giveUp: performance.now() + waitMillis, signal: this.#waiting.signal };
+            const grant = await waiters.acquire(this.#request, limits, wait => this.#ask(wait));
             this.#waiting.signal.throwIfAborted();
             this.#accept(BigInt(grant.token), seen);
+            holds.set(name, (holds.get(name) ?? 0) + 1);
             this.#isCertain = true;
+            this.#keepAlive = setInterval(() => {}, this.#request.ttl);
             this.#renewLater(leaseEnd(grant));
         } catch (error) {
             const { aborted } = this.#waiting.signal;
-            this.#isCertain = error instanceof BusyError && !aborted;
+            const failure = error instanceof BusyError && !aborted ? this.#explain(error) : error;
             await (aborted ? atMost(LEAVE_MILLIS, this.#end()) : this.#end());
-            throw error;
+            throw failure;
         } finally {
             signal?.removeEventListener('abort', abort);
         }
@@ -83,43 +104,69 @@ class Claim {
     }
 
     /**
-     * Ends a wait with an error. A hold is reported as lost, and released after its work has had time to stop.
+     * Ends a wait with an error. A hold is reported as lost, but is renewed until its work has ended.
      * @param {Error} error
      */
     async close(error) {
+        this.#isClosed = true;
         if (!this.#token) {
             this.#waiting.abort(error);
         } else if (!this.#isReleased) {
             this.#lose(error.message);
-            await atMost(CLOSE_GRACE_MILLIS, this.#ended);
-            this.#end();
+            await atMost(GRACE_MILLIS, this.#ended);
+            if (!this.#ending) {
+                return this.#releaseAtExit();
+            }
         }
-        await this.#ended;
+        return this.#ended;
+    }
+
+    /** When the process has nothing left to do, no work runs under this hold. */
+    #releaseAtExit() {
+        if (outlivingClose.size === 0) {
+            process.once('beforeExit', Claim.#endOutliving);
+        }
+        outlivingClose.add(this);
+    }
+
+    static #endOutliving() {
+        outlivingClose.forEach(claim => claim.#end());
     }
 
     /**
      * Queues again with a new session if one has ended, as after a pause of this process.
-     * @param {number} giveUp
+     * @param {Wait} wait
      */
-    async #awaitGrant(giveUp) {
+    async #ask(wait) {
         const { name, ttl, fields } = this.#request;
-        const { cluster } = this.#client.pool;
-        const holder = `${hostname()}:${process.pid}`;
-        const wait = { giveUp, deadline: giveUp + cluster.failoverTimeout, signal: this.#waiting.signal };
-        while (true) {
+        const { pool } = this.#client;
+        const holder = `${builtins.os.hostname()}:${process.pid}`;
+        wait.signal.throwIfAborted();
+        for (this.#session = pool.take(ttl); ; this.#session = new Session(pool.cluster, ttl)) {
             try {
                 if (!this.#session.id) {
                     await this.#session.open(holder, wait);
                 }
                 return await this.#session.acquire(name, { ...fields, holder }, wait);
             } catch (error) {
-                if (wait.signal.aborted || !isClaimGone(error)) {
+                if (wait.signal.aborted || !(error instanceof BusyError || isClaimGone(error))) {
+                    throw error;
+                }
+                this.#isCertain = error instanceof BusyError;
+                this.#givingBack = this.#giveBack();
+                await atMost(Infinity, this.#givingBack, wait.signal);
+                if (error instanceof BusyError) {
                     throw error;
                 }
             }
-            await this.#session.close(cluster.deadline());
-            this.#session = new Session(cluster, ttl);
         }
+    }
+
+    /** @param {BusyError} error */
+    #explain(error) {
+        const { name } = this.#request;
+        const message = 'The lock is held by another call of this client; a nested call waits for the outer one.';
+        return this.#client.holds.has(name) ? new BusyError(`${message} name=${name}`) : error;
     }
 
     /**
@@ -140,15 +187,16 @@ class Claim {
     /** @param {number} expires */
     #renewLater(expires) {
         this.#expires = expires;
-        this.#nextRenewal = setTimeout(() => this.#renew(), Math.max(0, expires - performance.now()) / 4);
+        this.#nextRenewal = inBackground(() => this.#renew(), (expires - performance.now()) / 4);
     }
 
     async #renew() {
         const { signal } = this.#renewal = new AbortController();
         try {
-            this.#check();
-            const expires = await this.#session.renew(this.#expires, signal);
-            this.#check();
+            const session = this.#runningSession();
+            const expires = await session.renew(this.#expires, signal);
+            signal.throwIfAborted();
+            this.#runningSession();
             this.#renewLater(expires);
         } catch (error) {
             if (!signal.aborted) {
@@ -156,6 +204,13 @@ class Claim {
                 this.#lose(describe(error));
             }
         }
+    }
+
+    #runningSession() {
+        if (!this.#session || performance.now() >= this.#expires) {
+            throw new LostError('The lease has expired.');
+        }
+        return this.#session;
     }
 
     #check() {
@@ -183,22 +238,42 @@ class Claim {
     }
 
     #end() {
-        return this.#ending ??= this.#giveBack().finally(() => {
-            this.#client.claims.delete(this);
-            this.#onEnd();
-        });
+        return this.#ending ??= this.#finish();
+    }
+
+    async #finish() {
+        const { claims, holds, waiters } = this.#client;
+        const { name } = this.#request;
+        clearInterval(this.#keepAlive);
+        clearTimeout(this.#nextRenewal);
+        this.#renewal?.abort();
+        if (outlivingClose.delete(this) && outlivingClose.size === 0) {
+            process.off('beforeExit', Claim.#endOutliving);
+        }
+        await Promise.all([this.#givingBack, this.#giveBack()]);
+        if (this.#token) {
+            holds.set(name, Number(holds.get(name)) - 1);
+            if (!holds.get(name)) {
+                holds.delete(name);
+            }
+            waiters.released(this.#request);
+        }
+        claims.delete(this);
+        this.#onEnd();
     }
 
     /** Keeps the session for the next claim only if the server has confirmed the end of this one. */
     async #giveBack() {
         const { pool } = this.#client;
-        const deadline = pool.cluster.deadline();
-        clearTimeout(this.#nextRenewal);
-        this.#renewal?.abort();
-        if (this.#isCertain) {
+        const [session, isCertain] = [this.#session, this.#isCertain];
+        const limit = this.#isClosed ? performance.now() + CLOSE_MILLIS : Infinity;
+        const deadline = Math.min(pool.cluster.deadline(), limit);
+        this.#session = undefined;
+        this.#isCertain = false;
+        if (session && isCertain) {
             try {
-                await this.#session.release(deadline);
-                pool.put(this.#session);
+                await session.release(deadline);
+                await (this.#isClosed ? session.close(deadline) : pool.put(session, deadline));
                 return;
             } catch (error) {
                 // A lease that ends during an outage after the work is no loss.
@@ -207,14 +282,15 @@ class Claim {
                 }
             }
         }
-        await this.#session.close(deadline);
+        await session?.close(deadline);
     }
 
     /** @param {string} reason */
     #lose(reason) {
         const fields = `name=${this.#request.name} token=${this.#token} reason=${reason}`;
+        clearInterval(this.#keepAlive);
         this.#lost.abort(new LostError(`The lock was lost. ${fields}`));
     }
 }
 
-module.exports = { ASYNC_DISPOSE, Claim };
+module.exports = { ASYNC_DISPOSE, Claim, CLOSE_MILLIS };

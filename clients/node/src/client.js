@@ -1,12 +1,13 @@
 'use strict';
 
-const { ASYNC_DISPOSE, Claim } = require('./claim.js');
+const { ASYNC_DISPOSE, Claim, CLOSE_MILLIS } = require('./claim.js');
 const { Cluster } = require('./cluster.js');
 const { LockerError } = require('./errors.js');
 const { Node } = require('./node.js');
 const { SessionPool } = require('./pool.js');
 const { atMost } = require('./time.js');
 const { HighestTokens } = require('./tokens.js');
+const { Waiters } = require('./waiters.js');
 
 /** @import * as api from './api.js' */
 
@@ -33,7 +34,8 @@ class Client {
         }
         const nodes = (typeof urls === 'string' ? urls.split(',') : urls).map(url => new Node(url, tls));
         const cluster = new Cluster(nodes, { bearer, failoverTimeout: failoverTimeoutMillis, logger });
-        this.#state = { pool: new SessionPool(cluster), tokens: new HighestTokens(), claims: new Set() };
+        const [pool, waiters] = [new SessionPool(cluster), new Waiters(cluster)];
+        this.#state = { pool, waiters, tokens: new HighestTokens(), claims: new Set(), holds: new Map() };
     }
 
     /**
@@ -86,10 +88,10 @@ class Client {
 
     close() {
         // The listeners of a hold's signal run later, so that they already find the client closed.
-        return this.#closing ??= Promise.resolve().then(async () => {
+        return this.#closing ??= atMost(CLOSE_MILLIS, Promise.resolve().then(async () => {
             await Promise.all([...this.#state.claims].map(claim => claim.close(closedError())));
             await this.#state.pool.drain();
-        });
+        }));
     }
 
     [ASYNC_DISPOSE]() {

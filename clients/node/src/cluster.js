@@ -1,8 +1,9 @@
 'use strict';
 
+const { ConnectionBudget } = require('./budget.js');
 const { describe, LockerError, RefusedError, UnavailableError } = require('./errors.js');
 const { CLUSTER_ID, UntrustedError, WrongPortError } = require('./node.js');
-const { sleep } = require('./time.js');
+const { jitter, sleep } = require('./time.js');
 
 /** @import { Node, Request, Response } from './node.js' */
 /**
@@ -10,7 +11,9 @@ const { sleep } = require('./time.js');
  * @typedef {{sent: number, session: string, state: string, token: string, expiresInMillis: number}} Reply
  */
 
-const RETRY_PAUSE_MILLIS = 100;
+/** The pause doubles each time that all nodes have failed. */
+const FIRST_PAUSE_MILLIS = 100;
+const LONGEST_PAUSE_MILLIS = 1_000;
 const SURVEY_MILLIS = 1_000;
 /** An outage is logged once it has lasted a second, and then twice a minute. */
 const LOG_DELAY_MILLIS = 1_000;
@@ -18,12 +21,18 @@ const LOG_INTERVAL_MILLIS = 30_000;
 
 /** The listed nodes. It follows no redirect, and ignores what a node of another cluster answers. */
 class Cluster {
+    servedAt = -Infinity;
     #nodes;
     #logger;
+    #budget = new ConnectionBudget();
+    /** @type {Map<Node, unknown>} of the call that failed last */
+    #failures = new Map();
     #preferred = 0;
     #hasAnswered = false;
     #nextLog = 0;
     #id = '';
+    /** @type {Promise<Map<Node, string>> | undefined} one for all calls, because it needs further connections */
+    #surveying;
     /** @type {Set<Node>} */
     #members = new Set();
     /** @type {Record<string, string>} */
@@ -58,25 +67,49 @@ class Cluster {
         this.#nodes.forEach(node => node.disconnect());
     }
 
+    /** Returns the error of a call whose time has run out before its turn. */
+    unavailableError() {
+        return unavailable(this.#failures);
+    }
+
     /**
      * Tries the nodes in turn until the deadline.
      * @param {Request} request must be safe to repeat
      * @param {number} timeout for each node
      * @param {number} deadline
+     * @param {number} began since when the program has waited for this
+     */
+    async call(request, timeout, deadline, began = performance.now()) {
+        if (!await this.#budget.take(request, deadline)) {
+            throw this.unavailableError();
+        }
+        try {
+            return await this.#tryNodes(request, timeout, deadline, began);
+        } finally {
+            this.#budget.giveBack();
+        }
+    }
+
+    /**
+     * @param {Request} request
+     * @param {number} timeout
+     * @param {number} deadline
+     * @param {number} began
      * @returns {Promise<Reply>}
      */
-    async call(request, timeout, deadline) {
+    async #tryNodes(request, timeout, deadline, began) {
         /** @type {Map<Node, unknown>} */
         const failures = new Map();
-        let index = this.#preferred;
-        const began = performance.now();
-        for (let sent = began; sent < deadline; sent = performance.now()) {
+        const first = this.#preferred;
+        let index = first;
+        let backoff = FIRST_PAUSE_MILLIS;
+        for (let sent = performance.now(); sent < deadline; sent = performance.now()) {
             const node = this.#nodes[index];
             const headers = this.#id ? { ...this.#headers, [CLUSTER_ID]: this.#id } : this.#headers;
             try {
-                const response = await node.send(request, headers, Math.min(timeout, deadline - sent));
+                const response = await this.#send(node, request, headers, Math.min(timeout, deadline - sent));
                 await this.#checkId(node, response.clusterId, deadline);
-                const body = read(response);
+                const body = this.#read(request, response);
                 this.#preferred = index;
                 this.#hasAnswered = true;
                 this.#nextLog = 0;
@@ -86,15 +119,59 @@ class Cluster {
                 if (error instanceof LockerError && !(error instanceof UnavailableError)) {
                     throw error;
                 }
-                failures.set(node, error);
+                this.#failures = failures.set(node, error);
             }
             if (failures.size === this.#nodes.length) {
                 this.#allFailed(failures, performance.now() - began, deadline === Infinity);
             }
             index = this.#preferred = (index + 1) % this.#nodes.length;
-            await sleep(Math.min(RETRY_PAUSE_MILLIS, deadline - performance.now()), request.signal);
+            const left = deadline - performance.now();
+            let pause = FIRST_PAUSE_MILLIS;
+            if (index === first) { // near its deadline, as at the end of a lease, a call must not miss a recovery
+                pause = Math.max(pause, Math.min(backoff, left / 8));
+                backoff = Math.min(2 * backoff, LONGEST_PAUSE_MILLIS);
+            }
+            await sleep(Math.min(jitter(pause), left), { signal: request.signal, isBackground: request.isRenewal });
         }
-        throw new UnavailableError(`No node has served the request in time. ${list(failures)}`);
+        throw unavailable(failures.size > 0 ? failures : this.#failures);
+    }
+
+    /**
+     * A new connection replaces an idle one to another node, so that the budget covers those too.
+     * @param {Node} node
+     * @param {Request} request
+     * @param {Record<string, string>} headers
+     * @param {number} timeout
+     */
+    #send(node, request, headers, timeout) {
+        if (node.idleConnections().length === 0) {
+            this.#nodes.flatMap(other => other.idleConnections())[0]?.destroy();
+        }
+        return node.send(request, headers, timeout);
+    }
+
+    /**
+     * Returns the body of a success. Throws UnavailableError if another node may do better.
+     * @param {Request} request
+     * @param {Response} response
+     */
+    #read({ lock }, { status, content }) {
+        const body = content.startsWith('{') ? JSON.parse(content) : {};
+        if (lock && (body.name ?? lock) !== lock) {
+            throw new LockerError('The server has answered for another lock; a proxy must pass the path on unchanged.'
+                + ` name=${lock} answered=${body.name}`);
+        }
+        if (status < 300 && body.session) {
+            this.servedAt = performance.now();
+            return body;
+        }
+        const detail = body.detail ?? `The response is not from Locker's HTTP API. status=${status}`;
+        const code = String(body.type).split('urn:locker:problem:')[1];
+        if (status >= 400 && status < 500 && ![408, 421].includes(status) && code && code !== 'repeated') {
+            this.servedAt = performance.now();
+            throw new RefusedError(detail, code);
+        }
+        throw new UnavailableError(detail);
     }
 
     /**
@@ -129,7 +206,10 @@ class Cluster {
             return;
         }
         this.#hasAnswered = true;
-        const reports = found === this.#id ? new Map() : await this.#survey(node, deadline);
+        if (found !== this.#id) {
+            this.#surveying ??= this.#survey(node, found, deadline).finally(() => this.#surveying = undefined);
+        }
+        const reports = new Map(found === this.#id ? [] : await this.#surveying);
         reports.set(node, found);
         const ids = [...new Set(reports.values())].sort();
         if (ids.length > 1 && !this.#id) {
@@ -148,16 +228,17 @@ class Cluster {
     }
 
     /**
-     * Returns the cluster ids of the other nodes that report one in time.
+     * Returns the cluster ids of the nodes that report one in time.
      * @param {Node} known
+     * @param {string} found the id of that node
      * @param {number} deadline
      * @returns {Promise<Map<Node, string>>}
      */
-    async #survey(known, deadline) {
+    async #survey(known, found, deadline) {
         const timeout = Math.min(SURVEY_MILLIS, deadline - performance.now());
-        const reports = new Map();
+        const reports = new Map([[known, found]]);
         await Promise.allSettled(this.#nodes.filter(node => node !== known).map(async node => {
-            const { clusterId } = await node.send({ method: 'GET', path: '/livez' }, {}, timeout);
+            const { clusterId } = await this.#send(node, { method: 'GET', path: '/livez' }, {}, timeout);
             if (clusterId) {
                 reports.set(node, clusterId);
             }
@@ -166,21 +247,9 @@ class Cluster {
     }
 }
 
-/**
- * Returns the body of a success. Throws UnavailableError if another node may do better.
- * @param {Response} response
- */
-function read({ status, content }) {
-    const body = content.startsWith('{') ? JSON.parse(content) : {};
-    if (status < 300 && body.session) {
-        return body;
-    }
-    const detail = body.detail ?? `The response is not from Locker's HTTP API. status=${status}`;
-    const code = String(body.type).split('urn:locker:problem:')[1];
-    if (status >= 400 && status < 500 && ![408, 421].includes(status) && code && code !== 'repeated') {
-        throw new RefusedError(detail, code);
-    }
-    throw new UnavailableError(detail);
+/** @param {Map<Node, unknown>} failures */
+function unavailable(failures) {
+    return new UnavailableError(`No node has served the request in time. ${list(failures)}`);
 }
 
 /** @param {Map<Node, unknown>} failures */

@@ -31,6 +31,11 @@ class RefusedError extends LockerError {
     }
 }
 
+/** @param {string} name */
+function busyError(name) {
+    return new BusyError(`The lock is held by others. name=${name}`);
+}
+
 /**
  * Returns whether the server has said that a hold, or a place in the queue, no longer exists.
  * @param {unknown} error
@@ -49,4 +54,6 @@ function describe(error) {
     return Array.isArray(errors) ? errors.map(describe).join(', ') : String(message ?? error);
 }
 
-module.exports = { BusyError, describe, isClaimGone, LockerError, LostError, RefusedError, UnavailableError };
+module.exports = {
+    BusyError, busyError, describe, isClaimGone, LockerError, LostError, RefusedError, UnavailableError,
+};

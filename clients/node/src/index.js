@@ -1,7 +1,12 @@
 'use strict';
 
-const { Client } = require('./client.js');
-const { BusyError, LockerError, LostError, RefusedError, UnavailableError } = require('./errors.js');
+// The entry point for `require`.
+Object.assign(require('./builtins.js').builtins, {
+    http: require('node:http'),
+    https: require('node:https'),
+    os: require('node:os'),
+    tls: require('node:tls'),
+    url: require('node:url'),
+});
 
-// Node reads the names for an ES module's import from this literal, so both kinds of module get the same classes.
-module.exports = { BusyError, Client, LockerError, LostError, RefusedError, UnavailableError };
+module.exports = require('./exports.js');

@@ -1,17 +1,23 @@
 'use strict';
 
-const http = require('node:http');
-const https = require('node:https');
-const { createSecureContext, TLSSocket } = require('node:tls');
-const { urlToHttpOptions } = require('node:url');
+const { builtins } = require('./builtins.js');
 const { UnavailableError } = require('./errors.js');
+const { sleep } = require('./time.js');
 
-/** @typedef {{method: string, path: string, body?: object, signal?: AbortSignal}} Request */
+/**
+ * `lock` is the name that the response must have, if it has any. A renewal does not keep the process running.
+ * @typedef {{method: string, path: string, body?: object, signal?: AbortSignal, lock?: string, isRenewal?: boolean}}
+ *     Request
+ */
 /** @typedef {{status: number, clusterId: string, content: string}} Response */
+/** @typedef {{wake: () => void, kind?: 'idle' | 'opening'}} Turn a request's right to use or open a connection */
 
 const CLUSTER_ID = 'locker-cluster-id';
 /** Idle connections keep no process alive. They end after half of the time that a node allows by default. */
 const KEEP_ALIVE = { keepAlive: true, maxFreeSockets: Infinity, timeout: 60_000 };
+/** Many handshakes at once would all time out, and each timeout would cause another. Renewals may begin two more. */
+const MOST_OPENING = 4;
+const OPENING_FOR_RENEWALS = 2;
 const HTTP2_SETTINGS_FRAME = '040000000000';
 
 /** A node's certificate has failed verification. */
@@ -26,6 +32,11 @@ class Node {
     #protocol;
     #hostname;
     #port;
+    #turns = { idle: 0, opening: 0 };
+    /** @type {Set<Turn>} */
+    #renewals = new Set();
+    /** @type {Set<Turn>} */
+    #others = new Set();
 
     /**
      * @param {string} url
@@ -40,23 +51,59 @@ class Node {
         if (tls && !secure) {
             throw new TypeError(`TLS settings need an https URL. url=${url}`);
         }
-        ({ hostname: this.#hostname, port: this.#port } = urlToHttpOptions(new URL(url)));
+        const { http, https } = builtins;
+        ({ hostname: this.#hostname, port: this.#port } = builtins.url.urlToHttpOptions(new URL(url)));
         this.#protocol = secure ? https : http;
         this.#agent = secure
-            ? new https.Agent({ ...KEEP_ALIVE, secureContext: createSecureContext(tls) })
+            ? new https.Agent({ ...KEEP_ALIVE, secureContext: builtins.tls.createSecureContext(tls) })
             : new http.Agent(KEEP_ALIVE);
+        this.#agent.on('free', () => this.#admit());
     }
 
     /**
      * @param {Request} request
      * @param {Record<string, string>} headers
-     * @param {number} timeout the milliseconds for everything from the name lookup to the end of the response
+     * @param {number} timeout the milliseconds for everything from the name lookup to the end of the response. The wait
+     *     for a connection has the same limit, which it shares with the rest only for a renewal.
+     */
+    async send(request, headers, timeout) {
+        const { signal, isRenewal } = request;
+        const [queue, end] = [isRenewal ? this.#renewals : this.#others, performance.now() + timeout];
+        /** @type {Turn} */
+        const turn = { wake() {} };
+        queue.add(turn);
+        this.#admit();
+        try {
+            if (!turn.kind) {
+                await sleep(timeout, { signal, isBackground: isRenewal, alarm: turn });
+            }
+            if (!turn.kind) {
+                throw new UnavailableError('timed out');
+            }
+            return await this.#exchange(request, headers, isRenewal ? end - performance.now() : timeout, turn);
+        } finally {
+            queue.delete(turn);
+            this.#endTurn(turn);
+        }
+    }
+
+    /**
+     * @param {Request} request
+     * @param {Record<string, string>} headers
+     * @param {number} timeout
+     * @param {Turn} turn
      * @returns {Promise<Response>}
      */
-    async send({ method, path, body, signal }, headers, timeout) {
+    async #exchange({ method, path, body, signal, isRenewal }, headers, timeout, turn) {
         signal?.throwIfAborted();
         const options = { hostname: this.#hostname, port: this.#port, method, path, headers, agent: this.#agent };
         const request = this.#protocol.request(options);
+        if (request.reusedSocket) {
+            this.#endTurn(turn);
+        } else {
+            const ready = this.url.startsWith('https:') ? 'secureConnect' : 'connect';
+            request.on('socket', socket => socket.once(ready, () => this.#endTurn(turn)));
+        }
         let timer;
         let abort = () => {};
         try {
@@ -64,6 +111,10 @@ class Node {
                 abort = () => reject(signal?.reason);
                 signal?.addEventListener('abort', abort);
                 timer = setTimeout(() => reject(new UnavailableError('timed out')), Math.max(0, timeout));
+                if (isRenewal) {
+                    timer.unref?.();
+                    request.on('socket', socket => socket.unref());
+                }
                 request.on('error', error => reject(explain(error, request)));
                 request.on('response', response => {
                     const status = Number(response.statusCode);
@@ -86,18 +137,46 @@ class Node {
         }
     }
 
+    /** @param {Turn} turn */
+    #endTurn(turn) {
+        if (turn.kind) {
+            this.#turns[turn.kind]--;
+            turn.kind = undefined;
+            this.#admit();
+        }
+    }
+
+    #admit() {
+        for (const turn of [...this.#renewals, ...this.#others]) {
+            const hasIdle = this.idleConnections().length > this.#turns.idle;
+            const most = MOST_OPENING + (this.#renewals.has(turn) ? OPENING_FOR_RENEWALS : 0);
+            if (!hasIdle && this.#turns.opening >= most) {
+                return;
+            }
+            turn.kind = hasIdle ? 'idle' : 'opening';
+            this.#turns[turn.kind]++;
+            this.#renewals.delete(turn);
+            this.#others.delete(turn);
+            turn.wake();
+        }
+    }
+
     /** Closes the idle connections. */
     disconnect() {
-        Object.values(this.#agent.freeSockets).flat().forEach(socket => socket?.destroy());
+        this.idleConnections().forEach(socket => socket.destroy());
+    }
+
+    idleConnections() {
+        return Object.values(this.#agent.freeSockets).flatMap(idle => idle ?? []).filter(socket => !socket.destroyed);
     }
 }
 
 /**
  * @param {Error & {rawPacket?: Buffer}} error
- * @param {http.ClientRequest} request
+ * @param {import('node:http').ClientRequest} request
  */
 function explain(error, request) {
-    if (request.socket instanceof TLSSocket && request.socket.authorizationError) {
+    if (request.socket instanceof builtins.tls.TLSSocket && request.socket.authorizationError) {
         return new UntrustedError(error.message);
     }
     if (error.rawPacket?.toString('hex', 3, 9) === HTTP2_SETTINGS_FRAME) {

@@ -1,11 +1,13 @@
 'use strict';
 
 const { Session } = require('./session.js');
+const { inBackground } = require('./time.js');
 
 /** An idle session is closed before it expires, because the server counts an expiry as the death of a client. */
 const IDLE_SHARE = 0.75;
 const LONGEST_IDLE_MILLIS = 60_000;
 const CLOSE_MILLIS = 1_000;
+const MOST_IDLE = 64;
 /** A program may create a client for each hold and close none, so only this many keep sessions and connections. */
 const MOST_POOLS = 64;
 
@@ -39,12 +41,19 @@ class SessionPool {
         return index < 0 ? new Session(this.cluster, ttl) : this.#remove(index);
     }
 
-    /** @param {Session} session */
-    put(session) {
+    /**
+     * Keeps a session without a claim for the next one, or closes it.
+     * @param {Session} session
+     * @param {number} deadline
+     */
+    async put(session, deadline) {
         this.#markUsed();
+        if (this.#idle.length >= MOST_IDLE) {
+            await session.close(deadline);
+            return;
+        }
         const expire = () => close(this.#remove(this.#idle.findIndex(idle => idle.session === session)));
-        const timer = setTimeout(expire, Math.min(LONGEST_IDLE_MILLIS, IDLE_SHARE * session.ttl));
-        timer.unref?.(); // a simulated browser's timers are numbers
+        const timer = inBackground(expire, Math.min(LONGEST_IDLE_MILLIS, IDLE_SHARE * session.ttl));
         this.#idle.push({ session, timer });
     }
 

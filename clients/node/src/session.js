@@ -1,11 +1,13 @@
 'use strict';
 
-const { BusyError, RefusedError } = require('./errors.js');
+const { BusyError, busyError, RefusedError } = require('./errors.js');
 
 /** @import { Cluster, Reply } from './cluster.js' */
+/** @typedef {{name: string, ttl: number, fields: {mode?: string, permits?: number, limit?: number}}} LockRequest */
 /**
- * The time at which a claim gives up, the deadline for reaching a node, and the signal that ends the wait.
- * @typedef {{giveUp: number, deadline: number, signal: AbortSignal}} Wait
+ * The times at which a claim began and gives up, the deadline for reaching a node, the signal that ends the wait, and
+ * what to call when the server says that the claim must wait.
+ * @typedef {{began: number, giveUp: number, deadline: number, signal: AbortSignal, onQueued: () => void}} Wait
  */
 
 /** The share of a lease on which the client relies, because the server's clock may run faster. */
@@ -33,8 +35,8 @@ class Session {
     id = '';
     #cluster;
     #timeout;
-    /** The path of the claim's lock; empty if the server has no claim. */
-    #path = '';
+    /** The name of the claim's lock; empty if the server has no claim. */
+    #lock = '';
     #claim = 1 - REQUEST_WINDOW;
 
     /**
@@ -52,9 +54,9 @@ class Session {
      * @param {string} holder
      * @param {Wait} wait
      */
-    async open(holder, { deadline, signal }) {
+    async open(holder, { began, deadline, signal }) {
         const request = { method: 'POST', path: '/v1/sessions', body: { ttl: duration(this.ttl), holder }, signal };
-        this.id = (await this.#cluster.call(request, this.#timeout, deadline)).session;
+        this.id = (await this.#cluster.call(request, this.#timeout, deadline, began)).session;
     }
 
     /**
@@ -63,19 +65,23 @@ class Session {
      * @param {object} fields
      * @param {Wait} wait
      */
-    async acquire(name, fields, { giveUp, deadline, signal }) {
-        this.#path = `/v1/locks/${encodeURIComponent(name)}`;
+    async acquire(name, fields, wait) {
+        const { giveUp, deadline, signal } = wait;
+        this.#lock = name;
         this.#claim += REQUEST_WINDOW;
-        let reply = await this.#submit(fields, { giveUp, deadline, signal });
+        let reply = await this.#submit({ ...fields, request: String(this.#claim) }, wait);
         while (reply.state !== 'held' || leaseEnd(reply) <= performance.now()) {
-            // Short waits renew the session, and reveal a node that has stalled.
-            const wait = Math.max(0, Math.min(this.#timeout, this.ttl / 6, giveUp - performance.now()));
-            if (wait === 0 && reply.state !== 'held') {
-                throw new BusyError(`The lock is held by others. name=${name}`);
+            // Short polls renew the session, and reveal a node that has stalled.
+            const poll = Math.max(0, Math.min(this.#timeout, this.ttl / 6, giveUp - performance.now()));
+            if (reply.state !== 'held') {
+                if (poll === 0) {
+                    throw busyError(name);
+                }
+                wait.onQueued();
             }
-            const query = `session=${encodeURIComponent(this.id)}&claim=${this.#claim}&wait=${duration(wait)}`;
-            const request = { method: 'GET', path: `${this.#path}/ticket?${query}`, signal };
-            reply = await this.#cluster.call(request, wait + this.#timeout, deadline);
+            const query = `session=${encodeURIComponent(this.id)}&claim=${this.#claim}&wait=${duration(poll)}`;
+            const request = { method: 'GET', path: this.#path(`ticket?${query}`), lock: name, signal };
+            reply = await this.#cluster.call(request, poll + this.#timeout, deadline);
         }
         return reply;
     }
@@ -85,19 +91,16 @@ class Session {
      * @param {Wait} wait
      */
     async #submit(fields, { giveUp, deadline, signal }) {
-        const body = { ...fields, session: this.id, request: String(this.#claim) };
         const wait = giveUp - performance.now();
         if (wait > RECALL_MILLIS) {
-            const request = { method: 'POST', path: `${this.#path}/ticket`, body, signal };
-            return this.#cluster.call(request, this.#timeout, deadline);
+            return this.#cluster.call(this.#post('ticket', fields, signal), this.#timeout, deadline);
         }
         try {
-            const path = `${this.#path}/acquire`;
-            const request = { method: 'POST', path, body: { ...body, wait: duration(wait) }, signal };
+            const request = this.#post('acquire', { ...fields, wait: duration(wait) }, signal);
             return await this.#cluster.call(request, RECALL_MILLIS + this.#timeout, deadline);
         } catch (error) {
             if (error instanceof RefusedError && error.code === 'busy') {
-                this.#path = '';
+                this.#lock = '';
                 throw new BusyError(error.message);
             }
             throw error;
@@ -110,8 +113,7 @@ class Session {
      * @param {AbortSignal} signal
      */
     async renew(deadline, signal) {
-        const body = { session: this.id, claim: String(this.#claim) };
-        const request = { method: 'POST', path: `${this.#path}/renew`, body, signal };
+        const request = this.#post('renew', { claim: String(this.#claim) }, signal);
         return leaseEnd(await this.#cluster.call(request, this.#timeout, deadline));
     }
 
@@ -120,9 +122,9 @@ class Session {
      * @param {number} deadline
      */
     async release(deadline) {
-        if (this.#path) {
-            const body = { session: this.id, claim: String(this.#claim), request: String(this.#claim + 1) };
-            await this.#cluster.call({ method: 'POST', path: `${this.#path}/release`, body }, this.#timeout, deadline);
+        if (this.#lock) {
+            const request = this.#post('release', { claim: String(this.#claim), request: String(this.#claim + 1) });
+            await this.#cluster.call(request, this.#timeout, deadline);
         }
     }
 
@@ -135,6 +137,21 @@ class Session {
             const request = { method: 'DELETE', path: `/v1/sessions/${encodeURIComponent(this.id)}` };
             await this.#cluster.call(request, this.#timeout, deadline).catch(() => {});
         }
+    }
+
+    /** @param {string} action */
+    #path(action) {
+        return `/v1/locks/${encodeURIComponent(this.#lock)}/${action}`;
+    }
+
+    /**
+     * @param {string} action
+     * @param {object} fields
+     * @param {AbortSignal} [signal]
+     */
+    #post(action, fields, signal) {
+        const [path, body] = [this.#path(action), { ...fields, session: this.id }];
+        return { method: 'POST', path, body, signal, lock: this.#lock, isRenewal: action === 'renew' };
     }
 }
 

@@ -235,6 +235,27 @@ class ClientPackagesTest {
     }
 
     @Test
+    void aGrantOfAnotherLockIsRefusedAndGivenBack() throws Exception {
+        try (RecordingProxy proxy = new RecordingProxy(leaderUrl())) {
+            proxy.mergeSlashes();
+            for (ClientProgram program : programs(proxy.url())) {
+                assertThat(program.tryLock("a//b")).startsWith("LockerError").endsWith("name=a//b answered=a/b");
+                assertThat(java.lock("a/b").inspect().isFree()).isTrue();
+
+                assertThat(program.tryLock("a/b")).startsWith("held ");
+                assertThat(program.finish("return")).isEqualTo("released");
+                try (Hold hold = java.lock("a/b").acquire()) {
+                    assertThat(program.tryLock("a//b")).contains("another lock");
+                    program.request("a//b", "exclusive", LONG_SECONDS, LONG_SECONDS);
+                    assertThat(program.answer()).contains("another lock");
+                    assertThat(java.lock("a/b").inspect().waiters()).isEmpty();
+                    assertThat(hold.isValid()).isTrue();
+                }
+            }
+        }
+    }
+
+    @Test
     void othersSeeThePurposeOfAHold() {
         share(programs(), LONG_SECONDS);
         assertThat(lock.inspect().holders())

@@ -20,7 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** A reverse proxy that counts requests and connections, and can falsify tokens. It sends its responses in chunks. */
+/** A reverse proxy that counts requests and connections, and can falsify tokens and paths. It answers in chunks. */
 final class RecordingProxy implements AutoCloseable {
     private final String target;
     private final HttpServer server;
@@ -33,6 +33,7 @@ final class RecordingProxy implements AutoCloseable {
     private final Set<InetSocketAddress> peers = ConcurrentHashMap.newKeySet();
     private volatile String tokenField = "$0";
     private volatile boolean down;
+    private volatile boolean mergesSlashes;
 
     RecordingProxy(String targetUrl) throws IOException {
         target = targetUrl;
@@ -67,6 +68,11 @@ final class RecordingProxy implements AutoCloseable {
         down = isDown;
     }
 
+    /** Makes the proxy decode and merge the slashes of a path, as nginx does if its target has a path. */
+    void mergeSlashes() {
+        mergesSlashes = true;
+    }
+
     private void handle(HttpExchange exchange) throws IOException {
         methods.add(exchange.getRequestMethod());
         peers.add(exchange.getRemoteAddress());
@@ -76,7 +82,9 @@ final class RecordingProxy implements AutoCloseable {
                 exchange.sendResponseHeaders(502, -1);
                 return;
             }
-            HttpRequest request = HttpRequest.newBuilder(URI.create(target + exchange.getRequestURI()))
+            String asked = exchange.getRequestURI().toString();
+            String path = mergesSlashes ? asked.replaceAll("(/|%2F)+", "/") : asked;
+            HttpRequest request = HttpRequest.newBuilder(URI.create(target + path))
                     .header("Content-Type", "application/json")
                     .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body))
                     .build();
