@@ -2,8 +2,8 @@
 
 const { sleep } = require('./time.js');
 
-/** Waiters use at most 66 of these, so releases have some too. */
-const MOST_CONNECTIONS = 74;
+/** Waiters use at most 64 of these, so releases have some too. */
+const MOST_CONNECTIONS = 72;
 const KEPT_FOR_RENEWALS = 4;
 
 /** The limit on a client's connections. It lets requests begin in the order of their arrival, but renewals first. */

@@ -10,7 +10,7 @@ const { inBackground, jitter, sleep } = require('./time.js');
 /** A place is the right to wait in the server's queue. The last few are only for lines that have none. */
 const MOST_PLACES = 56;
 const COMMON_PLACES = 50;
-const MOST_TRIES = 10;
+const MOST_TRIES = 8;
 /** A line without a place tries again after this pause, or after a longer one that keeps all lines to this rate. */
 const TRY_PAUSE_MILLIS = 250;
 const TRIES_PER_SECOND = 200;

@@ -7,8 +7,8 @@ from collections import OrderedDict
 
 from ._time import sleep_until, wake
 
-# Waiters use at most 66 of these, so releases have some too.
-MOST_CONNECTIONS = 74
+# Waiters use at most 64 of these, so releases have some too.
+MOST_CONNECTIONS = 72
 KEPT_FOR_RENEWALS = 4
 
 

@@ -15,7 +15,7 @@ from ._time import jitter, sleep_until, wake
 # A place is the right to wait in the server's queue. The last few are only for lines that have none.
 MOST_PLACES = 56
 COMMON_PLACES = 50
-MOST_TRIES = 10
+MOST_TRIES = 8
 # A line without a place tries again after this pause, or after a longer one that keeps all lines to this rate.
 TRY_PAUSE = 0.25
 TRIES_PER_SECOND = 200
