@@ -110,7 +110,7 @@ final class HostsTest {
             })
     void gunicornKeepsAnExactCounter(String options) throws Exception {
         List<String> command = new ArrayList<>(List.of(python(), "-m", "gunicorn", "--bind=127.0.0.1:" + port));
-        command.addAll(List.of(("--workers=2 --no-control-socket " + options + " django_site:app").split(" ")));
+        command.addAll(List.of(("--workers=2 --no-control-socket " + options + " django_site:app").split(" ", -1)));
         count(command);
     }
 
