@@ -57,7 +57,7 @@ final class HostsTest {
     private static final String WEBPACK = """
             const [, webpack, file] = process.argv;
             const isModule = file.endsWith('.mjs');
-            require(webpack)({
+            require(require('node:path').join(webpack, '../..'))({
                 mode: 'production', target: 'node', entry: './site.mjs', experiments: { outputModule: isModule },
                 output: { path: process.cwd(), filename: file, module: isModule },
             }, (error, stats) => require('node:assert').ok(!error && !stats.hasErrors(), `${error ?? stats}`));
@@ -161,7 +161,7 @@ final class HostsTest {
     @ValueSource(strings = {"webpack.mjs", "webpack.cjs"})
     void aBundleOfWebpackKeepsAnExactCounter(String bundle) throws Exception {
         String webpack = ClientInstallation.provisionedProgram("webpack", "node_modules/webpack/bin/webpack.js");
-        runNode("-e", WEBPACK, Path.of(webpack).getParent().getParent().toString(), bundle);
+        runNode("-e", WEBPACK, webpack, bundle);
         countInNode(bundle, 0);
     }
 
