@@ -157,16 +157,17 @@ class Cluster {
      */
     #read({ lock }, { status, content }) {
         const body = content.startsWith('{') ? JSON.parse(content) : {};
-        if (lock && (body.name ?? lock) !== lock) {
+        const code = String(body.type).split('urn:locker:problem:')[1];
+        const isSuccess = status < 300 && body.session;
+        if ((isSuccess || code) && lock && (body.name ?? lock) !== lock) {
             throw new LockerError('The server has answered for another lock; a proxy must pass the path on unchanged.'
                 + ` name=${lock} answered=${body.name}`);
         }
-        if (status < 300 && body.session) {
+        if (isSuccess) {
             this.servedAt = performance.now();
             return body;
         }
         const detail = body.detail ?? `The response is not from Locker's HTTP API. status=${status}`;
-        const code = String(body.type).split('urn:locker:problem:')[1];
         if (status >= 400 && status < 500 && ![408, 421].includes(status) && code && code !== 'repeated') {
             this.servedAt = performance.now();
             throw new RefusedError(detail, code);

@@ -5,9 +5,15 @@ const { inBackground, jitter, sleep } = require('./time.js');
 
 /** @import { Cluster, Reply } from './cluster.js' */
 /** @import { LockRequest, Wait } from './session.js' */
-/** @typedef {{giveUp: number, signal: AbortSignal, hasPlace: boolean, isRefused: boolean, wake: () => void}} Waiter */
+/**
+ * @typedef {{giveUp: number, signal: AbortSignal, hasPlace: boolean, takesTurns: boolean, isRefused: boolean,
+ *     wake: () => void}} Waiter
+ */
 
-/** A place is the right to wait in the server's queue. The last few are only for lines that have none. */
+/**
+ * A place is the right to wait in the server's queue. The last few are only for lines that have none. They change hands
+ * after each poll while other lines have none, because tries never get a lock that always has a queue.
+ */
 const MOST_PLACES = 56;
 const COMMON_PLACES = 50;
 const MOST_TRIES = 8;
@@ -73,11 +79,14 @@ class Waiters {
      */
     async acquire(request, { giveUp, signal }, ask) {
         const [key, began] = [keyOf(request), performance.now()];
-        const waiter = { giveUp, signal, hasPlace: false, isRefused: false, wake() {} };
+        const waiter = { giveUp, signal, hasPlace: false, takesTurns: false, isRefused: false, wake() {} };
         const line = this.#lines.get(key) ?? new Line();
         this.#lines.set(key, line);
         line.unplaced.add(waiter);
         const onQueued = () => {
+            if (waiter.takesTurns && line.queued.has(waiter) && this.#firstPlace.size > 0) {
+                throw busyError(request.name);
+            }
             line.queued.add(waiter);
             line.refuseOverdue();
         };
@@ -91,11 +100,14 @@ class Waiters {
                         throw error;
                     }
                     line.refuseOverdue();
-                    if (waiter.hasPlace || performance.now() >= giveUp) {
+                    if ((waiter.hasPlace && !waiter.takesTurns) || performance.now() >= giveUp) {
                         throw error;
                     }
                 }
-                this.#endTry(line, waiter);
+                if (waiter.hasPlace) {
+                    line.unplaced = new Set([waiter, ...line.unplaced]);
+                }
+                this.#endTurn(line, waiter);
                 this.#pause(line);
             }
             throw busyError(request.name);
@@ -169,11 +181,16 @@ class Waiters {
      * @param {Line} line
      * @param {Waiter} waiter
      */
-    #endTry(line, waiter) {
+    #endTurn(line, waiter) {
         line.queued.delete(waiter);
         if (line.trying === waiter) {
             line.trying = undefined;
             this.#tries--;
+        }
+        if (waiter.hasPlace) {
+            waiter.hasPlace = false;
+            line.places--;
+            this.#places--;
         }
     }
 
@@ -182,13 +199,9 @@ class Waiters {
      * @param {Waiter} waiter
      */
     #leave(line, waiter) {
-        this.#endTry(line, waiter);
+        this.#endTurn(line, waiter);
         line.unplaced.delete(waiter);
         line.overdue.delete(waiter);
-        if (waiter.hasPlace) {
-            line.places--;
-            this.#places--;
-        }
         this.#update(line);
     }
 
@@ -210,6 +223,7 @@ class Waiters {
     #givePlace(line) {
         const waiter = shift(line.unplaced);
         waiter.hasPlace = true;
+        waiter.takesTurns = this.#places >= COMMON_PLACES;
         line.places++;
         this.#places++;
         waiter.wake();

@@ -20,6 +20,7 @@ const LONG = { waitMillis: PATIENCE, ttlMillis: 600_000 };
 /** More calls than a client has connections, and places in the server's queues. */
 const MANY = 120;
 const PLACES_OF_ONE_LOCK = 50;
+const PLACES = 56;
 
 /** @param {() => boolean | Promise<boolean>} condition */
 async function until(condition) {
@@ -224,6 +225,30 @@ lockTest('a lock that is free never waits behind the waiters of others', async (
     } finally {
         await Promise.all([...holds.map(hold => hold.release()), ...turns]).finally(() => other.close());
     }
+});
+
+lockTest('long waits keep no other lock from its queue', async (client, lock) => {
+    const other = new Client(URLS, { failoverTimeoutMillis: PATIENCE });
+    const names = [...many(index => `${lock.name}/${index}`).slice(0, PLACES), lock.name];
+    const holds = await Promise.all(names.map(name => other.acquire(name, LONG)));
+    const options = { waitMillis: Infinity, ttlMillis: 3_000 };
+    const waits = names.map(name => assert.rejects(client.acquire(name, options), /was closed/));
+    try {
+        await lock.awaitWaiters(1);
+    } finally {
+        await Promise.all([client.close(), ...waits]);
+        await Promise.all(holds.map(hold => hold.release())).finally(() => other.close());
+    }
+});
+
+lockTest('the name of a gateway\'s error is no name of a lock', async (_, lock) => {
+    const responses = ['201 Created\r\n\r\n{"session": "1"}'];
+    const gateway = createServer(socket => socket.on('error', () => {}).once('data', () => {
+        socket.end(`HTTP/1.1 ${responses.pop() ?? '503 Unavailable\r\n\r\n{"name": "NoUpstream"}'}`);
+    }));
+    await once(gateway.listen(0, '127.0.0.1').unref(), 'listening');
+    const client = new Client(`http://127.0.0.1:${Object(gateway.address()).port}`, { failoverTimeoutMillis: 300 });
+    await assert.rejects(client.acquire(lock.name, { waitMillis: 0 }), UnavailableError);
 });
 
 lockTest('the number of holds has no limit', async (client, lock) => {

@@ -7,7 +7,7 @@ import queue
 import threading
 from collections.abc import AsyncGenerator, Callable, Generator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import AsyncExitStack, ExitStack
+from contextlib import AsyncExitStack, ExitStack, contextmanager
 from typing import Any, TypeVar
 
 from support import LONG, PATIENCE, LockTestCase
@@ -98,6 +98,16 @@ class BlocksTest(LockTestCase):
 
         asyncio.run(main())
 
+    def test_an_entry_with_a_time_limit_belongs_to_its_caller(self) -> None:
+        async def main() -> None:
+            async with AsyncExitStack() as other:
+                hold = await other.enter_async_context(self.permits)
+                await asyncio.wait_for(self.permits.__aenter__(), PATIENCE)
+                await self.permits.__aexit__(None, None, None)
+                self.assert_holders(hold)
+
+        asyncio.run(main())
+
     def test_a_block_whose_hold_was_broken_leaves_its_successor(self) -> None:
         def block() -> Block:
             with self.lock as hold:
@@ -149,6 +159,39 @@ class BlocksTest(LockTestCase):
             with self.assertRaises(RuntimeError), self.permits:
                 self.permits.release()
             self.assert_holders(hold)
+
+    def test_the_body_of_a_generator_or_its_context_manager_may_release_its_hold(self) -> None:
+        def pause() -> None:
+            self.permits.release()
+            self.assert_holders(hold)
+            self.permits.acquire()
+
+        def block() -> Block:
+            with self.permits as own:
+                yield own
+                pause()
+
+        other = block()
+        hold = next(other)
+        list(block())
+        with contextmanager(block)():
+            self.permits.release()
+            self.assert_holders(hold)
+            self.permits.acquire()
+        self.assertRaises(RuntimeError, self.permits.release)
+        self.assert_holders(hold)
+        other.close()
+
+    def test_an_inner_block_that_has_released_its_hold_leaves_the_outer_one(self) -> None:
+        with self.permits as outer:
+            with self.permits:
+                self.permits.release()
+                with self.permits:
+                    pass
+                self.assert_holders(outer)
+                self.permits.acquire()
+            self.assert_holders(outer)
+        self.assert_holders()
 
     def test_a_hold_does_not_keep_its_owner_from_its_finalizer(self) -> None:
         lock = self.lock

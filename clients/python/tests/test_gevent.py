@@ -51,3 +51,20 @@ class GeventTest(LockTestCase):
                 done = subprocess.run(command, capture_output=True, text=True, timeout=2 * PATIENCE)
                 self.assertEqual(done.stdout + done.stderr, "10 True {True}\n")
                 self.assertTrue(self.is_free())
+
+    def test_greenlets_that_wait_or_hold_end_silently_at_exit(self) -> None:
+        program = f"""from gevent import monkey; monkey.patch_all()
+import gevent, locker, sys
+lock = locker.Client(sys.argv[1], failover_timeout={PATIENCE}).lock(sys.argv[2], {PATIENCE}, {LONG})
+entered = gevent.event.Event()
+def work():
+    with lock as hold:
+        gevent.spawn(lock.acquire)
+        gevent.spawn(entered.set)
+        hold.lost.wait()
+gevent.spawn(work)
+entered.wait()
+"""
+        command = [sys.executable, "-B", "-c", program, URLS, self.name]
+        done = subprocess.run(command, capture_output=True, text=True, timeout=2 * PATIENCE)
+        self.assertEqual(done.stdout + done.stderr, "")

@@ -5,6 +5,7 @@ from __future__ import annotations
 import ssl
 import threading
 from concurrent.futures import ThreadPoolExecutor
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from typing import Any
 
@@ -79,6 +80,19 @@ class LockTest(LockTestCase):
             self.client.close()
             self.assertFalse(other.acquire(timeout=5))
         self.assertTrue(self.is_free())
+
+    def test_the_name_of_a_gateways_error_is_no_name_of_a_lock(self) -> None:
+        class Gateway(BaseHTTPRequestHandler):
+            def do_GET(self) -> None:
+                self.wfile.write(b'HTTP/1.1 503 Unavailable\r\n\r\n{"name": "NoUpstream"}')
+
+        with HTTPServer(("127.0.0.1", 0), Gateway) as gateway:
+            threading.Thread(target=gateway.serve_forever, args=[0.01]).start()
+            try:
+                client = locker.Client(f"http://127.0.0.1:{gateway.server_port},{URLS}", failover_timeout=PATIENCE)
+                self.assertFalse(client.lock(self.name).locked())
+            finally:
+                gateway.shutdown()
 
     def test_a_nested_call_is_told_why_the_lock_is_busy(self) -> None:
         with self.lock:

@@ -80,6 +80,21 @@ class ProcessTest(LockTestCase):
         self.assertEqual(self.start(program).communicate(timeout=PATIENCE)[0], "")
         self.assertFalse(self.is_free())
 
+    def test_a_daemon_thread_whose_block_ends_during_the_exit_prints_nothing(self) -> None:
+        program = """
+            entered = threading.Event()
+            def work():
+                with lock as hold:
+                    entered.set()
+                    hold.lost.wait()
+                    {}
+            threading.Thread(target=work, daemon=True).start()
+            entered.wait()
+        """
+        for last_step in "pass", "hold.check()":
+            self.assertEqual(self.start(program.format(last_step)).communicate(timeout=PATIENCE)[0], "")
+            self.name += "/next"  # a stalled thread leaves its lock to the lease
+
     def test_the_exit_releases_the_lock_of_a_thread_that_has_ended(self) -> None:
         self.assertEqual(self.output("threading.Thread(target=lock.acquire).start()"), "")
 

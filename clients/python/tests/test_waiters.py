@@ -13,6 +13,7 @@ import locker
 
 MANY = 120
 PLACES_OF_ONE_LOCK = 50
+PLACES = 56
 
 
 class WaitersTest(LockTestCase):
@@ -59,6 +60,20 @@ class WaitersTest(LockTestCase):
             await asyncio.gather(*(lock.release_async() for lock in held), *turns)
 
         asyncio.run(main())
+
+    def test_long_waits_keep_no_other_lock_from_its_queue(self) -> None:
+        names = [*(f"{self.name}/{index}" for index in range(PLACES)), self.name]
+        held = [self.other.lock(name, PATIENCE, LONG) for name in names]
+
+        async def main() -> None:
+            await asyncio.gather(*(lock.acquire_async() for lock in held))
+            waits = [asyncio.create_task(self.client.lock(name, None, 3).acquire_async()) for name in names]
+            await asyncio.to_thread(self.await_waiters, 1)
+            self.assertFalse(any(wait.done() for wait in waits))
+
+        asyncio.run(main())
+        for lock in held:
+            lock.release()
 
     def test_the_number_of_holds_has_no_limit(self) -> None:
         shared = self.client.lock(self.name, 0, LONG, shared=True)

@@ -14,7 +14,7 @@ from ._event import Outcome
 from ._hold import Hold
 from ._pool import SessionPool
 from ._session import LockRequest, Session, Wait, lease_end
-from ._threads import current_thread, log
+from ._threads import current_thread, log, silent_exit
 from ._tokens import HighestTokens
 from ._worker import worker
 
@@ -42,6 +42,7 @@ class Claim:
         granted: The hold, or why there is none. A failure is reported after the claim has left the queue.
         ended: Set once the server has the release, or the client has given up. The result is a loss that it revealed.
         thread: The thread or greenlet that has asked for the lock.
+        outlives_program: Whether that thread was still running when the process began to exit.
     """
 
     def __init__(self, client: ClientState, request: LockRequest, wait: float) -> None:
@@ -52,6 +53,7 @@ class Claim:
         self.granted: Outcome[Hold] = Outcome()
         self.ended: Outcome[LostError | None] = Outcome()
         self.is_stopped = False
+        self.outlives_program = False
         self._request = request
         self._give_up = time.monotonic() + wait
         self._session: Session | None = None
@@ -92,7 +94,7 @@ class Claim:
         if self.client.is_closed:
             self.abort(closed_error())
         elif self.worker.is_exiting:
-            self.abort(SystemExit())
+            self.abort(silent_exit(self.thread))
         open_claims.add(self)
         self.worker.spawn(self._run())
 

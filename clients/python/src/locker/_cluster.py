@@ -122,14 +122,15 @@ class Cluster:
     def _read(self, request: Request, response: Response) -> Json:
         """Returns the body of a success. Raises UnavailableError if another node may do better."""
         body: Json = json.loads(response.content) if response.content.startswith(b"{") else {}
-        if request.lock and body.get("name", request.lock) != request.lock:
+        code = str(body.get("type", "")).partition("urn:locker:problem:")[2]
+        is_success = response.status < 300 and ("session" in body or "holders" in body)
+        if (is_success or code) and request.lock and body.get("name", request.lock) != request.lock:
             message = "The server has answered for another lock; a proxy must pass the path on unchanged."
             raise LockerError(f"{message} name={request.lock} answered={body['name']}")
-        if response.status < 300 and ("session" in body or "holders" in body):
+        if is_success:
             self.served_at = time.monotonic()
             return body
         detail = body.get("detail", f"The response is not from Locker's HTTP API. status={response.status}")
-        code = str(body.get("type", "")).partition("urn:locker:problem:")[2]
         if 400 <= response.status < 500 and response.status not in (408, 421) and code not in ("", "repeated"):
             self.served_at = time.monotonic()
             raise RefusedError(detail, code)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import inspect
+import itertools
 import os
 from types import FrameType
 from typing import NamedTuple
@@ -13,6 +14,7 @@ from ._decorator import current_task
 from ._threads import current_thread
 
 _PROTOCOL = ("__enter__", "__exit__", "__aenter__", "__aexit__")
+_numbers = itertools.count()
 
 
 class Call:
@@ -23,22 +25,34 @@ class Call:
             an exit stack. There are several if context managers of the program pass the call on.
     """
 
-    def __init__(self, frame: FrameType | None) -> None:
+    def __init__(self, frame: FrameType | None, whole_stack: bool = False) -> None:
+        self.number = next(_numbers)
         self.caller = current_task() or current_thread()
-        is_generator = frame and frame.f_code.co_flags & (inspect.CO_GENERATOR | inspect.CO_ASYNC_GENERATOR)
-        self.generator = _scope(frame) if frame and is_generator else None
+        self.generator = _scope(frame) if frame and _is_generator(frame) else None
         self.sites: dict[object, object] = {}
         while frame:
             self.sites[_scope(frame)] = frame.f_code, frame.f_lasti
-            passes_on = frame.f_code.co_name in _PROTOCOL and frame.f_globals is not vars(contextlib)
-            frame = frame.f_back if passes_on else None
+            frame = frame.f_back if whole_stack or _passes_on(frame) else None
 
     def is_in_generator_of(self, other: Call) -> bool:
         return self.generator is not None and self.generator == other.generator
 
     def is_within(self, block: Call) -> bool:
         """A thread that has entered a generator's block may since have turned to other work."""
-        return self.is_in_generator_of(block) if block.generator else self.caller is block.caller
+        if not block.generator:
+            return self.caller is block.caller
+        return any(self.sites.get(scope, instruction) != instruction for scope, instruction in block.sites.items())
+
+
+def _is_generator(frame: FrameType) -> bool:
+    return bool(frame.f_code.co_flags & (inspect.CO_GENERATOR | inspect.CO_ASYNC_GENERATOR))
+
+
+def _passes_on(frame: FrameType) -> bool:
+    """Returns whether a frame is part of a context manager other than an exit stack."""
+    if _is_generator(frame):
+        return frame.f_back is not None and frame.f_back.f_code.co_name in _PROTOCOL
+    return frame.f_code.co_name in _PROTOCOL and isinstance(_scope(frame), tuple)
 
 
 def _scope(frame: FrameType) -> object:
@@ -71,7 +85,7 @@ class Entries:
         self._name = name
         self._entries: dict[Claim, Entry] = {}
         self._unknown_exits: dict[Call, None] = {}
-        self._released_early: set[object] = set()  # the scopes of blocks that have called `release`
+        self._released_early: dict[object, int] = {}  # by scope, the number of a block that has called `release`
 
     def __bool__(self) -> bool:
         return bool(self._entries)
@@ -95,7 +109,7 @@ class Entries:
             claim = self._choose(call, entries)
             if entry := self._entries.pop(claim, None):  # or else another thread has just taken it
                 if entry.is_block:
-                    self._released_early.update(entry.began.sites)
+                    self._released_early.update(dict.fromkeys(entry.began.sites, entry.began.number))
                 return Ending([claim, *self._take_ended_blocks()], [claim])
 
     def exit(self, call: Call) -> Ending:
@@ -103,12 +117,11 @@ class Entries:
         if claim := self._find_block(call):
             self.discard(claim)
             return Ending([claim, *self._take_ended_blocks()], [claim])
-        was_released = not self._released_early.isdisjoint(call.sites)
-        self._released_early.difference_update(call.sites)
+        released = [scope for scope in call.sites if self._released_early.pop(scope, None) is not None]
         entries = self._own().values()
         if any(not entry.is_block and entry.began.caller is call.caller for entry in entries):
             return self.release(call)  # `acquire` has begun the block, or has resumed it
-        if was_released:
+        if released:
             raise self._not_acquired()
         if not any(entry.is_block for entry in entries):
             return self.release(call)
@@ -117,11 +130,13 @@ class Entries:
         return Ending(ended, ended)
 
     def _find_block(self, call: Call) -> Claim | None:
+        """Ignores the blocks around one that has called `release`, because that one ends first."""
         entries = self._entries.copy()
         for scope, instruction in call.sites.items():
-            for claim, entry in reversed(entries.items()):
+            released = self._released_early.get(scope, -1)
+            for claim, (began, is_block) in reversed(entries.items()):
                 # The loop of a thread pool makes all calls from one instruction, and a block has two.
-                if entry.is_block and entry.began.sites.get(scope, instruction) != instruction:
+                if is_block and began.number > released and began.sites.get(scope, instruction) != instruction:
                     return claim
         return None
 

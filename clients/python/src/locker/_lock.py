@@ -6,7 +6,7 @@ import asyncio
 import math
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Coroutine
 from typing import Any, TypeVar, cast
 
 from ._claim import Claim, ClientState, closed_error
@@ -17,6 +17,7 @@ from ._hold import Hold
 from ._node import Request
 from ._session import LockRequest, lock_path, node_timeout
 from ._shutdown import watch_child_exit
+from ._threads import current_thread, silent_exit
 from ._worker import worker
 
 F = TypeVar("F", bound=Callable[..., Any])
@@ -71,11 +72,11 @@ class Lock:
             LostError: The hold was lost before, or belongs to the parent process.
             RuntimeError: The lock was not acquired through this object, except in other blocks.
         """
-        _end(self._entries.release(_call()), report_loss=True)
+        _end(self._entries.release(_call(whole_stack=True)), report_loss=True)
 
     async def release_async(self) -> None:
         """Like `release`, but blocks no event loop. A cancellation does not stop the release."""
-        await _end_async(self._entries.release(_call()), report_loss=True)
+        await _end_async(self._entries.release(_call(whole_stack=True)), report_loss=True)
 
     @property
     def hold(self) -> Hold:
@@ -98,8 +99,9 @@ class Lock:
     def __exit__(self, kind: type[BaseException] | None, *_: object) -> None:
         _end(self._entries.exit(_call()), report_loss=kind is None)
 
-    async def __aenter__(self) -> Hold:
-        return await self._enter_async(self._block_wait, _call(), is_block=True)
+    # It notes its caller at once, because `asyncio.wait_for` may run the coroutine on a task of its own.
+    def __aenter__(self) -> Coroutine[Any, Any, Hold]:
+        return self._enter_async(self._block_wait, _call(), is_block=True)
 
     async def __aexit__(self, kind: type[BaseException] | None, *_: object) -> None:
         await _end_async(self._entries.exit(_call()), report_loss=kind is None)
@@ -156,9 +158,9 @@ class Lock:
         return bool((await cluster.call(request, node_timeout(self._request.ttl), cluster.deadline())).body["holders"])
 
 
-def _call() -> Call:
+def _call(whole_stack: bool = False) -> Call:
     """Describes the call of the method that calls this."""
-    return Call(sys._getframe(1).f_back)
+    return Call(sys._getframe(1).f_back, whole_stack)
 
 
 def _end(ending: Ending, report_loss: bool) -> None:
@@ -166,8 +168,8 @@ def _end(ending: Ending, report_loss: bool) -> None:
     for claim in ending.claims:
         if claim.worker.can_be_awaited():
             claim.ended.wait()
-    if report_loss and not sys.is_finalizing():
-        _report_loss(ending, known)
+    if not sys.is_finalizing():
+        _report(ending, known, report_loss)
 
 
 async def _end_async(ending: Ending, report_loss: bool) -> None:
@@ -175,14 +177,16 @@ async def _end_async(ending: Ending, report_loss: bool) -> None:
     for claim in ending.claims:
         if current_task() and claim.worker.can_be_awaited():
             await claim.ended.wait_async()
-    if report_loss:
-        _report_loss(ending, known)
+    _report(ending, known, report_loss)
 
 
-def _report_loss(ending: Ending, known: list[LostError | None]) -> None:
-    """Raises a loss that was known before the release, or that the release has revealed."""
+def _report(ending: Ending, known: list[LostError | None], report_loss: bool) -> None:
+    """Raises a loss that was known before the release, or that the release has revealed. At exit, ends the thread."""
     for claim, loss in zip(ending.claims, known):
-        if claim in ending.suspects and (loss := loss or (claim.ended.result() if claim.ended.is_set() else None)):
+        if claim.outlives_program and claim.thread is current_thread():
+            raise silent_exit(claim.thread)
+        loss = loss or (claim.ended.result() if claim.ended.is_set() else None)
+        if loss and report_loss and claim in ending.suspects:
             raise loss
 
 

@@ -12,7 +12,7 @@ from collections.abc import Callable
 
 from ._claim import Claim, ClientState, closed_error, open_claims
 from ._pool import recent_pools
-from ._threads import other_threads
+from ._threads import other_threads, silent_exit
 from ._worker import running_worker, worker
 
 # How long a shutdown waits for the work under a hold to stop, and how long it takes at most.
@@ -49,8 +49,9 @@ async def _close_all(still_runs: Callable[[object], bool]) -> None:
     """Leaves the hold of a daemon thread to its lease, unless that thread ends it in time."""
     claims = [claim for claim in open_claims if claim.worker is worker()]
     for claim in claims:
-        claim.abort(SystemExit())  # it ends a waiting daemon thread without a traceback
-        if not still_runs(claim.thread):
+        claim.outlives_program = still_runs(claim.thread)
+        claim.abort(silent_exit(claim.thread))
+        if not claim.outlives_program:
             claim.stop()
     await _await_ends(claims)
     await asyncio.gather(*(pool.drain() for pool in recent_pools))

@@ -75,6 +75,12 @@ def other_threads() -> Callable[[object], bool]:
     return lambda thread: thread is not caller and (thread in threads or not getattr(thread, "dead", True))
 
 
+def silent_exit(thread: object) -> BaseException:
+    """Returns what ends a thread or greenlet without a traceback. Gevent passes SystemExit on to the program."""
+    is_spawned_greenlet = getattr(thread, "parent", None) is not None and not isinstance(thread, threading.Thread)
+    return sys.modules["greenlet"].GreenletExit() if is_spawned_greenlet else SystemExit()
+
+
 def sleeper() -> tuple[Callable[[float], object], Callable[[], object]]:
     """Returns a sleep that lets other greenlets run and may end early, and a function that ends it from any thread."""
     # A hub runs signal handlers and finalizers, and cannot switch to itself.

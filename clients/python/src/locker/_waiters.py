@@ -12,7 +12,8 @@ from ._errors import BusyError, busy_error
 from ._session import LockRequest, Wait
 from ._time import jitter, sleep_until, wake
 
-# A place is the right to wait in the server's queue. The last few are only for lines that have none.
+# A place is the right to wait in the server's queue. The last few are only for lines that have none. They
+# change hands after each poll while other lines have none, because tries never get a lock that always has a queue.
 MOST_PLACES = 56
 COMMON_PLACES = 50
 MOST_TRIES = 8
@@ -25,6 +26,7 @@ class _Waiter:
     def __init__(self) -> None:
         self.alarm: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self.has_place = False
+        self.takes_turns = False
         self.is_refused = False
 
 
@@ -71,6 +73,8 @@ class Waiters:
         line.unplaced[waiter] = None
 
         def on_queued() -> None:
+            if waiter.takes_turns and waiter in line.queued and self._first_place:
+                raise busy_error(request.name)
             line.queued.add(waiter)
             line.refuse_overdue()
 
@@ -85,9 +89,11 @@ class Waiters:
                     )
                 except BusyError:
                     line.refuse_overdue()
-                    if waiter.has_place or time.monotonic() >= give_up:
+                    if (waiter.has_place and not waiter.takes_turns) or time.monotonic() >= give_up:
                         raise
-                self._end_try(line, waiter)
+                self._end_turn(line, waiter)
+                line.unplaced[waiter] = None
+                line.unplaced.move_to_end(waiter, last=False)
                 self._pause(line)
         finally:
             self._leave(line, waiter)
@@ -130,19 +136,20 @@ class Waiters:
             line.pause = None
             self._update(line)
 
-    def _end_try(self, line: _Line, waiter: _Waiter) -> None:
+    def _end_turn(self, line: _Line, waiter: _Waiter) -> None:
         line.queued.discard(waiter)
         if line.trying is waiter:
             line.trying = None
             self._tries -= 1
-
-    def _leave(self, line: _Line, waiter: _Waiter) -> None:
-        self._end_try(line, waiter)
-        line.unplaced.pop(waiter, None)
-        line.overdue.discard(waiter)
         if waiter.has_place:
+            waiter.has_place = False
             line.places -= 1
             self._places -= 1
+
+    def _leave(self, line: _Line, waiter: _Waiter) -> None:
+        self._end_turn(line, waiter)
+        line.unplaced.pop(waiter, None)
+        line.overdue.discard(waiter)
         self._update(line)
 
     def _update(self, changed: _Line) -> None:
@@ -157,6 +164,7 @@ class Waiters:
     def _give_place(self, line: _Line) -> None:
         waiter = line.unplaced.popitem(last=False)[0]
         waiter.has_place = True
+        waiter.takes_turns = self._places >= COMMON_PLACES
         line.places += 1
         self._places += 1
         wake(waiter.alarm)

@@ -120,7 +120,7 @@ final class HostsTest {
         String tests = ClientInstallation.CHECKOUT + "/clients/python/tests";
         List<String> command = List.of(python(), "-B", "-m", "unittest", "discover", "-s", tests, "-p", "*gevent.py");
         assertThat(command(command).run().requireSuccess())
-                .contains("Ran 1 test")
+                .contains("Ran 2 tests")
                 .doesNotContain("skipped");
     }
 
