@@ -329,6 +329,18 @@ public final class SessionDriver {
         });
     }
 
+    /** Waits for a last attempt to close a lost session, so that it sends no request afterwards. */
+    void stopClosing() {
+        if (phase == Phase.LOST && !ended.isDone()) {
+            CallDeadline closeBy = client.deadline();
+            locked(() -> lifecycle.closeOnce(time.nanos()));
+            drive();
+            if (!closeBy.await(ended)) {
+                abandon();
+            }
+        }
+    }
+
     /** Ends an idle session, without waiting for a heartbeat that is in flight. */
     void closeIdle() {
         markClosed();

@@ -154,9 +154,9 @@ public final class SessionPool {
         }
     }
 
-    /** Closes the idle sessions, including those that would stay open on a log or a service. */
+    /** Closes the lost and the idle sessions, including those that would stay open on a log or a service. */
     public void closeAllIdleSessions() {
-        allSessions().forEach(SessionDriver::finishClosing);
+        allSessions().forEach(SessionDriver::stopClosing);
         closeIdleSessions(session -> true);
     }
 

@@ -237,6 +237,13 @@ public final class SessionLifecycle {
         }
     }
 
+    /** Ends the session with one further attempt to close it, or with the one that is in flight. */
+    public void closeOnce(long now) {
+        close(now);
+        failures = CLOSE_ATTEMPTS - 1;
+        nextAt = now;
+    }
+
     /** Ends the session, and sends no further request. */
     public void abandon(long now) {
         close(now);

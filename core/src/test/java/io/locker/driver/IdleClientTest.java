@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.memory.VirtualTime;
 import java.time.Duration;
@@ -83,6 +84,27 @@ final class IdleClientTest {
         assertThat(store.calls("close")).isOne();
         assertThat(store.calls("suspend")).isOne();
         assertThat(locker.lock("a").tryAcquire()).isPresent();
+    }
+
+    @Test
+    void sendsNothingOnceSuspendedDuringAnOutage() throws Exception {
+        Hold hold = locker.lock("a").acquire();
+        store.beforeCall = method -> {
+            if (method.equals("beat") || method.equals("close")) {
+                throw new BackendUnavailableException("The store is down.", null);
+            }
+        };
+        time.advance(Duration.ofDays(3));
+        advanceUntilCalled("close", 5);
+        assertThat(hold.isValid()).isFalse();
+
+        assertThat(locker.suspend()).isTrue();
+
+        int attempts = store.calls("close");
+        advance(10, STEP);
+        assertThat(store.calls("close")).isEqualTo(attempts);
+        store.beforeCall = method -> {};
+        assertThat(locker.lock("b").tryAcquire()).isPresent();
     }
 
     @Test
