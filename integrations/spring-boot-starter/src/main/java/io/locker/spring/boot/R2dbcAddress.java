@@ -1,5 +1,6 @@
 package io.locker.spring.boot;
 
+import io.locker.internal.tls.UnenforcedTls;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.spi.BackendUri;
 import io.r2dbc.spi.ConnectionFactoryOptions;
@@ -41,6 +42,9 @@ final class R2dbcAddress {
             "sslKeyPassword",
             "clientSslPassword");
 
+    private static final List<String> TLS_OPTIONS = List.of(
+            "ssl", "sslRootCert", "sslCa", "serverSslCert", "sslCert", "sslKey", "clientSslCert", "clientSslKey");
+
     private final ConnectionFactoryOptions options;
     private final @Nullable ClassLoader loader;
     private final String driver;
@@ -80,8 +84,19 @@ final class R2dbcAddress {
         String query = parameters.entrySet().stream()
                 .map(each -> encode(each.getKey()) + "=" + encode(each.getValue()))
                 .collect(Collectors.joining("&"));
-        return BackendUri.parse(driver + "://" + login() + hosts() + "/"
+        BackendUri uri = BackendUri.parse(driver + "://" + login() + hosts() + "/"
                 + encode(text("database").orElse("")) + (query.isEmpty() ? "" : "?" + query));
+        if (UnenforcedTls.allowsPlainText(sslMode())) {
+            UnenforcedTls.warn(uri, tlsOptions(), "an sslMode that requires TLS");
+        }
+        return uri;
+    }
+
+    /** Returns the options that an address without TLS leaves out, so that its backend cannot warn of them. */
+    private Map<String, Object> tlsOptions() {
+        Map<String, Object> given = new LinkedHashMap<>();
+        TLS_OPTIONS.forEach(name -> given.computeIfAbsent(name, this::value));
+        return given;
     }
 
     private boolean isPostgres() {

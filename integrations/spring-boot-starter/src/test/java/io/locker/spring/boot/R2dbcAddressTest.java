@@ -3,6 +3,7 @@ package io.locker.spring.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.locker.internal.tls.UnenforcedTls;
 import io.locker.spi.BackendUri;
 import io.r2dbc.postgresql.client.SSLMode;
 import io.r2dbc.spi.ConnectionFactoryOptions;
@@ -11,8 +12,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +76,29 @@ class R2dbcAddressTest {
                                 .option(Option.valueOf("sslRootCert"), ca))
                         .parameters())
                 .isEqualTo(Map.of("sslmode", "verify-ca", "ca", ca));
+    }
+
+    @Test
+    void optionsForTlsThatTheAddressLeavesOutGetAWarning() {
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Logger log = Logger.getLogger(UnenforcedTls.LOGGER);
+        log.setFilter(warning -> warnings.add(warning.getMessage()));
+        try {
+            translate(url("r2dbc:postgresql://u@db/warned"));
+            translate(url("r2dbc:mysql://u@db/warned?ssl=false"));
+            translate(url("r2dbcs:postgresql://u@db/warned"));
+            translate(url("r2dbc:postgresql://u:secret@db/warned?ssl=require"));
+            translate(url("r2dbc:mariadb://u:secret@db/warned?serverSslCert=ca.pem"));
+        } finally {
+            log.setFilter(null);
+        }
+
+        assertThat(warnings)
+                .filteredOn(warning -> warning.contains("/warned"))
+                .noneMatch(warning -> warning.contains("secret"))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("settings=[ssl]"),
+                        second -> assertThat(second).contains("settings=[serverSslCert]"));
     }
 
     @Test
