@@ -50,4 +50,16 @@ final class DoctorCommandTest extends CommandTest {
         assertThat(doctor.out()).containsPattern("sound +connection .* encrypted=false");
         assertThat(doctor.err()).containsOnlyOnce("settings=[PGSSLMODE]");
     }
+
+    @Test
+    void aVariableThatTheAddressOverridesGetsNoWarning() {
+        List<String> command = new ArrayList<>(Installation.shared().command());
+        String address = TestServers.shared(PostgresLaunchConfig.PLAIN).url() + "?schema=unused&sslmode=disable";
+        command.addAll(List.of("doctor", "--at", address));
+
+        TestProcess doctor = start(command, Map.of("PGSSLMODE", "require"), Redirect.PIPE);
+
+        assertThat(doctor.exitCode()).as(doctor::err).isIn(0, 1);
+        assertThat(doctor.err()).doesNotContain("PGSSLMODE");
+    }
 }

@@ -86,6 +86,7 @@ final class TlsWarningsTest {
                 "kafka://HOST?security.protocol=ssl&ssl.protocol=TLSv1.3",
                 "jdbc:wrapper:postgresql://HOST/db?sslrootcert=ca.pem&ssl=true",
                 "jdbc:sqlserver://HOST;trustServerCertificate=true",
+                "jdbc:db2://HOST/db:sslConnection=false;",
                 "jdbc:db2://HOST/db:sslConnection=true;sslCertLocation=ca.pem;"
             })
     void anAddressThatEnforcesOrDeclinesTlsGetsNoWarning(String address) throws Exception {

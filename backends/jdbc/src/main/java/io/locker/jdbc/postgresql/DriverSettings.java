@@ -147,7 +147,7 @@ final class DriverSettings {
         if (word.equals("verifyca")) {
             settings.putIfAbsent(SSL_MODE, "verify-ca");
         } else {
-            settings.putIfAbsent(SSL_MODE, word.matches("|true|verify.*") ? VERIFY_FULL : "require");
+            settings.putIfAbsent(SSL_MODE, word.matches("|true|verify(?!none).*") ? VERIFY_FULL : "require");
         }
     }
 

@@ -70,8 +70,10 @@ final class PostgresConnector implements ConnectionOpener {
     static SqlTarget target(PostgresAddress address, OpenRequest request) {
         if (UnenforcedTls.allowsPlainText(address.sslMode())) {
             Map<String, String> settings = new HashMap<>(request.uri().parameters());
-            // Unlike libpq, the driver ignores this variable.
-            settings.computeIfAbsent("PGSSLMODE", System::getenv);
+            // The driver ignores this variable, which libpq applies unless the address has a mode.
+            if (!settings.containsKey(PGProperty.SSL_MODE.getName())) {
+                settings.computeIfAbsent("PGSSLMODE", System::getenv);
+            }
             UnenforcedTls.warn(request.uri(), settings, "sslmode=verify-full");
         }
         return new SqlTarget(

@@ -151,6 +151,10 @@ final class PostgresAddressTest {
             ssl=1                                | REQUIRE
             ssl=on                               | REQUIRE
             ssl=no-verify                        | REQUIRE
+            ssl=verify_none                      | REQUIRE
+            ssl=none                             | PREFER
+            ssl=f                                | PREFER
+            ssl=optional                         | PREFER
             ssl=verify-ca                        | VERIFY_CA
             ssl=verify-full                      | VERIFY_FULL
             ssl=VERIFY_IDENTITY                  | VERIFY_FULL
