@@ -22,7 +22,8 @@ public final class UnenforcedTls {
     private static final Pattern TLS_PROTOCOL = Pattern.compile("(?i)(security[^=]*|[^=]*protocol)=.*(ssl|tls).*");
 
     private static final Pattern SWITCH = Pattern.compile("(?i)(pg|use|require)?[-_]?(ssl|tls)[-_]?(mode|connection)?");
-    private static final Pattern NO_DEMAND = Pattern.compile("(?i)f(alse)?|0|n(o|one)?|off|disabled?|allow|optional|prefer(red)?");
+    private static final Pattern NO_DEMAND =
+            Pattern.compile("(?i)f(alse)?|0|n(o|one)?|off|disabled?|allow|optional|prefer(red)?");
 
     private UnenforcedTls() {}
 
