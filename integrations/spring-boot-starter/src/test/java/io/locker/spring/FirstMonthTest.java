@@ -6,7 +6,6 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import io.locker.Locker;
 import io.locker.api.Hold;
-import io.locker.api.LockTimeoutException;
 import io.locker.guards.StaleTokenException;
 import io.locker.spring.boot.LockerAutoConfiguration;
 import io.locker.test.TestLocker;
@@ -35,19 +34,15 @@ import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfigurati
 import org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.ProblemDetail;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.bind.annotation.RestControllerAdvice;
 
 /** Follows each piece of the manual's advice in an application that has followed the earlier ones, on one database. */
 @Tag("ci")
@@ -99,16 +94,6 @@ class FirstMonthTest {
             stock.addOne(name);
         }
     }
-
-    // region busy-handler
-    @RestControllerAdvice
-    class BusyLocks {
-        @ExceptionHandler(LockTimeoutException.class)
-        ProblemDetail busy() {
-            return ProblemDetail.forStatus(HttpStatus.CONFLICT); // or SERVICE_UNAVAILABLE
-        }
-    }
-    // endregion
 
     @EnableScheduling
     static class Reports {
