@@ -23,7 +23,7 @@ final class CheckScriptTest {
     private static final String TOOLS =
             "bin/shellcheck bin/actionlint bin/npm bin/redis-server bin/initdb .ci/provision"
                     + " .ci/web .ci/python .ci/released-programs .ci/released-jobs .ci/side-effects .ci/versions"
-                    + " examples/applications/check locker deploy/release site/build";
+                    + " examples/applications/check locker deploy/release deploy/install site/build";
     private static final String CLI_FAILS = "case $* in *'-pl cli '*) echo '[ERROR] Tests run: 2, Failures: 1' ;; esac";
 
     @TempDir
