@@ -359,4 +359,10 @@ class LockedMvcBodyTest {
         }
         assertThat(used).isLessThan(2L * ALLOWANCE);
     }
+
+    /** MockMvc leaves its request on the thread if a handler throws, and later tests share the thread. */
+    @AfterEach
+    void forgetTheRequest() {
+        RequestContextHolder.resetRequestAttributes();
+    }
 }

@@ -19,6 +19,7 @@ import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -246,5 +247,11 @@ class LockedMvcCallbacksTest {
     void bodyAdviceRunsUnderTheLock() throws Exception {
         start(BodyAdvice.class);
         assertThat(isLockedIn("advice", "/body", ORDER)).isTrue();
+    }
+
+    /** MockMvc leaves its request on the thread if a handler throws, and later tests share the thread. */
+    @AfterEach
+    void forgetTheRequest() {
+        RequestContextHolder.resetRequestAttributes();
     }
 }
