@@ -31,6 +31,9 @@ final class TestSelection {
     /** Waits for hundreds of ticks in real time. The full tier runs today's version of it. */
     private static final String TOO_SLOW = "io.locker.spring.LockedJobProcessesTest";
 
+    /** Reads the release's sources, and runs no program. */
+    private static final String OF_SOURCES = "io.locker.spring.PackageRulesTest";
+
     private final Release release;
     private final Map<String, Path> sources;
     private final Map<Path, Collection<String>> references = new HashMap<>();
@@ -44,7 +47,7 @@ final class TestSelection {
         this.release = release;
         sources = Release.typesIn(suite.roots("java"));
         for (String type : sources.keySet()) {
-            if (!type.endsWith("Test") || type.equals(TOO_SLOW)) {
+            if (!type.endsWith("Test") || type.equals(TOO_SLOW) || type.equals(OF_SOURCES)) {
                 continue;
             }
             List<String> used = closure(Set.of(type), "").stream()

@@ -183,9 +183,12 @@ final class VersionedWorld {
             return hasBulkWrites;
         }
 
-        /** A client has one thread, so the only write is a creation. */
+        /** A client has one thread, so the only write of a lock is a creation. */
         @Override
         public List<Result> writeAll(List<Write> writes, Duration timeout) {
+            if (writes.get(0).put().key().startsWith("s")) {
+                return writes.stream().map(write -> probe(write, timeout)).toList();
+            }
             Creation creation = new Creation(writes.get(0));
             beforeRequest("create", creation.key);
             if (random.chance(faultPermille)) {
@@ -202,6 +205,14 @@ final class VersionedWorld {
                 turns.step();
             }
             return List.of(random.chance(faultPermille) ? Result.of(Outcome.UNKNOWN) : creation.result);
+        }
+
+        /** The probe's creation is below the floor, so it leaves its placeholder. */
+        private Result probe(Write write, Duration timeout) {
+            Outcome applied = write.placeholder() == null ? Outcome.WRITTEN : Outcome.PLACEHOLDER;
+            return super.put(write.put(), timeout)
+                    .map(version -> new Result(applied, version))
+                    .orElse(Result.of(Outcome.REFUSED));
         }
 
         @Override
