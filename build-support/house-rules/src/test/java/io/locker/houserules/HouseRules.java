@@ -29,7 +29,8 @@ final class HouseRules {
         rules.put("guides are short and begin with code", MarkdownRules::guidesAreShortAndBeginWithCode);
         rules.put("the track record names its tests", TrackRecordRules::namesItsTests);
         rules.put("every build tests the track record", TrackRecordRules::isTestedByEveryBuild);
-        rules.put("Java is cut from examples", SnippetRules::javaIsCutFromExamples);
+        rules.put("blocks name their language", SnippetRules::blocksNameTheirLanguage);
+        rules.put("code is cut from regions", SnippetRules::codeIsCutFromRegions);
         rules.put("the BOM names what is published", BomRules::namesWhatIsPublished);
         return rules;
     }

@@ -26,7 +26,7 @@ class HouseRulesCanaryTest {
     private Path directory;
 
     static Stream<Arguments> canaries() {
-        return Stream.of(sources(), testsWithoutATier(), poms(), documents(), guides())
+        return Stream.of(sources(), testsWithoutATier(), poms(), documents(), guides(), codeAsText(), snippets())
                 .flatMap(each -> each);
     }
 
@@ -111,6 +111,37 @@ class HouseRulesCanaryTest {
                 arguments(rule, "docs/guide/a.md", "\n".repeat(30) + "```sh\n```\n", "a.md:30: shows no code"));
     }
 
+    private static Stream<Arguments> codeAsText() {
+        return Stream.of(
+                        "lock.run(work);",
+                        "lock.acquire()   // wrong: mixed with all other locks",
+                        "new JdbcGuard()",
+                        "guard = new JdbcGuard()",
+                        "module app {",
+                        "class Relay { Switch running; }",
+                        "@Locked",
+                        "import io.locker.kotlin.withLock",
+                        "val hold = holds.current",
+                        "suspend fun onOrder(order: Order)",
+                        "lock.withLock { sell() }")
+                .map(line -> "```text\n" + line + "\n```\n")
+                .map(block -> arguments("blocks name their language", "a.md", block, "a.md:1: is code that is marked"));
+    }
+
+    private static Stream<Arguments> snippets() {
+        String rule = "code is cut from regions";
+        String region = "// region a\nint a;\n";
+        return Stream.of(
+                arguments("blocks name their language", "a.md", "```\nint a;\n```\n", "a.md:1: names no known"),
+                arguments("blocks name their language", "a.md", "```kt\nval a = 1\n```\n", "a.md:1: names no known"),
+                arguments(rule, "a.md", "```java\nint a;\n```\n", "a.md:1: is code that no"),
+                arguments(rule, "a.md", "```kotlin\nval a = 1\n```\n", "a.md:1: is code that no"),
+                arguments(rule, "a.md", "```js\nlet a;\n```\n", "a.md:1: is code that no"),
+                arguments(rule, "a.md", "```java\nint a; // wrong\nint b; // right\n```\n", "a.md:1: is code that no"),
+                arguments(rule, "examples/A.java", region + "// endregion\n", "A.java:1: is a region that no document"),
+                arguments(rule, "examples/A.java", region, "A.java:1: is a region without an end"));
+    }
+
     private static Stream<Arguments> documents() {
         return Stream.of(
                 arguments("files and lines are short", "a.md", "x".repeat(121), "120 columns"),
@@ -139,18 +170,6 @@ class HouseRulesCanaryTest {
                         "ATest.java",
                         "    @Tag(\"ci\")\n    class Nested {\n\n@Detects" + "KnownFault(\"A1\")\n",
                         "leaves out all tests of A1"),
-                arguments("Java is cut from examples", "a.md", "```java\nint a;\n```\n", "a.md:1: is code that no"),
-                arguments("Java is cut from examples", "a.md", "```js\nlet a;\n```\n", "a.md:1: is code that no"),
-                arguments(
-                        "Java is cut from examples",
-                        "examples/A.java",
-                        "// region a\nint a;\n// endregion\n",
-                        "A.java:1: is a region that no document quotes"),
-                arguments(
-                        "Java is cut from examples",
-                        "examples/A.java",
-                        "// region a\nint a;\n",
-                        "A.java:1: is a region without an end"),
                 arguments(
                         "libraries list their API",
                         "backends/new/src/main/java/A.java",
@@ -180,6 +199,24 @@ class HouseRulesCanaryTest {
         plant("docs/reference/a.md", "word\n".repeat(901));
         assertThat(MarkdownRules.guidesAreShortAndBeginWithCode(new Repository(directory)))
                 .isEmpty();
+    }
+
+    @Test
+    void onlyTheRightLinesOfAPairNeedARegion() throws IOException {
+        plant("a.md", "```java\nvoid a() { }      // wrong\nvoid a() { b(); } // right\n```\n");
+        plant("b.md", "```kotlin\nlock.run { } // wrong: takes no lock\n```\n");
+        plant("core/src/test/java/A.java", "// region a\nvoid a() {\n    b();\n}\n// endregion\n");
+        assertThat(SnippetRules.codeIsCutFromRegions(new Repository(directory))).isEmpty();
+    }
+
+    @Test
+    void aRegionOfTheProductIsNoSourceOfASnippet() throws IOException {
+        plant("a.md", "```java\nint a;\n```\n");
+        plant(MAIN + "A.java", "// region a\nint a;\n// endregion\n");
+        assertThat(SnippetRules.codeIsCutFromRegions(new Repository(directory)))
+                .singleElement()
+                .asString()
+                .startsWith("a.md:1: is code that no");
     }
 
     @Test

@@ -31,7 +31,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 @Tag("each-java")
 class ModulePathTest {
-    private static final String DECLARATION = "module app { requires io.locker.core; requires java.sql; }";
+    private static final String DECLARATION = """
+            // region module
+            module app {
+                requires io.locker.core;
+                requires java.sql;
+            }
+            // endregion
+            """;
     private static final String PROGRAM = """
             package app;
 
@@ -181,7 +188,7 @@ class ModulePathTest {
         Markdown manual = Markdown.read(Repository.here().root().resolve("docs/reference/artifacts.md"));
         Path project = directory.resolve("recipe");
         Files.writeString(Files.createDirectories(project.resolve("src/app")).resolve("Main.java"), PROGRAM);
-        Files.writeString(project.resolve("src/module-info.java"), onlyFence(manual, "text"));
+        Files.writeString(project.resolve("src/module-info.java"), onlyFence(manual, "java"));
         copyInto(project.resolve("modules"), explicitCore());
         for (String jar : backend) {
             copyInto(project.resolve("lib"), Path.of(jar));

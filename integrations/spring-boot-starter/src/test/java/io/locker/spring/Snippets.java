@@ -1,0 +1,72 @@
+package io.locker.spring;
+
+import static io.locker.spring.OnBusy.SKIP;
+
+import io.locker.api.Hold;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.support.TransactionSynchronization;
+import reactor.core.publisher.Mono;
+
+/** The right lines that the guides show beside wrong ones. They are compiled, and not run. */
+@SuppressWarnings("NullAway.Init") // the fields stand for injected beans
+abstract class Snippets {
+
+    interface Stock {
+        void addOne(String name);
+    }
+
+    interface Order {}
+
+    interface Relay {}
+
+    Stock stock;
+
+    abstract Mono<Void> ship(Order order);
+
+    // region other-bean
+    public void restock() {
+        stock.addOne("pen");
+    }
+    // endregion
+
+    void passAnId() {
+        // region pass-id
+        stock.addOne("pen");
+        // endregion
+    }
+
+    // region name-by-id
+    @Locked("basket/#{#id}")
+    // endregion
+    abstract void add(int id);
+
+    // region warm-up
+    @Scheduled(fixedDelay = Long.MAX_VALUE)
+    @Locked(value = "warm-up", onBusy = SKIP)
+    // endregion
+    abstract void warmUp();
+
+    // region blocking-listener
+    void onOrder(Order order) {
+        ship(order).block();
+    }
+    // endregion
+
+    @SuppressWarnings("ClassCanBeStatic") // the guide shows it as a top-level class
+    // region owner
+    class Owner {
+        @Autowired
+        Relay relay;
+    }
+    // endregion
+
+    record Release(Hold hold) implements TransactionSynchronization {
+        @Override
+        // region after-completion
+        public void afterCompletion(int status) {
+            hold.close();
+        }
+        // endregion
+    }
+}
