@@ -20,11 +20,7 @@ public final class Main {
 
     private Main() {}
 
-    /**
-     * Runs the command and exits the process.
-     *
-     * @param words the command line
-     */
+    /** Runs the command and exits the process. */
     public static void main(String[] words) {
         System.exit(run(words));
     }

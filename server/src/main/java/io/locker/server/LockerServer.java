@@ -47,8 +47,6 @@ public final class LockerServer implements AutoCloseable {
     /**
      * Starts a node without access control, which listens only on this machine.
      *
-     * @param config the node's settings
-     * @return the node
      * @throws LogException if the data directory or the peer port cannot be used
      * @throws BackendUnavailableException if a client port cannot be opened
      * @throws IllegalArgumentException if the node would listen beyond this machine
@@ -61,9 +59,6 @@ public final class LockerServer implements AutoCloseable {
      * Starts a node. When this method returns, the node has opened its log and listens for clients. It serves them once
      * it is {@linkplain #ready() ready}.
      *
-     * @param config the node's settings
-     * @param security the node's TLS and access control
-     * @return the node
      * @throws LogException if the data directory is in use, damaged, from a later version or from another node, or the
      *     peer port cannot be opened
      * @throws BackendUnavailableException if a client port cannot be opened
@@ -74,14 +69,7 @@ public final class LockerServer implements AutoCloseable {
         return start(config, security, HttpLimits.defaults());
     }
 
-    /**
-     * Starts a node as {@link #start(ServerConfig, SecurityConfig)} does, with the given HTTP limits.
-     *
-     * @param config the node's settings
-     * @param security the node's TLS and access control
-     * @param httpLimits the limits and timeouts for HTTP
-     * @return the node
-     */
+    /** Starts a node as {@link #start(ServerConfig, SecurityConfig)} does, with the given HTTP limits. */
     public static LockerServer start(ServerConfig config, SecurityConfig security, HttpLimits httpLimits) {
         checkAddresses(config, security);
         NodeAddressCheck.checkFree(config);
@@ -109,8 +97,6 @@ public final class LockerServer implements AutoCloseable {
      * Runs a node's start-up checks, and checks that other nodes would accept its certificate. Creates nothing, listens
      * on no port, and queries no group directory. While a node runs on the data directory, its ports may be in use.
      *
-     * @param config the node's settings
-     * @param security the node's TLS and access control
      * @throws IllegalArgumentException if a setting or a file that it names is invalid
      * @throws LogException if the node would refuse its data directory
      * @throws BackendUnavailableException if the node could not open a port
@@ -198,8 +184,6 @@ public final class LockerServer implements AutoCloseable {
      * Returns a future that completes if this node has no data, and its cluster turns out to use the
      * {@linkplain ServerConfig#qualified unqualified} names. The node then does not join, and must be started again
      * under such a name.
-     *
-     * @return the future
      */
     public CompletableFuture<Void> unqualifiedClusterFound() {
         return ((RaftReplicatedLog) engine.log()).unqualifiedClusterFound();
@@ -208,27 +192,17 @@ public final class LockerServer implements AutoCloseable {
     /**
      * Returns a future that completes when a failure, such as a full disk or an unreadable entry, stops this node. The
      * node must then be restarted.
-     *
-     * @return the reason
      */
     public CompletableFuture<LogException> failure() {
         return engine.failure();
     }
 
-    /**
-     * Returns the status of the node.
-     *
-     * @return the current status
-     */
+    /** Returns the status of the node. */
     public ServerStatus status() {
         return engine.status();
     }
 
-    /**
-     * Returns the log, for membership changes, leadership transfers and snapshots.
-     *
-     * @return the log
-     */
+    /** Returns the log, for membership changes, leadership transfers and snapshots. */
     public ReplicatedLog log() {
         return engine.log();
     }

@@ -9,11 +9,6 @@ import java.util.List;
  *
  * <p>Nodes learn from the leader's entries at which address it serves clients. So a node whose own settings are
  * outdated, and that has only loaded a snapshot, knows that address only after the next entry.
- *
- * @param host the host name or IP address
- * @param peerPort the port for other nodes
- * @param grpcPort the port for gRPC clients
- * @param httpPort the port for HTTP clients
  */
 public record NodeAddress(String host, int peerPort, int grpcPort, int httpPort) {
     /** The default port for gRPC clients. */
@@ -30,10 +25,6 @@ public record NodeAddress(String host, int peerPort, int grpcPort, int httpPort)
     /**
      * Validates the components.
      *
-     * @param host the host name or IP address
-     * @param peerPort the port for other nodes
-     * @param grpcPort the port for gRPC clients
-     * @param httpPort the port for HTTP clients
      * @throws IllegalArgumentException if the host or a port is invalid
      */
     public NodeAddress {
@@ -53,7 +44,6 @@ public record NodeAddress(String host, int peerPort, int grpcPort, int httpPort)
      *
      * @param text {@code host}, {@code host:peer}, {@code host:peer/grpc} or {@code host:peer/grpc/http}; an IPv6
      *     address must be in brackets
-     * @return the address
      * @throws IllegalArgumentException if the text is not a valid address
      */
     public static NodeAddress parse(String text) {
@@ -83,38 +73,24 @@ public record NodeAddress(String host, int peerPort, int grpcPort, int httpPort)
         }
     }
 
-    /**
-     * Returns the address for other nodes.
-     *
-     * @return host and port, which are also the node's name
-     */
+    /** Returns the host and port for other nodes, which are also the node's name. */
     public String peer() {
         return host + ":" + peerPort;
     }
 
-    /**
-     * Returns the address for gRPC clients.
-     *
-     * @return host and port
-     */
+    /** Returns the host and port for gRPC clients. */
     public String grpc() {
         return host + ":" + grpcPort;
     }
 
-    /**
-     * Returns the address for HTTP clients.
-     *
-     * @return host and port
-     */
+    /** Returns the host and port for HTTP clients. */
     public String http() {
         return host + ":" + httpPort;
     }
 
     /**
-     * Returns the addresses of a node that is known only by name, assuming that it has this node's client ports.
-     *
-     * @param peer the other node's peer address
-     * @return its addresses
+     * Returns the addresses of a node that is known only by its peer address, assuming that it has this node's client
+     * ports.
      */
     NodeAddress like(String peer) {
         NodeAddress other = parse(peer);

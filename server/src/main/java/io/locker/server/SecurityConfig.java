@@ -18,7 +18,6 @@ import java.util.Set;
  * @param clients the TLS files for the client ports; if empty, client traffic is not encrypted
  * @param peers the TLS files for the peer port; if empty, traffic between nodes is not encrypted
  * @param audit the audit file; if empty, audit records go only to the logger
- * @param exposure what the node exposes to the network
  */
 public record SecurityConfig(
         Optional<AccessFiles> access,
@@ -38,38 +37,17 @@ public record SecurityConfig(
      * @param uiKeepsObserving whether the leader reads the locks while nobody views the page
      */
     public record Exposure(boolean insecure, Set<String> httpHosts, UiSettings.Mode ui, boolean uiKeepsObserving) {
-        /**
-         * Creates the settings with a copy of the host names.
-         *
-         * @param insecure whether the node may accept remote connections without TLS and access control
-         * @param httpHosts additional host names to accept over HTTP
-         * @param ui whether the node serves the web page
-         * @param uiKeepsObserving whether the leader reads the locks while nobody views the page
-         */
         public Exposure {
             httpHosts = Set.copyOf(httpHosts);
         }
 
-        /**
-         * Creates the settings for a node that does not serve the web page.
-         *
-         * @param insecure whether the node may accept remote connections without TLS and access control
-         * @param httpHosts additional host names to accept over HTTP
-         */
+        /** Creates the settings for a node that does not serve the web page. */
         public Exposure(boolean insecure, Set<String> httpHosts) {
             this(insecure, httpHosts, UiSettings.Mode.OFF, false);
         }
     }
 
-    /**
-     * Creates the settings for a node without additional HTTP host names.
-     *
-     * @param access the access control files
-     * @param clients the TLS files for the client ports
-     * @param peers the TLS files for the peer port
-     * @param audit the audit file
-     * @param insecure whether the node may accept remote connections without TLS and access control
-     */
+    /** Creates the settings for a node without additional HTTP host names. */
     public SecurityConfig(
             Optional<AccessFiles> access,
             Optional<TlsFiles> clients,
@@ -79,28 +57,19 @@ public record SecurityConfig(
         this(access, clients, peers, audit, new Exposure(insecure, Set.of()));
     }
 
-    /**
-     * Returns whether the node may accept remote connections without TLS and access control.
-     *
-     * @return true if unprotected remote connections are allowed
-     */
+    /** Returns whether the node may accept remote connections without TLS and access control. */
     public boolean insecure() {
         return exposure.insecure();
     }
 
-    /**
-     * Returns settings without TLS or access control, for a node that accepts only local connections.
-     *
-     * @return settings that give every client full access, without encryption
-     */
+    /** Returns settings without TLS or access control, for a node that accepts only local connections. */
     public static SecurityConfig none() {
         return NONE;
     }
 
     /**
-     * Checks that these settings allow a node to listen on the given address.
+     * Checks that these settings allow a node to listen on a host name or IP address.
      *
-     * @param listen the host name or IP address to listen on
      * @throws IllegalArgumentException if the address requires protection that is not configured
      */
     public void check(String listen) {

@@ -13,8 +13,6 @@ import java.util.regex.Pattern;
  * @param data the directory for this node's copy of the log; must not be shared with another node
  * @param self the node's addresses. The peer address identifies the node and must not change while its data is kept
  * @param listen the host name or IP address on which to listen for clients
- * @param cluster the nodes
- * @param limits the node's resource limits
  */
 public record ServerConfig(Path data, NodeAddress self, String listen, Cluster cluster, ServerLimits limits) {
     /** Longer than the pauses of a healthy node under load, yet two election rounds still fit into two seconds. */
@@ -42,11 +40,6 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
         /**
          * Copies the list of nodes and validates the cluster name.
          *
-         * @param nodes the nodes
-         * @param founded whether a new cluster begins with them
-         * @param electionTimeout how long the leader may be silent before an election starts
-         * @param name the name of a cluster that was restored
-         * @param unqualified the renamed nodes, without the domain
          * @throws IllegalArgumentException if the name is invalid
          */
         public Cluster {
@@ -62,9 +55,6 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
         /**
          * Creates the settings of a cluster whose nodes have only the given names.
          *
-         * @param nodes all nodes
-         * @param founded whether these nodes found the cluster
-         * @param electionTimeout how long the leader may be silent
          * @param name the name of a restored cluster; otherwise empty
          */
         public Cluster(List<NodeAddress> nodes, boolean founded, Duration electionTimeout, String name) {
@@ -77,37 +67,17 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
         }
     }
 
-    /**
-     * Returns the configuration of a standalone node.
-     *
-     * @param data the directory for the node's log
-     * @param self the node's addresses
-     * @return the settings
-     */
+    /** Returns the configuration of a standalone node. */
     public static ServerConfig alone(Path data, NodeAddress self) {
         return member(data, self, List.of(self));
     }
 
-    /**
-     * Returns the configuration of an initial member of a new cluster.
-     *
-     * @param data the directory for the node's copy of the log
-     * @param self the node's addresses
-     * @param nodes all nodes
-     * @return the settings
-     */
+    /** Returns the configuration of an initial member of a new cluster. */
     public static ServerConfig member(Path data, NodeAddress self, List<NodeAddress> nodes) {
         return of(data, self, new Cluster(nodes, true, ELECTION_TIMEOUT, ""));
     }
 
-    /**
-     * Returns the configuration of a node that waits to be added to an existing cluster.
-     *
-     * @param data the directory for the node's copy of the log
-     * @param self the node's addresses
-     * @param nodes all nodes
-     * @return the settings
-     */
+    /** Returns the configuration of a node that waits to be added to an existing cluster. */
     public static ServerConfig joining(Path data, NodeAddress self, List<NodeAddress> nodes) {
         return of(data, self, new Cluster(nodes, false, ELECTION_TIMEOUT, ""));
     }
@@ -116,12 +86,7 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
         return new ServerConfig(data, self, self.host(), cluster, ServerLimits.defaults());
     }
 
-    /**
-     * Returns a copy of this configuration with the given limits.
-     *
-     * @param changed the node's resource limits
-     * @return the settings
-     */
+    /** Returns a copy of this configuration with the given limits. */
     public ServerConfig with(ServerLimits changed) {
         return new ServerConfig(data, self, listen, cluster, changed);
     }
@@ -131,7 +96,6 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
      * directory, and changes nothing if that belongs to the node without the domain.
      *
      * @param domain the domain, without a dot at either end
-     * @return the settings with which to start the node
      */
     public ServerConfig qualified(String domain) {
         NodeAddress renamed = self.qualified(domain);

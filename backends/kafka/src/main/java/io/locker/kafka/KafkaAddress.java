@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param servers the bootstrap brokers, in the format of Kafka's clients
  * @param topic the topic whose partitions are the logs
- * @param shape the requirements for the topic
  * @param access the settings of Kafka's own clients for connecting to the brokers
  */
 record KafkaAddress(String servers, String topic, TopicRequirements shape, ClientSettings access) {

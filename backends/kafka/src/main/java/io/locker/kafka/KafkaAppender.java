@@ -76,11 +76,7 @@ final class KafkaAppender implements AutoCloseable {
         }
     }
 
-    /**
-     * Appends a record.
-     *
-     * @return its offset
-     */
+    /** Appends a record, and returns its offset. */
     long append(ProducerRecord<byte[], byte[]> record) {
         RunningAppend append = new RunningAppend(producer(), record.partition(), clients.nanos());
         // The producer calls back on the caller's thread only if it refuses a record without queueing it.

@@ -55,9 +55,6 @@ final class KafkaLog implements LogBackend {
     /**
      * Creates the log of a partition, without I/O.
      *
-     * @param shared the clients that all logs share
-     * @param found the topics
-     * @param partition the partition's number
      * @param atClose called once when the log is closed
      */
     KafkaLog(KafkaSharedClients shared, ExistingTopics found, int partition, Runnable atClose) {
@@ -124,11 +121,7 @@ final class KafkaLog implements LogBackend {
         return following;
     }
 
-    /**
-     * Appends a fenced write, whose validity its readers decide.
-     *
-     * @return its index
-     */
+    /** Appends a fenced write, whose validity its readers decide, and returns its index. */
     long write(byte[] key, byte[] value) {
         check();
         return appender.append(KafkaRecordFormat.of(Kind.WRITE, topicPartition, pin.topic(), key, value)) + 1;

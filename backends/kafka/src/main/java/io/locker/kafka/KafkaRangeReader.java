@@ -78,13 +78,7 @@ final class KafkaRangeReader implements AutoCloseable {
         return first == null ? end() : first.offset();
     }
 
-    /**
-     * Passes the records in a range of offsets to a callback, until it returns false.
-     *
-     * @param from the first offset
-     * @param to the end offset, exclusive
-     * @param goOn receives a record, and returns whether to continue
-     */
+    /** Passes the records from offset {@code from} to before {@code to} to a callback, until it returns false. */
     void read(long from, long to, Predicate<ConsumerRecord<byte[], byte[]>> goOn) {
         ask(() -> {
             consumer.seek(topicPartition, from);

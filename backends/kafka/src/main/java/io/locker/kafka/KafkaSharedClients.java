@@ -3,14 +3,7 @@ package io.locker.kafka;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 
-/**
- * The clients that the logs of one topic share.
- *
- * @param address the address
- * @param clients the factory for Kafka's clients
- * @param appender the appender for all logs
- * @param topics the manager of the topics
- */
+/** The clients that the logs of one topic share. */
 record KafkaSharedClients(KafkaAddress address, KafkaClientFactory clients, KafkaAppender appender, KafkaTopics topics)
         implements AutoCloseable {
 

@@ -54,7 +54,6 @@ final class KafkaSubscription implements Subscription, Runnable {
      *
      * @param from the first index to deliver
      * @param topic the topic's id when the subscription began
-     * @param errors the translator of failures
      * @param isAnother checks whether the topic's id has changed
      * @param atEnd called when the subscription ends
      */

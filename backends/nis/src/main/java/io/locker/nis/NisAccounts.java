@@ -37,7 +37,6 @@ public final class NisAccounts {
      * @param secretFile the file with the secret that all clients share
      * @param id the user id and group id of all these accounts; must be otherwise unused
      * @param now the time from which tokens count, so that re-created accounts yield greater tokens
-     * @return the lines
      * @throws IllegalArgumentException if the secret cannot be read or is too short, or the id is out of range
      */
     public static List<String> passwdLines(Path secretFile, int id, Instant now) {

@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * A parsed {@code rabbitmq:} address.
  *
  * @param nodes the nodes of the cluster, tried in this order
- * @param login the credentials
- * @param vhost the virtual host
- * @param stream the name of the stream
  * @param maxBytes the retention limit for a stream that this client creates
  * @param tls the files for TLS; null without TLS
  */

@@ -51,12 +51,7 @@ final class RabbitConnector {
     private final LoginBackoff logins;
     private volatile @Nullable RabbitSocket latest;
 
-    /**
-     * A connection and its socket.
-     *
-     * @param connection the connection
-     * @param socket its socket, which is closed directly if the broker stops reading
-     */
+    /** A connection and its socket, which is closed directly if the broker stops reading. */
     record ConnectionWithSocket(Connection connection, RabbitSocket socket) {}
 
     RabbitConnector(RabbitAddress location, Duration timeout, TimeSource time, boolean mayCreate) {

@@ -71,11 +71,7 @@ final class RabbitStreamReader implements AutoCloseable {
         return reading;
     }
 
-    /**
-     * Starts reading at a position.
-     *
-     * @param from an offset, or "first" for the oldest retained message
-     */
+    /** Starts reading from an offset, or from "first" for the oldest retained message. */
     static RabbitStreamReader from(RabbitLogConnection link, Object from, ArrivalListener listener) throws IOException {
         return open(link, from, listener, true);
     }
@@ -139,10 +135,8 @@ final class RabbitStreamReader implements AutoCloseable {
     }
 
     /**
-     * Takes the next message. Only for one thread at a time.
+     * Takes the next message, or returns null if none arrives in time. Only for one thread at a time.
      *
-     * @param nanos how long to wait for it
-     * @return null if there is none by then
      * @throws BackendUnavailableException if the reader has ended
      */
     @Nullable

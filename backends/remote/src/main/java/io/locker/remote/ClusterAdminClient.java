@@ -58,32 +58,17 @@ public final class ClusterAdminClient implements AutoCloseable {
     /**
      * The status of one node listed in the address.
      *
-     * @param address the node as it is listed in the address
      * @param view the node's response; empty if it did not respond
      * @param failure why the node has stopped or does not respond; empty if it is running normally
      * @param dataFault what has happened to the node's data directory; empty if it is in place, or if that is unknown
-     * @param space the node's disk space and memory
      */
     public record NodeStatus(String address, Optional<View> view, String failure, String dataFault, Space space) {
-        /**
-         * Creates the status of a node that does not report its space.
-         *
-         * @param address the node as it is listed in the address
-         * @param view the node's response
-         * @param failure why the node has stopped or does not respond
-         * @param dataFault what has happened to the node's data directory
-         */
+        /** Creates the status of a node that does not report its space. */
         public NodeStatus(String address, Optional<View> view, String failure, String dataFault) {
             this(address, view, failure, dataFault, new Space(0, 0, 0, 0));
         }
 
-        /**
-         * Creates the status of a node that reports no fault of its data directory.
-         *
-         * @param address the node as it is listed in the address
-         * @param view the node's response
-         * @param failure why the node has stopped or does not respond
-         */
+        /** Creates the status of a node that reports no fault of its data directory. */
         public NodeStatus(String address, Optional<View> view, String failure) {
             this(address, view, failure, "");
         }
@@ -93,20 +78,11 @@ public final class ClusterAdminClient implements AutoCloseable {
      * The space of a node, in bytes. A number is zero if it is unknown.
      *
      * @param diskFree the usable space on the data directory's file system
-     * @param diskSize the size of that file system
      * @param table the memory of the lock table, which only the leader measures
      * @param tableLimit the memory above which the leader refuses new sessions and claims
-     * @param disk the type and the state of the disk
      */
     public record Space(long diskFree, long diskSize, long table, long tableLimit, Disk disk) {
-        /**
-         * Creates the space of a node that reports only the size of its disk.
-         *
-         * @param diskFree the usable space on the data directory's file system
-         * @param diskSize the size of that file system
-         * @param table the memory of the lock table
-         * @param tableLimit the limit of that memory
-         */
+        /** Creates the space of a node that reports only the size of its disk. */
         public Space(long diskFree, long diskSize, long table, long tableLimit) {
             this(diskFree, diskSize, table, tableLimit, new Disk("", 0));
         }
@@ -146,7 +122,6 @@ public final class ClusterAdminClient implements AutoCloseable {
      *
      * @param node the node's name, which is its peer address
      * @param serves whether it serves clients
-     * @param lead the leadership as this node knows it
      * @param table the counts of its table, as far as it has applied the log
      * @param waitsFor what the node needs before it joins the cluster; empty if it has joined, or runs an older version
      */
@@ -155,35 +130,17 @@ public final class ClusterAdminClient implements AutoCloseable {
     /**
      * The leader and the members of a cluster.
      *
-     * @param term the number of the term
      * @param leader the leader; empty if unknown
-     * @param members all nodes
      * @param addresses the client address of each member, by name; empty if the node runs an older version
      * @param clusterId the id of the cluster; empty if the node has not learned it, or runs an older version
      */
     public record Leadership(
             long term, String leader, List<String> members, Map<String, String> addresses, String clusterId) {
-        /**
-         * Creates an instance for a cluster without an id.
-         *
-         * @param term the number of the term
-         * @param leader the leader
-         * @param members all nodes
-         * @param addresses the client address of each member
-         */
+        /** Creates an instance for a cluster without an id. */
         public Leadership(long term, String leader, List<String> members, Map<String, String> addresses) {
             this(term, leader, members, addresses, "");
         }
 
-        /**
-         * Creates an instance with copies of the given collections.
-         *
-         * @param term the number of the term
-         * @param leader the leader
-         * @param members all nodes
-         * @param addresses the client address of each member
-         * @param clusterId the id of the cluster
-         */
         public Leadership {
             members = List.copyOf(members);
             addresses = Map.copyOf(addresses);
@@ -195,7 +152,6 @@ public final class ClusterAdminClient implements AutoCloseable {
      *
      * @param applied how many entries of the log were applied
      * @param lines the number of client connections
-     * @param sessions the number of sessions
      * @param locks the number of locks that are not idle
      */
     public record TableStatus(long applied, int lines, int sessions, int locks) {}
@@ -219,11 +175,7 @@ public final class ClusterAdminClient implements AutoCloseable {
         /** The node belongs to another cluster than the first node that reported an id. */
         OTHER_CLUSTER;
 
-        /**
-         * Returns the role as one word.
-         *
-         * @return a word such as {@code no-leader}
-         */
+        /** Returns the role as one word, such as {@code no-leader}. */
         public String word() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
@@ -233,8 +185,6 @@ public final class ClusterAdminClient implements AutoCloseable {
      * A node of the cluster, with its status and role.
      *
      * @param name the node's peer address; empty if unknown
-     * @param status the node's response
-     * @param role the node's role
      * @param member whether the leader counts it as a member; false if no leader responded
      * @param lag how many entries it is behind the leader; empty unless it serves, or follows a leader that responded
      */
@@ -242,8 +192,6 @@ public final class ClusterAdminClient implements AutoCloseable {
         /**
          * Returns whether the node is a member that serves, or follows without lag, and has its data directory on a
          * working disk with room.
-         *
-         * @return true if the node is healthy
          */
         public boolean isHealthy() {
             return member
@@ -259,20 +207,11 @@ public final class ClusterAdminClient implements AutoCloseable {
      * @param nodes the nodes of the address, then the other members
      */
     public record Health(List<Node> nodes) {
-        /**
-         * Creates an instance with a copy of the given list.
-         *
-         * @param nodes the nodes
-         */
         public Health {
             nodes = List.copyOf(nodes);
         }
 
-        /**
-         * Returns whether any node serves clients.
-         *
-         * @return true if a node serves clients
-         */
+        /** Returns whether any node serves clients. */
         public boolean serves() {
             return nodes.stream().anyMatch(node -> node.role() == Role.SERVES);
         }
@@ -298,11 +237,7 @@ public final class ClusterAdminClient implements AutoCloseable {
             return serves() && unhealthy().isEmpty() && foreign().isEmpty();
         }
 
-        /**
-         * Returns the nodes that belong to another cluster.
-         *
-         * @return their addresses
-         */
+        /** Returns the addresses of the nodes that belong to another cluster. */
         public List<String> foreign() {
             return nodes.stream()
                     .filter(node -> node.role() == Role.OTHER_CLUSTER)
@@ -312,11 +247,10 @@ public final class ClusterAdminClient implements AutoCloseable {
     }
 
     /**
-     * Creates a client, which connects on first use.
+     * Creates a client, which connects on first use and must be closed.
      *
      * @param address the address of the lock server, such as {@code locker://one,two}
      * @param timeout the timeout of one request
-     * @return the client, to be closed
      * @throws IllegalArgumentException if the address is not that of a lock server
      */
     public static ClusterAdminClient open(String address, Duration timeout) {
@@ -328,11 +262,7 @@ public final class ClusterAdminClient implements AutoCloseable {
         return new ClusterAdminClient(RemoteAddress.of(uri), timeout);
     }
 
-    /**
-     * Requests the status of every node listed in the address.
-     *
-     * @return one status for each node, in the order of the address, including nodes that do not respond
-     */
+    /** Requests the status of every node in the address, in its order, including nodes that do not respond. */
     public List<NodeStatus> status() {
         return location.nodes().stream().map(this::status).toList();
     }
@@ -340,8 +270,6 @@ public final class ClusterAdminClient implements AutoCloseable {
     /**
      * Queries the nodes of the address and all other members, and determines the role of each. A follower gets about
      * half a second to apply what the leader had applied when it responded, and a write to disk gets five seconds.
-     *
-     * @return the roles
      */
     public Health health() {
         ClusterSurvey survey = new ClusterSurvey(location.nodes(), node -> afterFsync(() -> status(node)));
@@ -432,9 +360,8 @@ public final class ClusterAdminClient implements AutoCloseable {
     }
 
     /**
-     * Removes a node, and returns when it no longer counts toward majorities.
+     * Removes the node with a peer address, and returns when it no longer counts toward majorities.
      *
-     * @param node the node's peer address
      * @throws BackendUnavailableException if there is no leader, or the change failed; the message distinguishes the
      *     two cases
      */
@@ -476,10 +403,9 @@ public final class ClusterAdminClient implements AutoCloseable {
     }
 
     /**
-     * Writes the leader's lock table to a file, as of a moment between the call and its return. The file appears only
-     * when it is complete and on disk.
+     * Writes the leader's lock table to a new file, as of a moment between the call and its return. The file appears
+     * only when it is complete and on disk.
      *
-     * @param file the file to create; must not exist
      * @throws BackendUnavailableException if there is no leader, or the back-up failed; the message distinguishes the
      *     two cases
      * @throws IOException if the file already exists, or cannot be written

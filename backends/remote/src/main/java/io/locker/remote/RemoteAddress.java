@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A parsed {@code locker:} address.
  *
- * @param nodes the nodes, in the given order
- * @param token the client's access token
  * @param security the TLS options; null for plaintext
  */
 record RemoteAddress(

@@ -74,14 +74,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
 
     private volatile int maxFrame = Integer.MAX_VALUE;
 
-    /**
-     * The parts of the backend that a connection uses.
-     *
-     * @param network the channel factory
-     * @param time the clock
-     * @param keepAlive the keep-alive timeouts
-     * @param token the client's access token
-     */
+    /** The parts of the backend that a connection uses. */
     record ConnectionContext(
             RemoteChannelFactory network, TimeSource time, KeepAliveTimeouts keepAlive, AccessToken token) {}
 

@@ -35,29 +35,19 @@ public final class FileChecksumTrailer {
         }
     }
 
-    /**
-     * Adds bytes of the file to the digest.
-     *
-     * @param bytes the next bytes
-     */
+    /** Adds the next bytes of the file to the digest. */
     public void add(byte[] bytes) {
         digest.update(bytes);
     }
 
-    /**
-     * Returns the last line. No bytes can be added afterwards.
-     *
-     * @return its bytes, including the line terminator
-     */
+    /** Returns the last line, with its terminator. No bytes can be added afterwards. */
     public byte[] line() {
         return (PREFIX + HexFormat.of().formatHex(digest.digest()) + '\n').getBytes(StandardCharsets.UTF_8);
     }
 
     /**
-     * Verifies a file against the checksum in its last line.
+     * Verifies a file against the checksum in its last line, and returns the number of bytes before that line.
      *
-     * @param file the file
-     * @return the number of bytes before its last line
      * @throws ChecksumMismatchException if its last line does not match its contents
      * @throws IOException if the file cannot be read
      */

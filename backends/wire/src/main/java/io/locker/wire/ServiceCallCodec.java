@@ -8,12 +8,7 @@ import io.locker.wire.proto.Proto;
 public final class ServiceCallCodec {
     private ServiceCallCodec() {}
 
-    /**
-     * Encodes a call.
-     *
-     * @param call the call
-     * @return the encoded call; it has no kind if a client may not send it, so that the receiver refuses it
-     */
+    /** Encodes a call. The result has no kind if a client may not send it, so that the receiver refuses it. */
     public static Proto.Call write(ServiceCall call) {
         Proto.Call.Builder out = Proto.Call.newBuilder().setId(call.id());
         if (call instanceof ServiceCall.ExecuteCommand carry) {
@@ -37,8 +32,6 @@ public final class ServiceCallCodec {
     /**
      * Decodes a call.
      *
-     * @param call the received call
-     * @return the decoded call
      * @throws IllegalArgumentException if the call is invalid, or this version does not support it
      */
     public static ServiceCall read(Proto.Call call) {

@@ -13,12 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceMessageCodec {
     private ServiceMessageCodec() {}
 
-    /**
-     * Encodes a message.
-     *
-     * @param message the message
-     * @return the encoded message
-     */
+    /** Encodes a message. */
     public static Proto.Word write(ServiceMessage message) {
         Proto.Word.Builder out = Proto.Word.newBuilder();
         if (message instanceof ServiceMessage.CommandExecuted replied) {
@@ -84,10 +79,8 @@ public final class ServiceMessageCodec {
     }
 
     /**
-     * Decodes a message.
+     * Decodes a message. Returns null for a welcome, and for a kind that this version does not support.
      *
-     * @param message the received message
-     * @return the decoded message; null for a welcome, and for a kind that this version does not support
      * @throws IllegalArgumentException if the message is invalid, or has a reply or an event that this version does not
      *     support
      */

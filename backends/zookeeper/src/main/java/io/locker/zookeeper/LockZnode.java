@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param marker the name of the marker; empty if the znode does not exist
  * @param version the version of its data
  * @param lastZxid the last change of its data or its children
- * @param record the decoded record
  */
 record LockZnode(String marker, int version, long lastZxid, LockRecord record) {
     static final LockZnode ABSENT = absent(0);

@@ -18,9 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A parsed {@code zookeeper:} address.
  *
- * @param servers the servers of the ensemble
  * @param root the znode below which everything is kept
- * @param login how the client authenticates
  * @param tls the files for TLS; null without TLS
  * @param sessionTimeoutMillis the session timeout to ask ZooKeeper for
  */

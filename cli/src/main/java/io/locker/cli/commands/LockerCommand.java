@@ -62,12 +62,7 @@ public final class LockerCommand implements Callable<Integer> {
             "jobs", List.of("history", "runs"),
             "watch", List.of("monitor", "follow", "tail"));
 
-    /**
-     * Runs any command except {@code run}.
-     *
-     * @param words the command line
-     * @return the exit code
-     */
+    /** Runs any command except {@code run}, and returns the exit code. */
     public static int run(String... words) {
         return commandLine().execute(words);
     }

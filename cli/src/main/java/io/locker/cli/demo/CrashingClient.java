@@ -66,9 +66,8 @@ final class CrashingClient {
     }
 
     /**
-     * Takes the lock, and ends the process without releasing it.
+     * Takes the lock at the address in the arguments, and ends the process without releasing it.
      *
-     * @param arguments the address of the locks
      * @throws InterruptedException never in practice
      */
     public static void main(String[] arguments) throws InterruptedException {

@@ -46,7 +46,6 @@ public final class Demo {
      *
      * @param at the address of the backend; null for a temporary directory, which is removed afterwards
      * @param act the number of the only act, or {@link #ALL_ACTS}
-     * @param json whether the output is JSON
      * @param svg the file for the picture; null for none
      * @param replay a file with the events of an earlier demo, which are shown in place of a new one; null for none
      */
@@ -58,10 +57,8 @@ public final class Demo {
             @Nullable Path replay) {}
 
     /**
-     * Runs the demo with the given options.
+     * Runs the demo, and returns the exit code.
      *
-     * @param options the options
-     * @return the exit code
      * @throws InterruptedException if interrupted
      * @throws IOException if a file cannot be written
      */

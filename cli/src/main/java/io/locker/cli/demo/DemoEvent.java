@@ -5,11 +5,8 @@ import java.util.Locale;
 /**
  * Something that happened.
  *
- * @param act in which act
  * @param atMillis how long after the beginning of the act
  * @param who a person, or {@value #LOCKER}
- * @param kind what happened
- * @param facts what is known of it
  */
 record DemoEvent(Act act, long atMillis, String who, Kind kind, Facts facts) {
     /** The locker at the station, which all want. */

@@ -14,10 +14,9 @@ final class PersonProcessLauncher {
     private PersonProcessLauncher() {}
 
     /**
-     * Starts one.
+     * Starts a person's program with the given command line.
      *
      * @param at where the locks live; not in the command line, which everybody can read
-     * @param words the command line of the program
      */
     static Process start(String at, List<String> words) throws IOException {
         List<String> command = new ArrayList<>(java());

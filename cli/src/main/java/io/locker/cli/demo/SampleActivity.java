@@ -46,9 +46,8 @@ public final class SampleActivity {
     }
 
     /**
-     * Starts the activity. A shutdown hook ends it and removes its directory.
+     * Starts the activity, and returns the address of its locks. A shutdown hook ends it and removes its directory.
      *
-     * @return the address of its locks
      * @throws InterruptedException if interrupted while the clients take their first locks
      */
     public static String start() throws InterruptedException {

@@ -20,11 +20,8 @@ final class ChildCommandBuilder {
     private ChildCommandBuilder() {}
 
     /**
-     * Checks the command and wraps it.
+     * Checks the command, and returns the wrapped words to start.
      *
-     * @param options what was asked for
-     * @param executables where programs are found
-     * @return the words to start
      * @throws CommandException if there is no such command, or it was to die with this process and cannot
      */
     static List<String> prepare(RunOptions options, Executables executables) {
@@ -58,9 +55,6 @@ final class ChildCommandBuilder {
     /**
      * Undoes in the child's environment what the launcher did for this process, and adds what is known of the lock:
      * last, so that a command within a command sees its own lock.
-     *
-     * @param environment the child's, to be changed
-     * @param grant what the child is told
      */
     static void setEnvironment(Map<String, String> environment, GrantEnvironment grant) {
         String locale = environment.remove(CALLERS_LOCALE);

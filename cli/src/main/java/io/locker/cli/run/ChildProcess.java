@@ -34,10 +34,7 @@ final class ChildProcess {
      *
      * <p>To be called by the main thread: when a process dies with its parent, the system means the parent's thread.
      *
-     * @param words the command, prepared
-     * @param mark what it is told of the lock
      * @param events where its end is put
-     * @return the running command
      * @throws CommandException if the system cannot start it
      */
     static ChildProcess start(List<String> words, GrantEnvironment mark, Queue<RunEvent> events) {
@@ -60,8 +57,6 @@ final class ChildProcess {
     /**
      * Passes a signal on to the command itself. Its children get it from the command, as it sees fit; but what is left
      * of them when it has ended is told to end too.
-     *
-     * @param signal the signal
      */
     void pass(Signalled signal) {
         if (ENDING.contains(signal.name())) {
@@ -80,11 +75,7 @@ final class ChildProcess {
         return LinuxProcessInfo.shareGroup(ProcessHandle.current().pid(), process.pid());
     }
 
-    /**
-     * Notes a signal that the command and all that came out of it have had from elsewhere.
-     *
-     * @param signal the signal
-     */
+    /** Notes a signal that the command and all that came out of it have had from elsewhere. */
     void noteReceived(Signalled signal) {
         if (!ENDING.contains(signal.name())) {
             return;

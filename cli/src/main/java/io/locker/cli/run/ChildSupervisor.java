@@ -59,11 +59,8 @@ final class ChildSupervisor {
     }
 
     /**
-     * Runs the command to its end.
+     * Runs the command to its end, and returns its exit code, or the code for a lost lock.
      *
-     * @param command the words to start
-     * @param mark what it is told of the lock
-     * @return its exit code, or that the lock was lost
      * @throws CommandException if the command was not started
      * @throws InterruptedException if interrupted; the command was ended
      */
@@ -191,7 +188,6 @@ final class ChildSupervisor {
     /**
      * Releases the lock.
      *
-     * @param code how the command ended
      * @return the same; or that the lock was lost, if the command ended by itself
      */
     int release(int code) {

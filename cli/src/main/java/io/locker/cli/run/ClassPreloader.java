@@ -14,8 +14,6 @@ import java.util.logging.Logger;
  * so that what both need is loaded by then.
  *
  * <p>Most of a short run is the loading of classes, one after the other. A second processor can do half of it.
- *
- * @param <T> what is prepared
  */
 final class ClassPreloader<T> {
     private final CompletableFuture<T> prepared = new CompletableFuture<>();

@@ -49,9 +49,7 @@ final class Executables {
      * Says whether a program is there and knows an option. It is not run for that: its file is searched for the option,
      * which is much faster.
      *
-     * @param program its name
      * @param option the option without dashes, as the program must have it in its texts
-     * @return whether it can be relied on
      */
     boolean knows(String program, String option) {
         for (Path file : candidates(program)) {

@@ -102,10 +102,8 @@ final class GroupSignalDetector implements AutoCloseable {
     }
 
     /**
-     * Says whether a signal went to all processes of this job; if not, that is known after a moment.
+     * Says whether a signal went to all processes of this job, as far as is known; if not, that takes a moment.
      *
-     * @param signal the signal
-     * @return whether it did, as far as is known
      * @throws InterruptedException if interrupted
      */
     boolean wasSentToGroup(Signalled signal) throws InterruptedException {

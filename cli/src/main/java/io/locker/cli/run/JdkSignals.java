@@ -30,8 +30,6 @@ public final class JdkSignals {
      * Starts a process that ignores a signal from its first instruction on. This process ignores it only meanwhile.
      *
      * @param name without {@code SIG}
-     * @param builder describes the process
-     * @return the process
      * @throws IOException if the process cannot be started
      */
     public static Process startIgnoring(String name, ProcessBuilder builder) throws IOException {
@@ -44,11 +42,7 @@ public final class JdkSignals {
         }
     }
 
-    /**
-     * Restores the operating system's action for a signal.
-     *
-     * @param name without {@code SIG}
-     */
+    /** Restores the operating system's action for a signal, whose name is without {@code SIG}. */
     public static void reset(String name) {
         Signal.handle(new Signal(name), SignalHandler.SIG_DFL);
     }

@@ -58,7 +58,6 @@ final class LockAcquirer {
      * Takes the lock.
      *
      * @param signals told when the queue is attended to
-     * @return the hold
      * @throws CommandException if a signal came, or the lock is busy
      * @throws LockException if the backend failed or refused
      * @throws InterruptedException if interrupted

@@ -29,11 +29,7 @@ final class ProcessTree {
         known.add(root);
     }
 
-    /**
-     * Looks for processes that belong to the command.
-     *
-     * @return those that run now, parents before children
-     */
+    /** Returns the running processes that belong to the command, parents before children. */
     Set<ProcessHandle> running() {
         for (ProcessHandle parent : List.copyOf(known)) {
             parent.descendants().forEach(known::add);

@@ -22,9 +22,8 @@ final class ProcessTreeTerminator {
     }
 
     /**
-     * Makes the end of what others have begun to end.
+     * Creates a terminator that finishes what others have begun.
      *
-     * @param tree the command and all that came out of it
      * @param told who has had TERM, and may be cleaning up: it gets KILL after the grace
      * @param warned who has had another signal that ends programs: it gets TERM after half of the grace
      */

@@ -12,30 +12,17 @@ sealed interface RunEvent {
      * A signal for this process.
      *
      * @param name without {@code SIG}
-     * @param number its number on this system
      * @param at when it was heard, on the clock of {@link System#nanoTime()}
      */
     record Signalled(String name, int number, long at) implements RunEvent {}
 
-    /**
-     * The lock is ours.
-     *
-     * @param hold the hold
-     */
+    /** The lock is ours. */
     record Granted(Hold hold) implements RunEvent {}
 
-    /**
-     * The lock will not be ours.
-     *
-     * @param why what the client threw
-     */
+    /** The lock will not be ours. */
     record NotGranted(Throwable why) implements RunEvent {}
 
-    /**
-     * A look at the lock that we wait for.
-     *
-     * @param info what was seen
-     */
+    /** A look at the lock that we wait for. */
     record Seen(LockInfo info) implements RunEvent {}
 
     /** The check for dead holders and waiters has ended. */
@@ -44,18 +31,10 @@ sealed interface RunEvent {
     /** The lease is about to end, because it could not be renewed. */
     record InDanger() implements RunEvent {}
 
-    /**
-     * The lock was lost.
-     *
-     * @param loss how
-     */
+    /** The lock was lost. */
     record Lost(Loss loss) implements RunEvent {}
 
-    /**
-     * The command ended.
-     *
-     * @param exitCode its exit code; 128 and the number for a signal
-     */
+    /** The command ended. After a signal, its exit code is 128 plus the signal's number. */
     record Ended(int exitCode) implements RunEvent {}
 
     /** The claim failed, and the client sends it again. */

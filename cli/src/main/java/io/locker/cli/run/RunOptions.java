@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
  * What {@code locker run} was asked to do.
  *
  * @param place where the lock lives; null for the default
- * @param name the lock
- * @param claim how to take it
- * @param care how to treat the command
  * @param command the command and its arguments; not empty
  */
 record RunOptions(@Nullable String place, LockName name, Claim claim, ChildOptions care, List<String> command) {
@@ -25,7 +22,6 @@ record RunOptions(@Nullable String place, LockName name, Claim claim, ChildOptio
     /**
      * How to take the lock.
      *
-     * @param share how much of it
      * @param longestWait how long to wait; null for as long as it takes
      * @param lease how long the hold outlives this process
      * @param holdAtLeast how long the lock stays taken at least; zero to release at the command's end
@@ -61,7 +57,6 @@ record RunOptions(@Nullable String place, LockName name, Claim claim, ChildOptio
      * @param dieWithParent whether the system ends the command when this process is killed
      * @param conflictExitCode the exit code when the lock is busy
      * @param quiet whether to say nothing that is not a fault
-     * @param visibility what other clients can see of the run
      */
     record ChildOptions(
             Duration killAfter,

@@ -63,10 +63,8 @@ final class RunParser {
     private RunParser() {}
 
     /**
-     * Reads the words.
+     * Parses the words that follow {@code run}.
      *
-     * @param words what follows {@code run}
-     * @return what they ask for
      * @throws CommandException if they make no sense; says in one sentence why
      */
     static RunOptions parse(List<String> words) {

@@ -22,7 +22,6 @@ final class WaitProgress {
      * Makes a line that is not shown yet.
      *
      * @param holder how this process named itself
-     * @param isQuiet whether to show nothing at all
      */
     WaitProgress(String holder, boolean isQuiet) {
         this.holder = holder;

@@ -6,13 +6,7 @@ import java.util.Locale;
 public final class ArgumentRedactor {
     private ArgumentRedactor() {}
 
-    /**
-     * Redacts from a message each argument that is an address and may contain a password.
-     *
-     * @param message the message to redact
-     * @param arguments the command line
-     * @return the message with only the scheme of each such address
-     */
+    /** Cuts each argument in a message down to its scheme, if it is an address and may contain a password. */
     public static String redact(String message, String... arguments) {
         String redacted = message;
         for (String argument : arguments) {
@@ -34,12 +28,7 @@ public final class ArgumentRedactor {
         return colon < 0 || argument.startsWith("://", colon) ? "" : argument.substring(colon);
     }
 
-    /**
-     * Returns an option without its value.
-     *
-     * @param argument an option such as {@code --password=secret}; any other argument is returned unchanged
-     * @return the option's name, such as {@code --password}
-     */
+    /** Returns {@code --password} for an option such as {@code --password=secret}, and any other argument unchanged. */
     public static String withoutValue(String argument) {
         int equals = argument.startsWith("-") ? argument.indexOf('=') : -1;
         return equals < 0 ? argument : argument.substring(0, equals);

@@ -40,12 +40,11 @@ public final class CliLockerFactory {
     private CliLockerFactory() {}
 
     /**
-     * Opens a client.
+     * Opens a client, which the caller closes.
      *
      * @param at the address the user gave; null for that of {@code LOCKER_AT}, or the file in the user's state
      *     directory
      * @param lease how long the client's holds outlive this process
-     * @return a client, to be closed
      * @throws CommandException if the address is invalid
      */
     public static Locker open(@Nullable String at, Duration lease) {
@@ -53,11 +52,9 @@ public final class CliLockerFactory {
     }
 
     /**
-     * Opens a client that never creates tables, topics or files, because the address may be mistyped.
+     * Opens a client as {@link #open(String, Duration)} does, but one that never creates tables, topics or files,
+     * because the address may be mistyped.
      *
-     * @param at as for {@link #address}
-     * @param lease how long the client's holds outlive this process
-     * @return a client, to be closed
      * @throws CommandException if the address is invalid
      * @throws BackendUnavailableException with the cause {@link NotSetUp} if Locker has not been used at the address
      */
@@ -66,25 +63,15 @@ public final class CliLockerFactory {
     }
 
     /**
-     * Opens a client at a parsed address.
+     * Opens a client at a parsed address; unless {@code mayCreate}, one like that of {@link #openExisting}.
      *
-     * @param uri the address
-     * @param lease how long the client's holds outlive this process
-     * @param mayCreate false for a client like that of {@link #openExisting}
-     * @return a client, to be closed
      * @throws CommandException if the address is invalid
      */
     public static Locker open(BackendUri uri, Duration lease, boolean mayCreate) {
         return using(openBackend(uri, mayCreate), uri, lease);
     }
 
-    /**
-     * Opens a client as {@link #openExisting} does, and tells the user if the backend's schema is not up to date.
-     *
-     * @param at as for {@link #address}
-     * @param lease how long the client's holds outlive this process
-     * @return a client, to be closed
-     */
+    /** Opens a client as {@link #openExisting} does, and tells the user if the backend's schema is not up to date. */
     public static Locker openAndCheckSchema(@Nullable String at, Duration lease) {
         BackendUri uri = read(address(at));
         Backend backend = openBackend(uri, false);
@@ -99,11 +86,10 @@ public final class CliLockerFactory {
     }
 
     /**
-     * Opens a backend without a client.
+     * Opens a backend without a client. The caller closes it.
      *
      * @param at as for {@link #address}
      * @param mayCreate false for a backend like that of {@link #openExisting}
-     * @return a backend, to be closed
      * @throws CommandException if the address is invalid
      */
     public static Backend openBackend(@Nullable String at, boolean mayCreate) {
@@ -120,9 +106,8 @@ public final class CliLockerFactory {
     }
 
     /**
-     * Returns the timeout for a single request.
+     * Returns the timeout for a single request: the time in {@code LOCKER_REQUEST_TIMEOUT}, or else 5 s.
      *
-     * @return the time in {@code LOCKER_REQUEST_TIMEOUT}, or else 5 s
      * @throws CommandException if the variable is invalid
      */
     public static Duration requestTimeout() {
@@ -140,12 +125,7 @@ public final class CliLockerFactory {
         }
     }
 
-    /**
-     * Returns the lease of a command that has no option for it.
-     *
-     * @param usual the lease for a backend that responds quickly
-     * @return that lease, or the request timeout if it is longer
-     */
+    /** Returns the lease of a command that has no option for it: the usual one, or the request timeout if longer. */
     public static Duration lease(Duration usual) {
         Duration timeout = requestTimeout();
         return timeout.compareTo(usual) > 0 ? timeout : usual;
@@ -177,7 +157,6 @@ public final class CliLockerFactory {
      * Runs the backend's own checks of its server.
      *
      * @param at as for {@link #address}
-     * @param checkup the receiver of the results
      * @throws CommandException if the address is invalid
      */
     public static void examine(@Nullable String at, Checkup checkup) {
@@ -206,10 +185,9 @@ public final class CliLockerFactory {
     }
 
     /**
-     * Returns whether an address is that of the user's own store, which cannot be mistyped.
+     * Returns whether an address is {@code file:} without a path: the user's own store, which cannot be mistyped.
      *
      * @param at as for {@link #address}
-     * @return true for {@code file:} without a path
      * @throws CommandException if the address is invalid
      */
     public static boolean isDefaultStore(@Nullable String at) {
@@ -232,32 +210,24 @@ public final class CliLockerFactory {
     }
 
     /**
-     * Returns the scheme of an address.
+     * Returns the scheme of an address, in lower case.
      *
-     * @param address an address
-     * @return its scheme, in lower case
      * @throws CommandException if the address is invalid
      */
     public static String scheme(String address) {
         return read(address).scheme();
     }
 
-    /**
-     * Returns the backend's address in a form that is safe to display.
-     *
-     * @param at as for {@link #address}
-     * @return the address without secrets; for a directory, with its absolute path
-     */
+    /** Returns the backend's {@link #address} without secrets; for a directory, with its absolute path. */
     public static String displayAddress(@Nullable String at) {
         BackendUri uri = read(address(at));
         return uri.scheme().equals("file") ? "file:" + FileBackendProvider.directory(uri) : uri.toString();
     }
 
     /**
-     * Returns the backend's address.
+     * Returns the backend's address, without validating it.
      *
      * @param at the address the user gave; null for that of {@code LOCKER_AT}, or the default address
-     * @return the address, which is not validated
      * @throws CommandException if {@code LOCKER_AT} is blank, for example because it was assigned from an unset
      *     variable
      */
@@ -274,11 +244,7 @@ public final class CliLockerFactory {
         return set == null ? DEFAULT_ADDRESS : set;
     }
 
-    /**
-     * Returns the holder name that identifies this process to other clients.
-     *
-     * @return the host's name and the process id, such as {@code web-2:811}
-     */
+    /** Returns the name by which other clients know this process: its host and id, such as {@code web-2:811}. */
     public static String holder() {
         return host() + ":" + processId();
     }

@@ -17,21 +17,12 @@ public final class CommandException extends RuntimeException {
         this.exitCode = exitCode;
     }
 
-    /**
-     * Returns an exception for an invalid command line.
-     *
-     * @param message a description of the error
-     * @return the exception, to be thrown
-     */
+    /** Returns an exception for an invalid command line. */
     public static CommandException usage(String message) {
         return new CommandException(ExitCode.USAGE, message);
     }
 
-    /**
-     * Returns the exit code.
-     *
-     * @return one of {@link ExitCode}
-     */
+    /** Returns one of {@link ExitCode}. */
     public int exitCode() {
         return exitCode;
     }

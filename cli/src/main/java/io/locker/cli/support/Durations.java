@@ -13,11 +13,8 @@ public final class Durations {
     private Durations() {}
 
     /**
-     * Parses a duration that may be zero.
+     * Parses an option's duration, from zero to ten years.
      *
-     * @param option the name of the option, as the user gave it
-     * @param text the text
-     * @return the duration, from zero to ten years
      * @throws CommandException if the text is not such a duration; the message gives the reason
      */
     public static Duration parse(String option, String text) {
@@ -38,11 +35,8 @@ public final class Durations {
     }
 
     /**
-     * Parses a duration that must be positive.
+     * Parses an option's duration, from one millisecond to ten years.
      *
-     * @param option the name of the option, as the user gave it
-     * @param text the text
-     * @return the duration, from one millisecond to ten years
      * @throws CommandException if the text is not such a duration; the message gives the reason
      */
     public static Duration parsePositive(String option, String text) {
@@ -57,12 +51,7 @@ public final class Durations {
         return CommandException.usage(sentence + " " + option + "=" + text);
     }
 
-    /**
-     * Formats a duration for display, in whole units.
-     *
-     * @param duration the duration; must not be negative
-     * @return a string such as {@code 340 ms}, {@code 12 s} or {@code 3 min 5 s}
-     */
+    /** Formats a duration that is not negative in whole units, such as {@code 340 ms} or {@code 3 min 5 s}. */
     public static String describe(Duration duration) {
         return DurationText.of(
                 duration.truncatedTo(duration.toSeconds() == 0 ? ChronoUnit.MILLIS : ChronoUnit.SECONDS));

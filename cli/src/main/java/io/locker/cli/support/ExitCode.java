@@ -31,12 +31,7 @@ public final class ExitCode {
 
     private ExitCode() {}
 
-    /**
-     * Returns the exit code that shells use for termination by a signal.
-     *
-     * @param number the signal's number
-     * @return 128 plus the signal's number
-     */
+    /** Returns the exit code that shells use for termination by a signal. */
     public static int ofSignal(int number) {
         return SIGNAL + number;
     }

@@ -16,11 +16,9 @@ public final class FailureReporter {
     private FailureReporter() {}
 
     /**
-     * Runs a command and reports its failure, if any.
+     * Runs a command, reports its failure, if any, and returns the exit code.
      *
-     * @param command the command, which returns its exit code
      * @param arguments the command line, whose passwords are not shown
-     * @return the exit code
      */
     public static int guard(Callable<Integer> command, String... arguments) {
         try {
@@ -33,7 +31,6 @@ public final class FailureReporter {
     /**
      * Prints a one-line description of a failure, and its stack trace if {@code LOCKER_DEBUG=1} is set.
      *
-     * @param failure the exception or error that was thrown
      * @param arguments the command line, whose passwords are not shown
      * @return the exit code for it
      */
@@ -75,9 +72,6 @@ public final class FailureReporter {
     /**
      * Returns whether the backend denied access to the user. Some backends report that as the reason why they are
      * unavailable.
-     *
-     * @param failure the exception or error that was thrown
-     * @return whether the failure is a refusal
      */
     public static boolean isNotPermitted(Throwable failure) {
         Throwable reason = failure;

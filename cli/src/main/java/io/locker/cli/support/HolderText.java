@@ -28,12 +28,7 @@ public final class HolderText {
         return SafeText.of(more.isEmpty() ? name : name + " (" + more + ")");
     }
 
-    /**
-     * Returns a description of the holders of a lock and how long they have held it.
-     *
-     * @param holders the holders of the lock
-     * @return a string such as {@code held by web-2 (pid 811, backup.sh) for 12 s}, or {@code not held}
-     */
+    /** Describes the holders of a lock: {@code held by web-2 (pid 811, backup.sh) for 12 s}, or {@code not held}. */
     public static String heldBy(List<LockInfo.Holder> holders) {
         if (holders.isEmpty()) {
             return "not held";
@@ -48,12 +43,7 @@ public final class HolderText {
         return text.toString();
     }
 
-    /**
-     * Formats a queue position as an ordinal number.
-     *
-     * @param place the position, starting at 1
-     * @return a string such as {@code 1st}, {@code 2nd}, {@code 11th}
-     */
+    /** Formats a queue position, which starts at 1, as {@code 1st}, {@code 2nd} or {@code 11th}. */
     public static String ordinal(int place) {
         int tens = place % 100;
         if (tens >= 11 && tens <= 13) {

@@ -9,10 +9,8 @@ public final class SafeText {
     private SafeText() {}
 
     /**
-     * Replaces each {@linkplain UnsafeCharacters unsafe} character with a question mark.
-     *
-     * @param text any text
-     * @return one line that is safe to print
+     * Replaces each {@linkplain UnsafeCharacters unsafe} character with a question mark, which leaves one line that is
+     * safe to print.
      */
     public static String of(String text) {
         StringBuilder safe = new StringBuilder(text.length());

@@ -42,20 +42,12 @@ public final class Terminal {
         }
     }
 
-    /**
-     * Returns the stream for results.
-     *
-     * @return the output
-     */
+    /** Returns the stream for results. */
     public static PrintStream out() {
         return OUT;
     }
 
-    /**
-     * Returns the stream for diagnostics and progress messages.
-     *
-     * @return the error stream
-     */
+    /** Returns the stream for diagnostics and progress messages. */
     public static PrintStream err() {
         return ERR;
     }
@@ -63,8 +55,6 @@ public final class Terminal {
     /**
      * Prints a message on its own line to standard error, prefixed with the program's name. Text from other clients,
      * such as the reason for breaking a lock, cannot control the terminal.
-     *
-     * @param sentence the message
      */
     public static void say(String sentence) {
         ERR.println(line(sentence));
@@ -79,29 +69,17 @@ public final class Terminal {
         return SafeText.of(text.replace('\n', ' '));
     }
 
-    /**
-     * Returns whether standard error is a terminal. Only the launcher can detect a terminal.
-     *
-     * @return true if standard error is known to be a terminal
-     */
+    /** Returns whether standard error is known to be a terminal. Only the launcher can detect a terminal. */
     public static boolean isTerminal() {
         return Boolean.getBoolean("locker.terminal");
     }
 
-    /**
-     * Returns whether a line on standard error can be overwritten.
-     *
-     * @return true if {@link #rewrite} can be used
-     */
+    /** Returns whether a line on standard error can be overwritten. */
     public static boolean canRewrite() {
         return isTerminal() && !"dumb".equals(System.getenv("TERM"));
     }
 
-    /**
-     * Overwrites the most recently written line.
-     *
-     * @param text the new line, cut to the width of the terminal
-     */
+    /** Overwrites the most recently written line with a text, cut to the width of the terminal. */
     public static void rewrite(String text) {
         ERR.print(ERASE_LINE + TextWidth.cut(printable(text), width() - 1));
         ERR.flush();
@@ -116,8 +94,6 @@ public final class Terminal {
     /**
      * Returns whether standard output is a terminal that supports colours, and the user has not disabled them. Only the
      * launcher can detect a terminal.
-     *
-     * @return true if escape sequences may be written to {@link #out}
      */
     public static boolean canColour() {
         String unwanted = System.getenv("NO_COLOR");
@@ -126,11 +102,7 @@ public final class Terminal {
                 && !"dumb".equals(System.getenv("TERM"));
     }
 
-    /**
-     * Returns the width of the terminal.
-     *
-     * @return the number of columns, as far as is known
-     */
+    /** Returns the number of the terminal's columns, as far as is known. */
     public static int width() {
         String columns = System.getenv("COLUMNS");
         return isNumber(columns) ? wide(columns) : wide(System.getProperty("locker.columns"));

@@ -64,19 +64,14 @@ public final class WaitAndRetryPolicy {
     @FunctionalInterface
     public interface Pause {
         /**
-         * Returns when the time is over.
+         * Returns at {@code end}, on the clock of {@link System#nanoTime()}.
          *
-         * @param end until when, on the clock of {@link System#nanoTime()}
          * @throws InterruptedException if interrupted
          */
         void until(long end) throws InterruptedException;
     }
 
-    /**
-     * Returns the deadline of the wait.
-     *
-     * @return the time on the clock of {@link System#nanoTime()}; null if it has no end
-     */
+    /** Returns the deadline of the wait, on the clock of {@link System#nanoTime()}; null if it has none. */
     public @Nullable Long end() {
         return longest == null ? null : start + longest.toNanos();
     }
@@ -84,10 +79,6 @@ public final class WaitAndRetryPolicy {
     /**
      * Opens a client as {@link #retryUntilDeadline} would, and also stops waiting for its credentials at the deadline.
      *
-     * @param open opens the client
-     * @param pause the pause between two attempts
-     * @param <T> the type of the result
-     * @return the result of the call
      * @throws InterruptedException if interrupted
      */
     public <T> T openUntilDeadline(Supplier<T> open, Pause pause) throws InterruptedException {
@@ -101,12 +92,7 @@ public final class WaitAndRetryPolicy {
         }
     }
 
-    /**
-     * Returns the sentence that announces a retry.
-     *
-     * @param failure the failure of the last attempt
-     * @return the sentence, followed by a space
-     */
+    /** Returns the sentence that announces a retry after a failure, followed by a space. */
     public static String retryNotice(Throwable failure) {
         return CredentialsDelayed.caused(failure)
                 ? "The credentials have not arrived; retrying. "
@@ -117,9 +103,6 @@ public final class WaitAndRetryPolicy {
      * Calls the backend until it responds or the deadline passes.
      *
      * @param call the call to make; must leave nothing behind if it fails
-     * @param pause the pause between two attempts
-     * @param <T> the type of the result
-     * @return the result of the call
      * @throws LockException if the deadline has passed or the failure is not transient; this is the exception from the
      *     last attempt
      * @throws InterruptedException if interrupted
@@ -157,7 +140,6 @@ public final class WaitAndRetryPolicy {
      * together. Such an attempt says nothing about the backend, so it is repeated regardless of the wait limit.
      *
      * @param attemptStart the {@link System#nanoTime()} at which the failed attempt started
-     * @return whether to repeat the attempt
      */
     public boolean isExplainedByOverload(long attemptStart) {
         long now = System.nanoTime();
@@ -166,12 +148,7 @@ public final class WaitAndRetryPolicy {
                         < Math.min(OVERLOAD_FACTOR * processorWait.getAsLong(), MAX_OVERLOAD_ALLOWANCE.toNanos());
     }
 
-    /**
-     * Returns whether a failure may be transient, so that a retry can succeed without intervention.
-     *
-     * @param failure the failure of the backend or of the connection to it
-     * @return true if the command should keep waiting
-     */
+    /** Returns whether a failure may be transient, so that a retry can succeed without intervention. */
     public static boolean mayPass(LockException failure) {
         if (failure instanceof OutcomeUnknownException) {
             return !(failure.getCause() instanceof LockException cause) || mayPass(cause);
@@ -179,11 +156,7 @@ public final class WaitAndRetryPolicy {
         return failure instanceof BackendUnavailableException away && away.mayPass();
     }
 
-    /**
-     * Reports the reason for the delay to the user, at a limited rate.
-     *
-     * @param sentence the reason for the delay
-     */
+    /** Reports the reason for the delay to the user, at a limited rate. */
     public void tell(String sentence) {
         if (!isQuiet && System.nanoTime() - quietUntil >= 0) {
             Terminal.say(sentence);

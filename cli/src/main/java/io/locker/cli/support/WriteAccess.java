@@ -23,7 +23,6 @@ final class WriteAccess {
      * Returns the file or directory through which others could replace a jar.
      *
      * @param jar the jar, which may be a link
-     * @param command the command's own jar
      * @return empty if there is none, or if the file system has no Unix permissions
      */
     static Optional<Path> openToOthers(Path jar, Path command) throws IOException {

@@ -22,11 +22,8 @@ public final class AccessControl implements ClientAuthenticator, AutoCloseable {
     private final Set<AuthorizedConnection> connections = ConcurrentHashMap.newKeySet();
 
     /**
-     * Creates an authenticator that enforces the rules in the given files.
+     * Creates an authenticator that enforces the rules in the given files, and polls them for changes.
      *
-     * @param files the rules and tokens; polled for changes
-     * @param server the server to protect
-     * @param audit the audit log
      * @param every the polling interval
      * @throws IllegalArgumentException if the files cannot be read
      */
@@ -39,7 +36,6 @@ public final class AccessControl implements ClientAuthenticator, AutoCloseable {
     /**
      * Reads the rules and the tokens once, without querying a directory.
      *
-     * @param files the rules and tokens
      * @throws IllegalArgumentException if the files cannot be read
      */
     public static void checkFiles(AccessFiles files) {

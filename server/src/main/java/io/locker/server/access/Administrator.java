@@ -22,13 +22,7 @@ public final class Administrator {
         this.audit = audit;
     }
 
-    /**
-     * Writes an action of this client to the audit log.
-     *
-     * @param action the action that the client requested
-     * @param outcome the outcome of the action
-     * @param why the reason for a failure; empty if there is none
-     */
+    /** Writes an action of this client to the audit log, with the reason for a failure or else an empty text. */
     public void record(String action, Outcome outcome, String why) {
         audit.administered(user, action, outcome.name().toLowerCase(Locale.ROOT), why);
     }

@@ -34,11 +34,7 @@ public final class AuthenticationTokens {
         this.known = known;
     }
 
-    /**
-     * Generates a new random token.
-     *
-     * @return 32 random bytes, encoded as printable ASCII
-     */
+    /** Generates a new token of 32 random bytes, encoded as printable ASCII. */
     public static String random() {
         byte[] bytes = new byte[RANDOM_BYTES];
         new SecureRandom().nextBytes(bytes);
@@ -46,11 +42,8 @@ public final class AuthenticationTokens {
     }
 
     /**
-     * Returns the line that registers a user's token with a server.
+     * Returns the line that registers a user's token in a server's file. The token cannot be derived from it.
      *
-     * @param user the user
-     * @param token the user's token, which cannot be derived from the line
-     * @return a line for the file of tokens
      * @throws IllegalArgumentException if the token is too short to be safe
      */
     public static String line(Principal user, String token) {

@@ -10,9 +10,7 @@ public interface ClientAuthenticator {
     /**
      * Returns an authenticator that admits every client, for a server without access control.
      *
-     * @param server the server to protect
      * @param audit the audit log for actions on other clients' holds
-     * @return an authenticator that permits everything
      */
     static ClientAuthenticator open(ConnectionAcceptor server, Audit audit) {
         return new AllowAllAuthenticator(server, audit);
@@ -21,7 +19,6 @@ public interface ClientAuthenticator {
     /**
      * Authenticates a client.
      *
-     * @param credentials the client's credentials
      * @return an acceptor that enforces the client's permissions; equal for the same user
      * @throws NotAuthenticatedException if the credentials identify no user
      * @throws NotPermittedException if the user has no permissions at all
@@ -31,7 +28,6 @@ public interface ClientAuthenticator {
     /**
      * Returns a client's current rights, for a transport that filters data which several users share.
      *
-     * @param credentials the client's credentials
      * @return the rights; empty if the server has no access rules
      * @throws NotAuthenticatedException if the credentials identify no user
      */
@@ -40,7 +36,6 @@ public interface ClientAuthenticator {
     /**
      * Checks that a client may administer the server.
      *
-     * @param credentials the client's credentials
      * @return the administrator, which audits the client's actions
      * @throws NotAuthenticatedException if the credentials identify no user
      * @throws NotPermittedException if the user is not an administrator

@@ -19,12 +19,7 @@ public final class ConfigLineReader {
         void take(int number, String line);
     }
 
-    /**
-     * Removes white space from both ends.
-     *
-     * @param text a text
-     * @return the stripped text
-     */
+    /** Removes white space from both ends. */
     public static String strip(String text) {
         int from = 0;
         int to = text.length();

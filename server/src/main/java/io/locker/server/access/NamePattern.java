@@ -5,10 +5,7 @@ import java.util.Optional;
 
 /**
  * The lock names to which a rule applies: one name or, with a trailing star, all names with a prefix. Like names,
- * patterns are compared character by character.
- *
- * @param text the name or the prefix
- * @param open true if the text is a prefix
+ * patterns are compared character by character. The text is a prefix if {@code open}.
  */
 record NamePattern(String text, boolean open) {
 

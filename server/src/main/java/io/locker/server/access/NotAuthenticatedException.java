@@ -4,11 +4,7 @@ package io.locker.server.access;
 public final class NotAuthenticatedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Creates the exception.
-     *
-     * @param message a constant sentence that reveals nothing of the credentials
-     */
+    /** Creates the exception with a constant sentence that reveals nothing of the credentials. */
     public NotAuthenticatedException(String message) {
         super(message);
     }

@@ -18,7 +18,6 @@ public record Principal(String name) {
     /**
      * Validates the components.
      *
-     * @param name the user
      * @throws IllegalArgumentException if the name is invalid
      */
     public Principal {

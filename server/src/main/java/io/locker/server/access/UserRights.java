@@ -12,40 +12,24 @@ public final class UserRights {
         this.permissions = permissions;
     }
 
-    /**
-     * Returns the user.
-     *
-     * @return the authenticated user
-     */
     public Principal user() {
         return user;
     }
 
-    /**
-     * Returns whether the user has a permission for a lock.
-     *
-     * @param permission the permission
-     * @param lock the lock
-     * @return true if a rule grants it
-     */
+    /** Returns whether the user has a permission for a lock. */
     public boolean may(Permission permission, LockName lock) {
         return permissions.may(permission, lock.value());
     }
 
     /**
-     * Returns whether the user may inspect every lock.
-     *
-     * @return true if a rule grants that for {@code *}, the only pattern that matches the empty name
+     * Returns whether the user may inspect every lock, by a rule for {@code *}: the only pattern that matches the empty
+     * name.
      */
     public boolean mayInspectAll() {
         return permissions.may(Permission.INSPECT, "");
     }
 
-    /**
-     * Returns whether the user may administer the server.
-     *
-     * @return true if a rule grants that
-     */
+    /** Returns whether the user may administer the server. */
     public boolean isAdministrator() {
         return permissions.mayAnywhere(Permission.ADMINISTER);
     }

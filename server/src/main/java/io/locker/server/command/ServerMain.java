@@ -33,11 +33,7 @@ public final class ServerMain {
 
     private ServerMain() {}
 
-    /**
-     * Runs a node.
-     *
-     * @param args the command-line arguments
-     */
+    /** Runs a node. */
     public static void main(String[] args) {
         DnsCachePolicy.apply();
         int code = FAILED;

@@ -18,13 +18,7 @@ final class SettingsFile {
         this.file = file;
     }
 
-    /**
-     * A setting in a file.
-     *
-     * @param key its name
-     * @param text its unparsed value
-     * @param where file and line, for messages
-     */
+    /** A setting with its unparsed value, and with its file and line for messages. */
     record Line(String key, String text, String where) {}
 
     /** Reads all settings in their order; throws {@link SettingException}. */

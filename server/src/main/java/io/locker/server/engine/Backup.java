@@ -27,9 +27,6 @@ import java.util.function.Supplier;
  * ...
  * sha256 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
  * </pre>
- *
- * @param position the position in the log
- * @param chunks the bytes of the file, in chunks
  */
 public record Backup(Position position, List<byte[]> chunks) {
     /**
@@ -44,28 +41,12 @@ public record Backup(Position position, List<byte[]> chunks) {
     private static final int BUFFER = 1 << 16;
     private static final int LONGEST_HEAD = 1_024;
 
-    /**
-     * A position in a log.
-     *
-     * @param index the index of the last applied entry
-     * @param term the term of that entry
-     */
+    /** A position in a log: the index and the term of the last applied entry. */
     public record Position(long index, long term) {}
 
-    /**
-     * The initial state of a new log.
-     *
-     * @param position the position at which the log begins
-     * @param image the table
-     */
+    /** The position at which a new log begins, and its table. */
     public record InitialLogState(Position position, LogStateMachine.Image image) {}
 
-    /**
-     * Creates an instance with a copy of the given list.
-     *
-     * @param position the position in the log
-     * @param chunks the bytes of the file
-     */
     public Backup {
         chunks = List.copyOf(chunks);
     }
@@ -91,10 +72,8 @@ public record Backup(Position position, List<byte[]> chunks) {
     }
 
     /**
-     * Reads a back-up as the initial state of a new log.
+     * Reads a back-up as the initial state of a new log, marked so that tokens are raised.
      *
-     * @param file the file
-     * @return the contents, marked so that tokens are raised
      * @throws LogException if the file is unreadable, incomplete, damaged, from another version or not a back-up
      */
     public static InitialLogState read(Path file) {

@@ -7,8 +7,6 @@ import io.locker.service.ServiceMessage;
 /**
  * A call on a connection.
  *
- * @param connection the connection
- * @param call the client's call
  * @param text the command as a line of an entry; empty if the call appends nothing to the log
  */
 record ClientCall(ClientConnectionState connection, ServiceCall call, String text) {

@@ -7,19 +7,10 @@ import java.util.List;
 /** The connection of one client, as the transport sees it. */
 public interface ClientConnection extends AutoCloseable {
 
-    /**
-     * Submits the client's calls. May be called from any thread, but not concurrently. Does not block.
-     *
-     * @param calls the calls in order
-     */
+    /** Submits the client's calls, in order. May be called from any thread, but not concurrently. Does not block. */
     void send(List<ServiceCall> calls);
 
-    /**
-     * Removes and returns the holds that a break request ended.
-     *
-     * @param call the id of a call that was answered
-     * @return the holds; empty if the call ended none
-     */
+    /** Removes and returns the holds that an answered break request ended, if any. */
     default List<Grant> takeBrokenHolds(long call) {
         return List.of();
     }

@@ -19,12 +19,7 @@ final class ClientConnectionState {
     private @Nullable End end;
     private int unanswered;
 
-    /**
-     * The reason why the server ended a connection.
-     *
-     * @param why the cause
-     * @param leader the name of the node that serves now
-     */
+    /** Why the server ended a connection, and the name of the node that serves now. */
     record End(BackendUnavailableException why, Optional<String> leader) {}
 
     /** Creates a connection that adds itself to {@code touched} whenever it has output. */

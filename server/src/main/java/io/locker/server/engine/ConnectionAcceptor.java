@@ -9,7 +9,6 @@ public interface ConnectionAcceptor {
      * Opens a connection for a client. Does not block.
      *
      * @param sink the receiver of the messages for the client; not called before this method returns
-     * @return the connection, which takes the client's calls
      * @throws NotServingException if this node does not serve clients; names the leader, if known
      * @throws LockException if the connection is refused, for example because there are too many
      */

@@ -8,7 +8,6 @@ import java.time.Duration;
  * @param node the node's name, which is its peer address
  * @param signature the text that identifies the node's entries, from which other nodes learn its client addresses;
  *     without spaces
- * @param limits the node's limits
  * @param handOver how long the node waits for a new leader when it is closed
  */
 public record EngineSettings(String node, String signature, ServerLimits limits, Duration handOver) {}

@@ -17,7 +17,6 @@ final class LeaderTermState {
     /**
      * Begins a term.
      *
-     * @param term its number
      * @param now the time on the monotonic clock
      * @param time the initial time for entries, in microseconds
      */

@@ -11,24 +11,15 @@ import java.util.Optional;
  */
 public interface MessageSink {
 
-    /**
-     * Sends messages to the client, in order.
-     *
-     * @param messages the messages, to be sent together
-     */
+    /** Sends messages to the client, together and in order. */
     void deliver(List<ServiceMessage> messages);
 
-    /**
-     * Returns how much data the client has not read yet.
-     *
-     * @return the approximate number of bytes
-     */
+    /** Returns about how many bytes the client has not read yet. */
     long unsentBytes();
 
     /**
      * Reports that the connection has ended; no messages follow. Not called if the client closed it.
      *
-     * @param why the cause
      * @param leader the leader's peer address; empty if unknown
      */
     void end(BackendUnavailableException why, Optional<String> leader);

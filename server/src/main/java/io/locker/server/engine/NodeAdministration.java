@@ -7,25 +7,13 @@ import java.util.concurrent.CompletableFuture;
 /** The administrative operations of a node. */
 public interface NodeAdministration {
 
-    /**
-     * Returns the status of the node.
-     *
-     * @return the current status
-     */
+    /** Returns the status of the node. */
     ServerStatus status();
 
-    /**
-     * Returns the log, for membership changes and snapshots.
-     *
-     * @return the log
-     */
+    /** Returns the log, for membership changes and snapshots. */
     ReplicatedLog log();
 
-    /**
-     * Returns what this node knows about the id of its cluster. Never blocks.
-     *
-     * @return the current status
-     */
+    /** Returns what this node knows about the id of its cluster. Never blocks. */
     default ClusterIdStatus clusterId() {
         return ClusterIdStatus.UNKNOWN;
     }

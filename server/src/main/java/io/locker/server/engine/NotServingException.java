@@ -20,11 +20,7 @@ public final class NotServingException extends RuntimeException {
         this.leader = leader.orElse(null);
     }
 
-    /**
-     * Returns the leader.
-     *
-     * @return the leader's peer address; empty if unknown
-     */
+    /** Returns the leader's peer address; empty if unknown. */
     public Optional<String> leader() {
         return Optional.ofNullable(leader);
     }

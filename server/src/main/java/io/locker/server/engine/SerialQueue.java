@@ -11,8 +11,6 @@ import java.util.function.Consumer;
  * <p>A thread that finds another one working leaves its item to that thread. An item could be missed if it arrives
  * after the worker's last poll but before the worker has signalled that it is done. The worker therefore polls once
  * more after signalling; a thread that arrives later finds no worker.
- *
- * @param <T> the type of the items
  */
 public final class SerialQueue<T> {
     private final Queue<T> items = new ConcurrentLinkedQueue<>();
@@ -20,22 +18,13 @@ public final class SerialQueue<T> {
     private final Consumer<T> handler;
     private final Runnable afterwards;
 
-    /**
-     * Creates an empty queue.
-     *
-     * @param handler the handler for each item
-     * @param afterwards the action to run whenever the queue has been drained
-     */
+    /** Creates an empty queue, which runs {@code afterwards} whenever it has been drained. */
     public SerialQueue(Consumer<T> handler, Runnable afterwards) {
         this.handler = handler;
         this.afterwards = afterwards;
     }
 
-    /**
-     * Adds an item for {@link #work} to handle.
-     *
-     * @param item the item
-     */
+    /** Adds an item for {@link #work} to handle. */
     public void add(T item) {
         items.add(item);
     }
@@ -54,11 +43,6 @@ public final class SerialQueue<T> {
         }
     }
 
-    /**
-     * Returns whether the queue is empty.
-     *
-     * @return true if no item is queued
-     */
     public boolean isEmpty() {
         return items.isEmpty();
     }

@@ -65,9 +65,7 @@ final class ServerCore {
     /**
      * Creates the core of a node that has applied no entries.
      *
-     * @param node this node's name
      * @param signature the text that identifies this node's entries
-     * @param limits the node's resource limits
      */
     ServerCore(String node, String signature, ServerLimits limits) {
         this.node = node;

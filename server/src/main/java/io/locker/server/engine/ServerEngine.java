@@ -72,8 +72,6 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     /**
      * Starts a node.
      *
-     * @param settings the engine's settings
-     * @param opener the function that opens the replicated log
      * @param time the monotonic clock
      * @param clock the time of day in microseconds; read once whenever this node becomes the leader
      * @throws LogException if the log cannot be opened
@@ -102,11 +100,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
         return leaderFound.copy();
     }
 
-    /**
-     * Returns a future that completes when a failure stops this node.
-     *
-     * @return the reason
-     */
+    /** Returns a future that completes when a failure stops this node. */
     public CompletableFuture<LogException> failure() {
         return failure.copy();
     }
@@ -166,11 +160,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
         submit(() -> core.waits().recordTo(histogram));
     }
 
-    /**
-     * Adds an observer of the table.
-     *
-     * @param observer the observer, which is notified of each command while this node leads
-     */
+    /** Adds an observer of the table, which is notified of each command while this node leads. */
     public void observe(TableObserver observer) {
         submit(() -> core.observe(observer));
     }
@@ -178,7 +168,6 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     /**
      * Returns whether only a kept grant blocks a new claim. This is a hint, which no majority confirms.
      *
-     * @param name the lock
      * @return the result; the thread that completes it blocks the node, so continue on another thread
      */
     public CompletableFuture<Boolean> isKept(LockName name) {
@@ -467,9 +456,8 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     }
 
     /**
-     * Stops the node. Unless graceful, this resembles a crash; no acknowledged command is lost.
-     *
-     * @param gracefully true to transfer leadership first
+     * Stops the node. A graceful stop first transfers leadership, and any other resembles a crash. No acknowledged
+     * command is lost.
      */
     void close(boolean gracefully) {
         if (!closed.compareAndSet(false, true)) {

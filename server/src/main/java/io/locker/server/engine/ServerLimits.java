@@ -6,8 +6,6 @@ import io.locker.statemachine.StateMachineLimits.TableLimits;
 /**
  * The limits of a server. Exceeding one has a defined outcome, so that one client cannot harm others.
  *
- * @param ofConnection the limits of one connection
- * @param ofEntry the limits of one log entry
  * @param calls the maximum number of pending calls on all connections; further calls are refused at once
  * @param snapshotBytes the bytes of entries after which a snapshot is taken, or twice the size of the last snapshot if
  *     that is more. This bounds both the replay after a restart and the share of time spent on snapshots
@@ -54,11 +52,7 @@ public record ServerLimits(
      */
     public record EntryLimits(int commands, int characters, int longest, int underWay) {}
 
-    /**
-     * Returns the default limits, which fit the heap of this process.
-     *
-     * @return the defaults
-     */
+    /** Returns the default limits, which fit the heap of this process. */
     public static ServerLimits defaults() {
         return DEFAULTS;
     }
@@ -73,22 +67,12 @@ public record ServerLimits(
                 Math.max(1 << 20, (heap - EMPTY_BYTES) / 2));
     }
 
-    /**
-     * Returns a copy with the given connection limits.
-     *
-     * @param changed the limits of one connection
-     * @return a modified copy
-     */
+    /** Returns a copy with the given connection limits. */
     public ServerLimits with(ConnectionLimits changed) {
         return new ServerLimits(changed, ofEntry, calls, snapshotBytes, tableBytes);
     }
 
-    /**
-     * Returns a copy with the given snapshot interval.
-     *
-     * @param bytes the bytes of entries after which a snapshot is taken
-     * @return a modified copy
-     */
+    /** Returns a copy that takes a snapshot after the given bytes of entries. */
     public ServerLimits withSnapshotBytes(long bytes) {
         return new ServerLimits(ofConnection, ofEntry, calls, bytes, tableBytes);
     }

@@ -6,9 +6,7 @@ import java.util.Optional;
 /**
  * The status of a node.
  *
- * @param serves whether this node serves clients
  * @param leader the name of the leader, if it is known and is another node
- * @param log the status of the log
  * @param table the counts of the table, as far as this node has applied the log
  * @param failure why the node has stopped; empty while it runs
  */
@@ -23,11 +21,7 @@ public record ServerStatus(
         return hasLeader() && log.progress().caughtUp();
     }
 
-    /**
-     * Returns whether this node can serve clients or direct them to the leader.
-     *
-     * @return true if it serves clients, or knows another node that leads
-     */
+    /** Returns whether this node serves clients, or knows another node that leads and can direct them there. */
     public boolean hasLeader() {
         return failure.isEmpty() && (serves || (log.leader().isPresent() && !log.leads()));
     }
@@ -36,7 +30,6 @@ public record ServerStatus(
      * The numbers of connections, sessions, locks and grants in a lock table.
      *
      * @param lines the number of client connections
-     * @param sessions the number of open sessions
      * @param locks the number of locks that are not idle
      * @param grants the grant counter, from which tokens are derived
      */

@@ -18,8 +18,6 @@ public interface TableObserver {
     /**
      * Called after a command has been applied.
      *
-     * @param command the command
-     * @param result the command's result
      * @param table the table afterwards, to be read only during the call
      */
     void applied(Command command, LockTable.CommandResult result, LockTable table);

@@ -49,11 +49,9 @@ public final class GroupCache implements AutoCloseable {
     }
 
     /**
-     * Starts polling a directory.
+     * Starts polling a directory, until the cache is closed.
      *
-     * @param source the directory and the groups
      * @param onChange the action to run on a dedicated thread when the members may have changed
-     * @return the cache, to be closed
      */
     public static GroupCache start(GroupDirectorySettings source, Runnable onChange) {
         GroupCache cache =
@@ -72,11 +70,7 @@ public final class GroupCache implements AutoCloseable {
         time.await(time.nanos() + UserGroupDirectory.TIMEOUT.toNanos(), firstLookUp);
     }
 
-    /**
-     * Returns the current members, without I/O.
-     *
-     * @return the users by group
-     */
+    /** Returns the current users of each group, without I/O. */
     public Map<String, Set<String>> members() {
         Answer last = answer;
         return time.nanos() - last.expiresAt() < 0 ? last.members() : Map.of();

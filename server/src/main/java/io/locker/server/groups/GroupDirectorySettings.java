@@ -6,12 +6,7 @@ import io.locker.spi.BackendUri;
 import java.time.Duration;
 import java.util.Set;
 
-/**
- * The groups to read from a directory: one {@code directory} line of the access rules.
- *
- * @param address the directory, with its parameters
- * @param groups the names of the groups
- */
+/** The groups to read from a directory: one {@code directory} line of the access rules. */
 public record GroupDirectorySettings(BackendUri address, Set<String> groups) {
     private static final String REFRESH = "refreshSeconds";
     private static final String MAX_AGE = "maxAgeSeconds";
@@ -20,9 +15,6 @@ public record GroupDirectorySettings(BackendUri address, Set<String> groups) {
     /**
      * Parses and validates an address, without querying the directory.
      *
-     * @param address the directory
-     * @param groups the names of the groups
-     * @return the settings
      * @throws IllegalArgumentException if the address is invalid, or the directory's responses could be forged
      */
     public static GroupDirectorySettings parse(String address, Set<String> groups) {

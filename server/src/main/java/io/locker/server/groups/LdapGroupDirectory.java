@@ -42,7 +42,6 @@ import javax.net.ssl.SSLSocketFactory;
  *
  * <p>JNDI accepts a socket factory object only for StartTLS, so {@code ldaps://} cannot have authorities of its own.
  *
- * @param server the server
  * @param ldaps whether the connection begins with TLS, using Java's default trust store
  * @param startTlsCa the authorities to trust after StartTLS; empty for no StartTLS
  * @param base the entry below which the groups are

@@ -11,9 +11,8 @@ interface UserGroupDirectory {
     Duration TIMEOUT = Duration.ofSeconds(10);
 
     /**
-     * Asks for the members of groups.
+     * Asks for the users of each of the groups that exists.
      *
-     * @return the users of each group that exists
      * @throws IOException if the directory gives no complete response
      */
     Map<String, Set<String>> members(Set<String> groups) throws IOException;

@@ -15,10 +15,6 @@ public record EndpointLimits(int frameBytes, int calls, int unsentBytes, int str
     /**
      * Validates the components.
      *
-     * @param frameBytes the maximum size of a message
-     * @param calls the maximum number of pending calls
-     * @param unsentBytes the maximum amount of buffered data
-     * @param streams the maximum number of streams
      * @throws IllegalArgumentException if a limit is not positive
      */
     public EndpointLimits {
@@ -28,11 +24,6 @@ public record EndpointLimits(int frameBytes, int calls, int unsentBytes, int str
         }
     }
 
-    /**
-     * Returns the default limits.
-     *
-     * @return the defaults
-     */
     public static EndpointLimits defaults() {
         return DEFAULTS;
     }

@@ -66,7 +66,6 @@ public final class GrpcEndpoint implements AutoCloseable {
      * @param address the address to listen on; port 0 selects a free port
      * @param clients the client addresses of the nodes, for redirecting clients to the leader
      * @param threads the number of threads that serve connections
-     * @param limits the limits for one client
      * @param tls the certificates; empty for plaintext
      */
     public record Settings(
@@ -87,17 +86,10 @@ public final class GrpcEndpoint implements AutoCloseable {
     /**
      * The components that the endpoint exposes.
      *
-     * @param admission the authenticator of clients
-     * @param node the node
      * @param space returns the latest measurement, without blocking
      */
     public record ServedNode(ClientAuthenticator admission, NodeAdministration node, Supplier<Space> space) {
-        /**
-         * Describes a node that does not measure its space.
-         *
-         * @param admission the authenticator of clients
-         * @param node the node
-         */
+        /** Describes a node that does not measure its space. */
         public ServedNode(ClientAuthenticator admission, NodeAdministration node) {
             this(admission, node, () -> new Space(0, 0, 0, 0, new Disk("", 0)));
         }
@@ -107,10 +99,8 @@ public final class GrpcEndpoint implements AutoCloseable {
      * The space of a node, in bytes. A number is zero if it is unknown.
      *
      * @param diskFree the usable space on the data directory's file system
-     * @param diskSize the size of that file system
      * @param table the memory of the lock table, which only the leader measures
      * @param tableLimit the memory above which the leader refuses new sessions and claims
-     * @param disk the type and the state of the disk
      */
     public record Space(long diskFree, long diskSize, long table, long tableLimit, Disk disk) {}
 
@@ -158,11 +148,8 @@ public final class GrpcEndpoint implements AutoCloseable {
     }
 
     /**
-     * Starts the endpoint. Its health is {@code NOT_SERVING} until {@link #serving} changes it.
+     * Starts the endpoint. Its health is {@code NOT_SERVING} until {@link #serving} changes it. The caller closes it.
      *
-     * @param behind the components to expose
-     * @param settings the endpoint's settings
-     * @return the endpoint, to be closed
      * @throws BackendUnavailableException if the endpoint cannot listen on the configured address
      */
     public static GrpcEndpoint start(ServedNode behind, Settings settings) {
@@ -187,20 +174,12 @@ public final class GrpcEndpoint implements AutoCloseable {
         return new DefaultThreadFactory(name, true);
     }
 
-    /**
-     * Returns the port on which the endpoint listens.
-     *
-     * @return the port
-     */
+    /** Returns the port on which the endpoint listens. */
     public int port() {
         return server.getPort();
     }
 
-    /**
-     * Sets the status that the health service reports.
-     *
-     * @param serves whether this node serves clients
-     */
+    /** Sets the status that the health service reports: whether this node serves clients. */
     public void serving(boolean serves) {
         ServingStatus status = serves ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
         health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);

@@ -17,11 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A sink for a call with a single response.
- *
- * @param <T> the type of the gRPC response
- */
+/** A sink for a call with a single response. */
 final class UnaryCall<T> implements MessageSink {
     private final ServerCallStreamObserver<T> client;
     private final Translation<T> translation;
@@ -29,11 +25,7 @@ final class UnaryCall<T> implements MessageSink {
     private final AtomicBoolean over = new AtomicBoolean();
     private final AtomicReference<@Nullable ClientConnection> clientConnection = new AtomicReference<>();
 
-    /**
-     * Converts the engine's response to the gRPC response.
-     *
-     * @param <T> the type of the gRPC response
-     */
+    /** Converts the engine's response to the gRPC response. */
     interface Translation<T> {
         @Nullable
         T of(ServiceMessage.Response answer);

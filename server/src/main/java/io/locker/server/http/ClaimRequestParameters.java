@@ -10,11 +10,7 @@ import java.time.Duration;
 /**
  * The parameters of a request for a claim.
  *
- * @param name the lock
- * @param session the session of the claim
- * @param id the claim
  * @param maxWait how long to wait before responding
- * @param kind the kind of request
  */
 record ClaimRequestParameters(LockName name, HttpSessionId session, ClaimId id, Duration maxWait, Kind kind) {
     private static final Duration RECALL = Duration.ofMillis(ClaimOrigin.RECALL_MILLIS);

@@ -36,11 +36,6 @@ final class EventStream {
     private final List<ScheduledFuture<?>> timers = new ArrayList<>();
     private boolean over;
 
-    /**
-     * Creates a stream on a connection.
-     *
-     * @param channel the connection
-     */
     EventStream(Channel channel) {
         this.channel = channel;
     }

@@ -40,7 +40,6 @@ final class Exchange {
      * Creates an exchange.
      *
      * @param loop the connection's thread
-     * @param uri the requested URI
      * @param urls the URL of each node's HTTP endpoint
      * @param out receives the response, once
      */

@@ -60,13 +60,7 @@ final class ForwardedRequest implements LeaderLink.Listener {
     private boolean sent;
     private boolean over;
 
-    /**
-     * The client's original request.
-     *
-     * @param arrived the request
-     * @param caller its sender
-     * @param repeatable whether it is safe to repeat
-     */
+    /** The client's original request, its sender, and whether it is safe to repeat. */
     record Original(Arrived arrived, Caller caller, boolean repeatable) {}
 
     /** The client's connection. */

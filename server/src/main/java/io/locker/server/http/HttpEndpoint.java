@@ -107,9 +107,6 @@ public final class HttpEndpoint implements AutoCloseable {
     /**
      * Starts the HTTP endpoint of a node.
      *
-     * @param settings the settings of the endpoint
-     * @param node the node
-     * @return the running endpoint
      * @throws BackendUnavailableException if the port cannot be opened
      */
     public static HttpEndpoint start(HttpSettings settings, HttpEndpointContext node) {
@@ -119,10 +116,6 @@ public final class HttpEndpoint implements AutoCloseable {
     /**
      * Starts the HTTP endpoint of a node, which may also serve the web page.
      *
-     * @param settings the settings of the endpoint
-     * @param node the node
-     * @param ui the settings of the page
-     * @return the running endpoint
      * @throws BackendUnavailableException if the port cannot be opened
      */
     public static HttpEndpoint start(HttpSettings settings, HttpEndpointContext node, UiSettings ui) {
@@ -139,11 +132,7 @@ public final class HttpEndpoint implements AutoCloseable {
         };
     }
 
-    /**
-     * Returns the address on which the endpoint listens.
-     *
-     * @return address and port
-     */
+    /** Returns the address on which the endpoint listens. */
     public InetSocketAddress address() {
         return (InetSocketAddress) listening.localAddress();
     }

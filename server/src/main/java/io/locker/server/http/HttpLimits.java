@@ -2,14 +2,7 @@ package io.locker.server.http;
 
 import java.time.Duration;
 
-/**
- * The limits and timeouts of the HTTP endpoint.
- *
- * @param sizes the size limits of a request
- * @param counts the concurrency limits
- * @param patience the limits for slow or idle clients
- * @param serving the server-side time limits
- */
+/** The limits and timeouts of the HTTP endpoint. */
 public record HttpLimits(Sizes sizes, Counts counts, Patience patience, Serving serving) {
     private static final HttpLimits DEFAULTS = new HttpLimits(
             new Sizes(8 << 10, 16 << 10, 64 << 10),
@@ -58,11 +51,6 @@ public record HttpLimits(Sizes sizes, Counts counts, Patience patience, Serving 
      */
     public record Serving(Duration call, Duration longestWait, Duration grace, Duration stream) {}
 
-    /**
-     * Returns the default limits.
-     *
-     * @return the defaults
-     */
     public static HttpLimits defaults() {
         return DEFAULTS;
     }
@@ -72,39 +60,23 @@ public record HttpLimits(Sizes sizes, Counts counts, Patience patience, Serving 
      *
      * @param maxWait how long a request waits for a lock at most
      * @param idle how long an idle connection stays open
-     * @return the new limits
      */
     public HttpLimits withTimeouts(Duration maxWait, Duration idle) {
         return with(new Patience(patience.request(), idle, patience.write(), patience.unread()))
                 .with(new Serving(serving.call(), maxWait, serving.grace(), serving.stream()));
     }
 
-    /**
-     * Returns a copy with the given concurrency limits.
-     *
-     * @param changed the limits to use
-     * @return the new limits
-     */
+    /** Returns a copy with the given concurrency limits. */
     public HttpLimits with(Counts changed) {
         return new HttpLimits(sizes, changed, patience, serving);
     }
 
-    /**
-     * Returns a copy with the given limits for slow or idle clients.
-     *
-     * @param changed the limits to use
-     * @return the new limits
-     */
+    /** Returns a copy with the given limits for slow or idle clients. */
     public HttpLimits with(Patience changed) {
         return new HttpLimits(sizes, counts, changed, serving);
     }
 
-    /**
-     * Returns a copy with the given server-side time limits.
-     *
-     * @param changed the limits to use
-     * @return the new limits
-     */
+    /** Returns a copy with the given server-side time limits. */
     public HttpLimits with(Serving changed) {
         return new HttpLimits(sizes, counts, patience, changed);
     }

@@ -11,10 +11,8 @@ import org.jspecify.annotations.Nullable;
  * The settings of the HTTP endpoint.
  *
  * @param listen the address to listen on; port 0 selects a free port
- * @param peers how the other nodes are reached
  * @param tls the TLS configuration, which is consulted for each new connection so that its files may change; if empty,
  *     traffic is not encrypted
- * @param limits the limits and timeouts
  * @param names the host names to accept
  */
 public record HttpSettings(
@@ -29,14 +27,7 @@ public record HttpSettings(
      */
     public record Peers(Function<String, @Nullable String> urls, Optional<ReloadingTls> tls) {}
 
-    /**
-     * Creates the settings for an endpoint that accepts any host name.
-     *
-     * @param listen the address to listen on
-     * @param urls the URL of each node's HTTP endpoint
-     * @param tls the TLS configuration for new connections
-     * @param limits the limits and timeouts
-     */
+    /** Creates the settings for an endpoint that accepts any host name. */
     public HttpSettings(
             InetSocketAddress listen,
             Function<String, @Nullable String> urls,

@@ -33,12 +33,7 @@ final class NodeController {
     private final byte[] openApi = resource("openapi.json");
     private final AtomicReference<@Nullable StatusRead> latest = new AtomicReference<>();
 
-    /**
-     * One read of the node's status.
-     *
-     * @param began when the read began
-     * @param shows its result
-     */
+    /** One read of the node's status: when it began, and its result. */
     private record StatusRead(long began, CompletableFuture<ServerStatus> shows) {}
 
     NodeController(

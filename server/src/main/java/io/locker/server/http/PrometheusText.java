@@ -11,48 +11,25 @@ public final class PrometheusText {
     /** Creates an empty builder. */
     public PrometheusText() {}
 
-    /**
-     * Adds a gauge without labels.
-     *
-     * @param name its name
-     * @param help its help text
-     * @param value its value
-     */
+    /** Adds a gauge without labels. */
     public void gauge(String name, String help, Number value) {
         header(name, "gauge", help);
         sample(name, value);
     }
 
-    /**
-     * Adds a counter without labels.
-     *
-     * @param name its name
-     * @param help its help text
-     * @param value its value
-     */
+    /** Adds a counter without labels. */
     public void counter(String name, String help, long value) {
         header(name, "counter", help);
         sample(name, value);
     }
 
-    /**
-     * Adds the header of a metric, which must precede its samples.
-     *
-     * @param name its name
-     * @param type its type, such as {@code histogram}
-     * @param help its help text
-     */
+    /** Adds the header of a metric of a type such as {@code histogram}, which must precede its samples. */
     public void header(String name, String type, String help) {
         out.append("# HELP ").append(name).append(' ').append(help).append('\n');
         out.append("# TYPE ").append(name).append(' ').append(type).append('\n');
     }
 
-    /**
-     * Adds a sample.
-     *
-     * @param series the name, with its labels
-     * @param value its value
-     */
+    /** Adds a sample of a series, which is a name with its labels. */
     public void sample(String series, Number value) {
         out.append(series).append(' ').append(value).append('\n');
     }

@@ -43,10 +43,7 @@ final class RequestRouter {
     /**
      * Handles a request.
      *
-     * @param exchange the pending request
-     * @param route the requested route
      * @param read parses the request
-     * @param who the sender's credentials
      * @param stream starts an event stream instead of a response
      */
     void answer(

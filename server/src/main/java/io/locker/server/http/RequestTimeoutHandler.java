@@ -15,12 +15,7 @@ final class RequestTimeoutHandler extends ChannelInboundHandlerAdapter {
     private boolean arriving;
     private boolean busy;
 
-    /**
-     * Creates a handler with no timeout running.
-     *
-     * @param patience the time limits for a client
-     * @param whenSlow called if a partly received request times out
-     */
+    /** Creates a handler with no timeout running. It calls {@code whenSlow} if a partly received request times out. */
     RequestTimeoutHandler(HttpLimits.Patience patience, Runnable whenSlow) {
         this.patience = patience;
         this.whenSlow = whenSlow;

@@ -10,12 +10,7 @@ public record ClusterIdStatus(String id, boolean leaderHasId) {
     /** The status of a node that has no id. */
     public static final ClusterIdStatus UNKNOWN = new ClusterIdStatus("", false);
 
-    /**
-     * Returns whether an id is known to be that of another cluster.
-     *
-     * @param other the id; empty if there is none
-     * @return true if both ids are known, and differ
-     */
+    /** Returns whether an id is known to be that of another cluster: neither is empty, and they differ. */
     public boolean isForeign(String other) {
         return !id.isEmpty() && !other.isEmpty() && !id.equals(other);
     }

@@ -10,11 +10,7 @@ public final class ForeignCallLog {
     private final LogThrottle throttle = new LogThrottle();
     private final TimeSource time;
 
-    /**
-     * Creates the log of one port.
-     *
-     * @param time the monotonic clock
-     */
+    /** Creates the log of one port, on a monotonic clock. */
     public ForeignCallLog(TimeSource time) {
         this.time = time;
     }

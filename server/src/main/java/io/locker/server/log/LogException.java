@@ -6,12 +6,7 @@ import org.jspecify.annotations.Nullable;
 public final class LogException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Creates the exception.
-     *
-     * @param message a constant sentence, followed by {@code key=value} fields
-     * @param cause the cause, or null
-     */
+    /** Creates the exception. Its message is a constant sentence, followed by {@code key=value} fields. */
     public LogException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

@@ -11,12 +11,7 @@ import java.util.Optional;
  */
 public interface LogStateMachine {
 
-    /**
-     * Applies an entry.
-     *
-     * @param index the index of the entry
-     * @param entry the appended bytes
-     */
+    /** Applies an entry. */
     void apply(long index, byte[] entry);
 
     /**
@@ -49,7 +44,6 @@ public interface LogStateMachine {
     /**
      * Replaces the state with an image, which another node may have written.
      *
-     * @param in the written image
      * @throws IOException if the image cannot be read
      */
     void load(InputStream in) throws IOException;
@@ -57,8 +51,6 @@ public interface LogStateMachine {
     /**
      * Called when a failure stops this node's log: a full or damaged disk, or an exception from {@link #apply} or
      * {@link #load}.
-     *
-     * @param why the cause
      */
     void stopped(LogException why);
 
@@ -66,9 +58,8 @@ public interface LogStateMachine {
     interface Image {
 
         /**
-         * Writes the image.
+         * Writes the image. The caller flushes and closes the stream.
          *
-         * @param out the destination; flushed and closed by the caller
          * @throws IOException if the image cannot be written
          */
         void writeTo(OutputStream out) throws IOException;

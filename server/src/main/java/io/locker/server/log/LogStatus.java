@@ -9,7 +9,6 @@ import java.util.Optional;
  * @param address this node's peer address
  * @param latest the latest term that this node knows
  * @param members the peer addresses of all nodes; exact at the leader, and taken from the settings elsewhere
- * @param progress how far this node has applied the log
  * @param waitsFor a sentence that describes what this node needs before it joins the cluster; empty if it has joined
  */
 public record LogStatus(
@@ -17,7 +16,6 @@ public record LogStatus(
     /**
      * A period in which at most one node leads.
      *
-     * @param number the number of the term
      * @param leader the leader's peer address, which may be this node's; empty if unknown
      */
     public record Term(long number, Optional<String> leader) {}
@@ -30,51 +28,26 @@ public record LogStatus(
      */
     public record Progress(long applied, boolean caughtUp) {}
 
-    /**
-     * Creates an instance with a copy of the given list.
-     *
-     * @param address this node's peer address
-     * @param latest the term
-     * @param members all nodes
-     * @param progress how far this node has applied the log
-     * @param waitsFor what this node needs before it joins the cluster
-     */
     public LogStatus {
         members = List.copyOf(members);
     }
 
-    /**
-     * Returns the index of the last applied entry.
-     *
-     * @return the index
-     */
+    /** Returns the index of the last applied entry. */
     public long applied() {
         return progress.applied();
     }
 
-    /**
-     * Returns the number of the term.
-     *
-     * @return the number, as far as this node knows
-     */
+    /** Returns the number of the term, as far as this node knows. */
     public long term() {
         return latest.number();
     }
 
-    /**
-     * Returns the leader's peer address.
-     *
-     * @return the address, which may be this node's; empty if unknown
-     */
+    /** Returns the leader's peer address, which may be this node's; empty if unknown. */
     public Optional<String> leader() {
         return latest.leader();
     }
 
-    /**
-     * Returns whether this node is the leader.
-     *
-     * @return true if this node believes that it leads
-     */
+    /** Returns whether this node believes that it leads. */
     public boolean leads() {
         return leader().filter(address::equals).isPresent();
     }

@@ -33,11 +33,7 @@ public interface ReplicatedLog extends AutoCloseable {
      */
     void confirmLeadership(Consumer<Boolean> done);
 
-    /**
-     * Returns the status of the log at this node.
-     *
-     * @return the current status
-     */
+    /** Returns the status of the log at this node. */
     LogStatus status();
 
     /**
@@ -49,11 +45,7 @@ public interface ReplicatedLog extends AutoCloseable {
         return List.of();
     }
 
-    /**
-     * Sets how this node answers {@link #askForReport}.
-     *
-     * @param report returns a line of text about this node; may block briefly
-     */
+    /** Sets the line of text about this node that answers {@link #askForReport}. The supplier may block briefly. */
     default void reportWith(Supplier<String> report) {}
 
     /**
@@ -66,11 +58,7 @@ public interface ReplicatedLog extends AutoCloseable {
         return CompletableFuture.completedFuture(Optional.empty());
     }
 
-    /**
-     * Saves a snapshot of the state machine, and discards the earlier entries.
-     *
-     * @return a future that completes when the snapshot is saved
-     */
+    /** Saves a snapshot of the state machine, and discards the earlier entries. Completes when it is saved. */
     CompletableFuture<Void> snapshot();
 
     /**
@@ -104,11 +92,7 @@ public interface ReplicatedLog extends AutoCloseable {
      */
     CompletableFuture<Void> handOver();
 
-    /**
-     * Returns what this node knows about the id of its cluster. Never blocks.
-     *
-     * @return the current status
-     */
+    /** Returns what this node knows about the id of its cluster. Never blocks. */
     default ClusterIdStatus clusterId() {
         return ClusterIdStatus.UNKNOWN;
     }

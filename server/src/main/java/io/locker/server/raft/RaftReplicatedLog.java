@@ -268,9 +268,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
      * Opens this node's copy of a log. The node joins at once, unless its data directory is empty and other nodes may
      * exist. It then waits until it is sure that it has lost no data; {@link #status()} reports what it is waiting for.
      *
-     * @param settings the log's settings
      * @param machine the state machine; may be called before this method returns
-     * @return the log
      * @throws LogException if the directory is in use, damaged, a copy or from a later version, or the peer port cannot
      *     be opened
      */
@@ -281,12 +279,9 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     /**
      * Opens this node's copy of a log, as {@link #open(RaftSettings, LogStateMachine)} does.
      *
-     * @param settings the log's settings
      * @param tls the certificates for other nodes; empty for plaintext
      * @param machine the state machine; may be called before this method returns
-     * @param fsyncs the listener that is notified of writes to disk
      * @param time the monotonic clock that times how long a single node listens before it founds a log
-     * @return the log
      * @throws LogException if the directory is in use, damaged, a copy or from a later version, or the peer port cannot
      *     be opened
      */
@@ -316,7 +311,6 @@ public final class RaftReplicatedLog implements ReplicatedLog {
      * @param settings the log's settings, with its members and a previously unused group name
      * @param index the index of the entry that counts as the last one
      * @param term the term of that entry
-     * @param image the initial state
      * @throws LogException if the directory is not empty, or cannot be written; nothing is left behind
      */
     public static void begin(RaftSettings settings, long index, long term, LogStateMachine.Image image) {
@@ -327,7 +321,6 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     /**
      * Reads the data directory of a stopped node of any cluster.
      *
-     * @param directory the directory
      * @param target the data directory of the new node, which may take temporary files
      * @param machine the state machine that loads the snapshot and applies the entries
      * @return the last term that the node knew
@@ -419,8 +412,6 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     /**
      * Returns a future that completes if this node does not join, because its peers go by the
      * {@linkplain RaftSettings.Group#unqualified() unqualified names}.
-     *
-     * @return the future
      */
     public CompletableFuture<Void> unqualifiedClusterFound() {
         return clusterJoin.unqualifiedClusterFound();

@@ -27,7 +27,6 @@ public final class ListenRules {
      *
      * @param option the option that sets the address, for error messages
      * @param host the address without the port
-     * @param audience the kind of caller
      * @param tls the certificates; empty for none
      */
     public record Listener(String option, String host, Audience audience, Optional<TlsFiles> tls) {}
@@ -35,8 +34,6 @@ public final class ListenRules {
     /**
      * Checks where a server would listen.
      *
-     * @param listeners the ports
-     * @param accessControl whether access control is on
      * @param insecure whether the server is explicitly allowed to listen without protection
      * @throws IllegalArgumentException if the server must not listen there; the message describes what is missing
      */
@@ -70,7 +67,6 @@ public final class ListenRules {
      * can resolve to anything.
      *
      * @param host a host name or IP address, without the port
-     * @return true for a loopback address
      */
     public static boolean isLoopback(String host) {
         String plain = host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;

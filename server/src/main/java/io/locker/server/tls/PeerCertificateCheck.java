@@ -23,7 +23,6 @@ public final class PeerCertificateCheck {
     /**
      * Checks a node's certificate. A self-signed one may be missing from the node's own CA file.
      *
-     * @param tls the node's certificates for other nodes
      * @param host the name under which the other nodes reach it
      * @throws IllegalArgumentException if the certificate is for another host, from another CA, or for another purpose
      */

@@ -38,12 +38,10 @@ public final class ReloadingTls implements AutoCloseable {
     }
 
     /**
-     * Reads the files, and starts polling them.
+     * Reads the files, and starts polling them. The caller closes the result.
      *
      * @param what a description of the files, for messages
-     * @param files the files
      * @param every the polling interval
-     * @return a new instance, to be closed by the caller
      * @throws IllegalArgumentException if the files cannot be read or do not match, or a certificate is not currently
      *     valid
      */
@@ -54,11 +52,7 @@ public final class ReloadingTls implements AutoCloseable {
                 files, WatchedFiles.open(what, paths, contents -> TlsMaterial.of(files, contents), every));
     }
 
-    /**
-     * Returns whether connecting clients must present a certificate.
-     *
-     * @return the requirement for client certificates
-     */
+    /** Returns whether connecting clients must present a certificate. */
     public ClientAuth clientAuth() {
         return files.clientAuth();
     }
@@ -66,8 +60,6 @@ public final class ReloadingTls implements AutoCloseable {
     /**
      * Derives a value from the files, and derives it again whenever they change.
      *
-     * @param making the function that creates the value
-     * @param <T> the type of the derived value
      * @return a thread-safe supplier of the current value
      */
     public <T> Supplier<T> each(Function<TlsMaterial, T> making) {
@@ -96,11 +88,7 @@ public final class ReloadingTls implements AutoCloseable {
 
     private record Made<T>(TlsMaterial of, T what) {}
 
-    /**
-     * Creates a TLS engine for an incoming connection.
-     *
-     * @return the server's side of the connection
-     */
+    /** Creates the server's TLS engine for an incoming connection. */
     public SSLEngine serverEngine() {
         return serverEngine(context.get());
     }
@@ -121,11 +109,7 @@ public final class ReloadingTls implements AutoCloseable {
     }
 
     /**
-     * Creates a TLS engine for a connection to another node.
-     *
-     * @param host the host name or IP address that the node's certificate must have
-     * @param port the node's port
-     * @return the client's side of the connection
+     * Creates a TLS engine for a connection to another node, whose certificate must have the host name or IP address.
      */
     public SSLEngine clientEngine(String host, int port) {
         return clientEngine(context.get(), host, port);
@@ -145,7 +129,6 @@ public final class ReloadingTls implements AutoCloseable {
      * Returns whether a handshake would accept a client with this certificate chain.
      *
      * @param chain the client's certificate, then its issuers; empty if it presented none
-     * @return true if the client would be accepted
      */
     public boolean admits(List<X509Certificate> chain) {
         if (chain.isEmpty()) {
@@ -165,11 +148,7 @@ public final class ReloadingTls implements AutoCloseable {
         }
     }
 
-    /**
-     * Returns when the current certificate chain expires.
-     *
-     * @return the earliest expiry of its certificates
-     */
+    /** Returns the earliest expiry of the certificates in the current chain. */
     public Instant expiry() {
         return watched.value().certificates().stream()
                 .map(certificate -> certificate.getNotAfter().toInstant())

@@ -9,16 +9,11 @@ import java.util.Optional;
  * @param certificates the server's certificate, followed by its intermediate certificates
  * @param key its unencrypted key
  * @param trusted the CA certificates for clients or other nodes; empty if no certificate is requested
- * @param clientAuth whether connecting clients must present a certificate
  */
 public record TlsFiles(Path certificates, Path key, Optional<Path> trusted, ClientAuth clientAuth) {
     /**
      * Validates the components.
      *
-     * @param certificates the server's certificate
-     * @param key its key
-     * @param trusted the CA certificates
-     * @param clientAuth whether connecting clients must present a certificate
      * @throws IllegalArgumentException if client certificates are requested without CA certificates
      */
     public TlsFiles {

@@ -54,29 +54,17 @@ public final class TlsMaterial {
         }
     }
 
-    /**
-     * Returns the key.
-     *
-     * @return the key of the certificate
-     */
+    /** Returns the key of the certificate. */
     public PrivateKey key() {
         return key;
     }
 
-    /**
-     * Returns the certificate chain to present.
-     *
-     * @return this node's certificate, then its issuers
-     */
+    /** Returns the chain to present: this node's certificate, then its issuers. */
     public List<X509Certificate> certificates() {
         return certificates;
     }
 
-    /**
-     * Returns the CA certificates.
-     *
-     * @return the trusted certificates; empty if no certificate is requested
-     */
+    /** Returns the CA certificates; empty if no certificate is requested. */
     public List<X509Certificate> trusted() {
         return trusted;
     }

@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * A value derived from files, which is reloaded when they change. Contents are compared, not timestamps, so every kind
  * of replacement is noticed. A change applies only after two identical reads, so partly written files are ignored. If
  * the files cannot be read, an error is logged and the previous value stays.
- *
- * @param <T> the type of the derived value
  */
 public final class WatchedFiles<T> implements AutoCloseable {
     /** The default polling interval. */
@@ -39,17 +37,11 @@ public final class WatchedFiles<T> implements AutoCloseable {
     private volatile T value;
     private volatile Consumer<T> listener = fresh -> {};
 
-    /**
-     * A function that derives a value from the contents of files.
-     *
-     * @param <T> the type of the derived value
-     */
+    /** A function that derives a value from the contents of files. */
     public interface Reading<T> {
         /**
-         * Derives the value.
+         * Derives the value from the bytes of each file.
          *
-         * @param contents the bytes of each file
-         * @return the value
          * @throws IllegalArgumentException if the contents are invalid; the message gives the reason in one sentence
          */
         T of(List<byte[]> contents);
@@ -69,14 +61,10 @@ public final class WatchedFiles<T> implements AutoCloseable {
     }
 
     /**
-     * Reads files, and starts polling them.
+     * Reads files, and starts polling them. The caller closes the result.
      *
      * @param what a description of the files, for messages
-     * @param files the files
-     * @param reading the function that derives the value
      * @param every the polling interval
-     * @param <T> the type of the derived value
-     * @return the watched files, to be closed
      * @throws IllegalArgumentException if the files are unreadable or invalid
      */
     public static <T> WatchedFiles<T> open(String what, List<Path> files, Reading<T> reading, Duration every) {
@@ -86,20 +74,12 @@ public final class WatchedFiles<T> implements AutoCloseable {
         return watched;
     }
 
-    /**
-     * Returns the value from the last successful read.
-     *
-     * @return the current value
-     */
+    /** Returns the value from the last successful read. */
     public T value() {
         return value;
     }
 
-    /**
-     * Sets the listener for new values, replacing any earlier one.
-     *
-     * @param told the listener, which is called on the polling thread
-     */
+    /** Sets the listener for new values, replacing any earlier one. It is called on the polling thread. */
     public void onChange(Consumer<T> told) {
         listener = told;
     }

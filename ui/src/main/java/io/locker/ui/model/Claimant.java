@@ -7,21 +7,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The properties common to holders and waiters.
  *
- * @param client the client that holds or waits
  * @param purpose the stated purpose; may be empty
  * @param inside the session of the enclosing {@code locker run}, or null
- * @param share the mode or the number of permits
- * @param liveness what the backend knows about the session
  */
 public record Claimant(
         Client client, String purpose, @Nullable String inside, Share share, Liveness liveness) {
 
-    /**
-     * One session of a client.
-     *
-     * @param session the session's id
-     * @param name the name that the client gave itself
-     */
+    /** One session of a client: its id, and the name that the client gave itself. */
     public record Client(String session, String name) {
         /**
          * Returns the identity of the program. A program has a session for each lease and each partition, or over HTTP

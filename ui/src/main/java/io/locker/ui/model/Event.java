@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  * An entry of the timeline.
  *
  * @param when the time at which it was observed, which may be later than it happened
- * @param kind what was observed
  * @param subject the lock and the client, or null if the entry concerns the monitor
  * @param detail a reason, an exit code or an error, or null
  */

@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A lock as it was last read, with wait times derived from earlier reads.
  *
- * @param name the name of the lock
- * @param claims its holders and waiters
  * @param limit the number of permits of a semaphore, or 0
  * @param value the attached value, or null
  * @param readAt when it was read, on the monitor's clock

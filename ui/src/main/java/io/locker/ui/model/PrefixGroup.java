@@ -12,7 +12,6 @@ import java.util.Optional;
  *
  * @param name the common prefix, or the name of a lock that has no further separator
  * @param isPrefix whether the name is a prefix
- * @param locks the locks
  * @param waiters the number of blocked waiters
  * @param longestWait the start of the longest wait
  */

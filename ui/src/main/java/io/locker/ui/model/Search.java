@@ -2,11 +2,7 @@ package io.locker.ui.model;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A case-insensitive substring search.
- *
- * @param text the substring; empty matches everything
- */
+/** A case-insensitive substring search. An empty text matches everything. */
 public record Search(String text) {
 
     /** Returns whether the name of a lock, or the client, session or purpose of one of its claims, matches. */

@@ -8,12 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * A shard group and the shards of each member. The backend has no record of unowned shards.
- *
- * @param name the name of the group
- * @param members its members, by name
- */
+/** A shard group, and its members by name with their shards. The backend has no record of unowned shards. */
 public record ShardAssignment(String name, List<Member> members) {
     private static final String SHARDS = "/shards/";
 

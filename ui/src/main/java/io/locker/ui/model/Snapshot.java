@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param locks the locks in use, sorted by name
  * @param watched the locks that viewers have opened and that have been read, including unused ones
- * @param scan the progress through the names
  * @param readAt the time of the last successful read, if any
  * @param failure why the round failed, or null
  */

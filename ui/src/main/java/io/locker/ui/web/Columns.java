@@ -16,7 +16,6 @@ import java.util.function.Function;
  * The columns by which a list can be sorted. The server sorts, because the page has only a part of a list.
  *
  * @param orders the ascending order of each column
- * @param <T> the type of a row
  */
 record Columns<T>(Map<String, Comparator<T>> orders) {
     static final Columns<ObservedLock> LOCKS = new Columns<>(Map.of(

@@ -3,7 +3,6 @@ package io.locker.ui.web;
 /**
  * An HTTP request from the web page.
  *
- * @param method the HTTP method
  * @param target the path relative to the page, and the query, as they were sent: {@code api/locks?q=a%2Fb}
  * @param contentType the media type of the body; empty if there is none
  * @param body the body, which is a form

@@ -5,13 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * A response for the page. Its body is text, and is sent in UTF-8.
- *
- * @param status the HTTP status code
- * @param type the media type
- * @param text the body
- */
+/** A response for the page. Its body is text, and is sent in UTF-8. */
 public record UiResponse(int status, String type, String text) {
     private static final Map<String, String> HEADERS = Map.of(
             "Content-Security-Policy",

@@ -11,29 +11,13 @@ import java.util.ServiceLoader;
  * and the providers find each other through this interface, so that no backend depends on another. Not public API.
  */
 public interface SqlStoreProvider extends BackendProvider {
-    /**
-     * Opens this provider's store.
-     *
-     * @param target the database
-     * @param policy what to do about missing tables
-     * @return the backend
-     */
+    /** Opens this provider's store, with a policy for missing tables. */
     StoreBackend openStore(SqlTarget target, Policy policy);
 
-    /**
-     * Examines this provider's store.
-     *
-     * @param target the database
-     * @param checkup receives the findings
-     */
+    /** Examines this provider's store. */
     void examineStore(SqlTarget target, Checkup checkup);
 
-    /**
-     * Finds a provider.
-     *
-     * @param scheme one of its schemes
-     * @return the provider
-     */
+    /** Finds the provider of a scheme. */
     static SqlStoreProvider of(String scheme) {
         for (SqlStoreProvider provider :
                 ServiceLoader.load(SqlStoreProvider.class, SqlStoreProvider.class.getClassLoader())) {

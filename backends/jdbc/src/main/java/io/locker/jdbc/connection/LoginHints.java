@@ -13,7 +13,6 @@ public final class LoginHints {
     /**
      * Returns a failure with the hint in its message.
      *
-     * @param failure the failure to connect
      * @param password the source of the password; null for none
      * @return the failure itself if it is not a refused login, or if there is no hint
      */
@@ -24,8 +23,6 @@ public final class LoginHints {
     /**
      * Returns a failure with the given hint in its message.
      *
-     * @param failure the failure to connect
-     * @param hint the text to append
      * @return the failure itself if it is not a refused login, or if the hint is empty
      */
     public static SQLException append(SQLException failure, String hint) {

@@ -16,8 +16,6 @@ public final class ProductName {
     /**
      * Borrows a connection on this thread, and returns the product that its driver names.
      *
-     * @param source the data source
-     * @return the product
      * @throws BackendUnavailableException if there is no connection; neither message nor cause shows a URL's secrets
      * @throws NotPermittedException if the database refuses the login
      */

@@ -8,7 +8,6 @@ import java.util.Set;
 /**
  * A swap that may share a transaction with swaps of other locks.
  *
- * @param swap what to write
  * @param flush whether its commit must wait for the disk
  * @param deadline when its request timeout ends, by {@link System#nanoTime}
  */

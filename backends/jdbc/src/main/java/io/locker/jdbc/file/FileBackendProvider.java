@@ -46,10 +46,8 @@ public final class FileBackendProvider implements BackendProvider {
     }
 
     /**
-     * Returns the directory that an address names, without accessing it.
+     * Returns the absolute directory that a {@code file:} address names, without accessing it.
      *
-     * @param uri a {@code file:} address
-     * @return an absolute path
      * @throws IllegalArgumentException if the address is invalid
      */
     public static Path directory(BackendUri uri) {
@@ -59,7 +57,6 @@ public final class FileBackendProvider implements BackendProvider {
     /**
      * Returns whether opening an address would create a store. Creates nothing itself.
      *
-     * @param uri a {@code file:} address
      * @return false if a store exists, or if none can be created there, in which case opening reports the reason
      * @throws IllegalArgumentException if opening would refuse the address
      */

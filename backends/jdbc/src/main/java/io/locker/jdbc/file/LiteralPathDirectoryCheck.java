@@ -31,8 +31,6 @@ final class LiteralPathDirectoryCheck {
     /**
      * Refuses an address for which such a directory exists.
      *
-     * @param uri the address
-     * @param location the parsed address
      * @throws IllegalArgumentException if such a directory exists; the message names it and the remedy
      */
     static void refuse(BackendUri uri, FileAddress location) {

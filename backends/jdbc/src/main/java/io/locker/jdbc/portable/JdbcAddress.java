@@ -58,11 +58,7 @@ final class JdbcAddress implements ConnectionOpener {
     private final Properties properties = new Properties();
     private final @Nullable StorePassword password;
 
-    /**
-     * Validates an address, and finds its driver.
-     *
-     * @param mayCreate whether a driver may create a missing database
-     */
+    /** Validates an address, and finds its driver, which may create a missing database only if {@code mayCreate}. */
     JdbcAddress(OpenRequest request, boolean mayCreate) {
         this.request = request;
         uri = request.uri();

@@ -14,11 +14,7 @@ final class PemSockets {
     /** Public, because the driver creates one for each connection. */
     public static final class Factory extends WrappedFactory {
 
-        /**
-         * Reads the certificate files.
-         *
-         * @param settings the driver's settings, which name the files
-         */
+        /** Reads the certificate files that the driver's settings name. */
         public Factory(Properties settings) {
             TlsOptions files = new TlsOptions(
                     path(settings, PGProperty.SSL_ROOT_CERT),

@@ -24,7 +24,6 @@ final class PostgresRequestSender {
         /**
          * Sends the request.
          *
-         * @param sql the connection
          * @param lockTimeoutMillis the maximum time for which the server may wait for locks
          */
         T send(PostgresStatementRunner sql, int lockTimeoutMillis) throws SQLException;

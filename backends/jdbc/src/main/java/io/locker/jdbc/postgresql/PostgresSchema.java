@@ -208,11 +208,7 @@ final class PostgresSchema implements UpgradableSchema {
         return ResourceText.read(name, PostgresSchema.class.getResourceAsStream(name));
     }
 
-    /**
-     * Prepares the schema for a new client.
-     *
-     * @return false if the schema was left alone because a restore may be running
-     */
+    /** Prepares the schema for a new client. Returns false, and leaves it alone, if a restore may be running. */
     boolean prepareUnlessRestoring() {
         ExistingSchema found = find();
         if (!found.restoring) {

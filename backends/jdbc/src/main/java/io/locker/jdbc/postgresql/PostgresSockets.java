@@ -54,11 +54,7 @@ final class PostgresSockets {
         private final @Nullable String ip;
         private final boolean listens;
 
-        /**
-         * Creates the factory; called by the driver.
-         *
-         * @param settings the driver's settings
-         */
+        /** Creates the factory; called by the driver. */
         public Factory(Properties settings) {
             ip = settings.getProperty(IP_ADDRESS);
             listens = Boolean.parseBoolean(settings.getProperty(LISTENS));

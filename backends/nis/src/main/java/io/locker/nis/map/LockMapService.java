@@ -32,7 +32,6 @@ public final class LockMapService {
      * Creates the service.
      *
      * @param locker the client whose locks the map shows
-     * @param domain the NIS domain
      * @param master the name of this machine, for clients that ask for the map's master
      * @param warnings the callback that receives the reason for a failed request, which NIS cannot report to its client
      */

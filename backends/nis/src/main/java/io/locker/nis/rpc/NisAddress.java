@@ -17,7 +17,6 @@ import java.util.regex.Pattern;
  * The address of a NIS domain.
  *
  * @param rpcbind the server, with the port of its rpcbind
- * @param domain the domain
  * @param fixedPorts the programs whose ports the address gives, so that rpcbind is not needed
  * @param addresses the IP addresses of the server
  */

@@ -44,7 +44,6 @@ public final class RpcServer implements AutoCloseable {
     /**
      * A program with its procedures and its permitted clients.
      *
-     * @param program the program
      * @param overTcp the procedures offered over TCP, by number
      * @param overUdp the procedures whose replies fit into a datagram
      * @param clients the clients that get a reply

@@ -19,12 +19,9 @@ import org.jspecify.annotations.Nullable;
  * A parsed {@code redis:} address.
  *
  * @param nodes the addresses of the servers, or of the Sentinels if a primary is named
- * @param login the credentials for the servers
  * @param primary the name by which Sentinels know the primary; null without Sentinels
  * @param sentinelLogin the credentials for the Sentinels
  * @param tls the files for TLS; null without TLS
- * @param database the number of the database
- * @param settings the other parameters
  */
 public record RedisAddress(
         List<HostPort> nodes,

@@ -55,9 +55,8 @@ final class RespDecoder {
     }
 
     /**
-     * Consumes input up to the end of the next reply.
+     * Consumes input up to the end of the next reply, and returns it; null if more input is needed.
      *
-     * @return the reply; null if more input is needed
      * @throws ProtocolException if the input is not RESP, or exceeds a limit
      */
     @Nullable

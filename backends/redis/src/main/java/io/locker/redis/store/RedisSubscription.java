@@ -43,8 +43,6 @@ public final class RedisSubscription implements AutoCloseable {
     /**
      * A received message.
      *
-     * @param kind its kind
-     * @param channel its channel
      * @param text its payload, or the server's error message
      */
     public record PublishedMessage(Kind kind, String channel, String text) {}
@@ -76,11 +74,7 @@ public final class RedisSubscription implements AutoCloseable {
         stream.wakeUp();
     }
 
-    /**
-     * Takes the next message. An interrupt does not end the wait.
-     *
-     * @return null if none arrived in time
-     */
+    /** Takes the next message, or returns null if none arrives in time. An interrupt does not end the wait. */
     public @Nullable PublishedMessage next(long millis) {
         TimeSource time = TimeSource.system();
         long left = TimeUnit.MILLISECONDS.toNanos(millis);

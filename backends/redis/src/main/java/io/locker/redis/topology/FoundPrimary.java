@@ -6,7 +6,6 @@ import io.locker.redis.connection.RedisConnection;
  * A connection to the primary.
  *
  * @param wire the connection, which belongs to whoever has asked for it
- * @param server the server's description
  * @param replicaAck waits for replicas to confirm this connection's writes
  */
 public record FoundPrimary(RedisConnection wire, RedisServerInfo server, RedisReplicaAck replicaAck) {}

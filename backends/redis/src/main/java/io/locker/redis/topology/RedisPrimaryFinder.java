@@ -251,9 +251,8 @@ public final class RedisPrimaryFinder {
     }
 
     /**
-     * Opens a connection to the node that is importing the slot, for keys that have already moved there.
-     *
-     * @param node the node that the {@link #ASK} redirect named
+     * Opens a connection to the node that an {@link #ASK} redirect named. It is importing the slot, and has the keys
+     * that have already moved.
      */
     FoundPrimary findReceiver(HostPort node, long deadline) {
         RedisConnection wire = network.connect(node, request(Purpose.REQUESTS), deadline);

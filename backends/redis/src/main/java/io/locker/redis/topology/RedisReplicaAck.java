@@ -30,12 +30,7 @@ public final class RedisReplicaAck {
     @GuardedBy("mutex")
     private @Nullable CompletableFuture<Long> gathering;
 
-    /**
-     * The required confirmation.
-     *
-     * @param replicas how many replicas must confirm; 0 for none
-     * @param within how long to wait for them
-     */
+    /** How many replicas must confirm, which is 0 for none, and how long to wait for them. */
     public record Confirmation(int replicas, Duration within) {}
 
     RedisReplicaAck(RedisConnection wire, Confirmation confirmation, TimeSource time) {

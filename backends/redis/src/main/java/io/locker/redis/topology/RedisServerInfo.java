@@ -5,12 +5,7 @@ import io.locker.spi.HostPort;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * A server's description of itself.
- *
- * @param node its address
- * @param facts the fields of its INFO reply
- */
+/** A server's description of itself, in the fields of its INFO reply. */
 public record RedisServerInfo(HostPort node, Map<String, String> facts) {
     /** The first major version with sharded pub/sub channels. */
     private static final int SHARDED_CHANNELS = 7;

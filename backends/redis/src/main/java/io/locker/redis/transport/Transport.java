@@ -19,9 +19,8 @@ public interface Transport extends AutoCloseable {
     boolean write(ByteBuffer source) throws IOException;
 
     /**
-     * Reads bytes that have already arrived.
+     * Reads bytes that have already arrived, and returns whether there were any.
      *
-     * @return whether there were any
      * @throws java.io.EOFException if the server has closed the connection
      */
     boolean read(ByteBuffer target) throws IOException;

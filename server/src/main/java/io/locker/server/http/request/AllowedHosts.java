@@ -45,11 +45,7 @@ public final class AllowedHosts {
         return new AllowedHosts(names, false, network);
     }
 
-    /**
-     * Returns whether a request for a host is accepted.
-     *
-     * @param header the header {@code Host}, with or without a port
-     */
+    /** Returns whether a request is accepted, given its header {@code Host} with or without a port. */
     public boolean serves(String header) {
         int colon = header.indexOf(':', header.lastIndexOf(']') + 1);
         String host = plain(colon < 0 ? header : header.substring(0, colon));

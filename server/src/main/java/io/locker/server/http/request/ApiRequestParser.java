@@ -35,10 +35,8 @@ public final class ApiRequestParser {
     /**
      * An HTTP request as it was received.
      *
-     * @param method the method
      * @param uri path and query, with their escapes
      * @param contentType the type of the body; empty if none is given
-     * @param body the body
      * @param sender the client's address, for display
      */
     @SuppressWarnings("ArrayRecordComponent") // requests are never compared
@@ -57,8 +55,6 @@ public final class ApiRequestParser {
     /**
      * Parses a request.
      *
-     * @param route the requested operation
-     * @param arrived the request
      * @throws Problem.Refused if the request is invalid
      */
     public ApiRequest read(Route.Found route, Arrived arrived) {

@@ -6,10 +6,8 @@ import java.util.Map;
 /**
  * The reason why a request failed, in the form of RFC 9457.
  *
- * @param status the status code
  * @param type the last segment of the problem type
  * @param message a constant sentence, followed by {@code key=value} fields
- * @param retryIsSafe whether the same request can safely be sent again
  * @param facts additional fields, by name
  */
 public record Problem(int status, String type, String message, boolean retryIsSafe, Map<String, Object> facts) {

@@ -4,14 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * An HTTP response.
- *
- * @param status the status code
- * @param type the type of the body
- * @param body the body
- * @param headers further headers
- */
+/** An HTTP response, with the type of its body and further headers. */
 @SuppressWarnings("ArrayRecordComponent") // responses are never compared
 public record Response(int status, String type, byte[] body, Map<String, String> headers) {
     public static final String JSON = "application/json";

@@ -37,7 +37,6 @@ public enum Route {
     /**
      * The result of matching a request to a route.
      *
-     * @param route the matching route
      * @param variable the lock name or session id in the path, still percent-encoded; empty if there is none
      */
     public record Found(Route route, String variable) {}
@@ -76,7 +75,6 @@ public enum Route {
      * Returns the route that matches a request. A name may contain slashes; a last segment that is a verb is treated as
      * the verb, unless nothing precedes it. HEAD is accepted wherever GET is, because health checks use it.
      *
-     * @param method the method
      * @param rawPath the path, with its escapes
      */
     public static Found find(String method, String rawPath) {

@@ -39,7 +39,6 @@ public final class BootstrapDecision {
     /**
      * The decision.
      *
-     * @param identity the identity with which the node joins
      * @param group the name of its Raft group; empty for the default name
      */
     public record Role(NodeIdentity identity, String group) {}

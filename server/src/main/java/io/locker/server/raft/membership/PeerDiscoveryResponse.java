@@ -8,8 +8,6 @@ import java.util.Optional;
 /**
  * The status that a node reports to other nodes.
  *
- * @param identity its identity
- * @param part its current role
  * @param group the name of its Raft group; empty if it has none
  * @param members for an empty node, the nodes with which it would found a log; otherwise SOFAJRaft's ids of the voting
  *     members

@@ -15,7 +15,6 @@ import java.lang.reflect.Field;
  * the first to the state machine, and offers no access to the second, so this class reads its log manager by
  * reflection.
  *
- * @param self the node
  * @param configuration the latest configuration in its log or snapshot; each leader begins its term with one
  * @param applied the index of its last applied entry
  */

@@ -10,7 +10,6 @@ import java.util.List;
  * @param directory the data directory, which only this node may use
  * @param address the peer address, {@code host:port}; it is the node's permanent name
  * @param listen the host name or IP address on which the node listens for peers, at the port of its address
- * @param group the nodes that replicate the log
  * @param electionTimeout how long the leader may be silent before the others elect a new one
  */
 public record RaftSettings(Path directory, String address, String listen, Group group, Duration electionTimeout) {
@@ -25,14 +24,6 @@ public record RaftSettings(Path directory, String address, String listen, Group 
      * @param unqualified the peer addresses without their domain, which an existing log may use instead
      */
     public record Group(String name, List<String> nodes, boolean founds, List<String> unqualified) {
-        /**
-         * Creates an instance with a copy of the given lists.
-         *
-         * @param name the group's name
-         * @param nodes all nodes
-         * @param founds whether they found a new log
-         * @param unqualified the nodes without their domain
-         */
         public Group {
             unqualified = List.copyOf(unqualified);
             nodes = List.copyOf(nodes);
@@ -41,7 +32,6 @@ public record RaftSettings(Path directory, String address, String listen, Group 
         /**
          * Creates a group from the initial members of a new log; the list is empty if no members are known.
          *
-         * @param name the group's name
          * @param members all nodes of a new log; empty to wait until a leader adds this node
          */
         public Group(String name, List<String> members) {
@@ -52,11 +42,7 @@ public record RaftSettings(Path directory, String address, String listen, Group 
     /**
      * Creates the settings of a node in a group with the default name.
      *
-     * @param directory the data directory
-     * @param address the peer address
-     * @param listen the host name or IP address on which the node listens for peers
      * @param members all nodes of a new log
-     * @param electionTimeout how long the leader may be silent before the others elect a new one
      */
     public RaftSettings(Path directory, String address, String listen, List<String> members, Duration electionTimeout) {
         this(directory, address, listen, new Group("", members), electionTimeout);

@@ -27,10 +27,8 @@ public final class DataDirectoryCheck {
     }
 
     /**
-     * Checks a data directory, which may be missing or in use.
+     * Checks a data directory, which may be missing or in use, and returns whether a node is running on it.
      *
-     * @param settings the node's settings
-     * @return whether a node is running on the directory
      * @throws LogException if a node with these settings would refuse the directory
      */
     public static boolean verify(RaftSettings settings) {
