@@ -63,7 +63,7 @@ public final class ClaimThenVerify<C> implements AutoCloseable {
             throw new IllegalArgumentException(
                     "The hold must belong to the given lock. lock=" + lock.name() + " hold=" + hold.name());
         }
-        Offer unused = Offer.of(hold);
+        Offer.of(hold); // Validates the hold.
         this.lock = lock;
         this.hold = hold;
         this.claiming = claiming;

@@ -25,7 +25,7 @@ public record Offer(String resource, FencingToken token) {
      * @throws IllegalArgumentException if the resource is not a valid {@link LockName}
      */
     public Offer {
-        LockName unused = new LockName(resource);
+        new LockName(resource); // Validates the name.
     }
 
     /**

@@ -166,7 +166,7 @@ final class DataDirectoryTest {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x")));
         NodeAddress self = freeAddress();
         for (int start = 0; start < 2; start++) {
-            FencingToken unused = use(ServerConfig.alone(data, self), "a");
+            use(ServerConfig.alone(data, self), "a");
             try (Stream<Path> all = Files.walk(data)) {
                 for (Path each : all.filter(Files::isDirectory).toList()) {
                     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(each)))
@@ -184,7 +184,7 @@ final class DataDirectoryTest {
                 folder.resolve("data"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x")));
         Files.writeString(data.resolve("something"), "");
-        FencingToken unused = use(ServerConfig.alone(data, freeAddress()), "a");
+        use(ServerConfig.alone(data, freeAddress()), "a");
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(data)))
                 .isEqualTo("rwxr-xr-x");

@@ -35,7 +35,7 @@ final class PauseFreeTimeTest {
         time.at(time.nanos(), () -> {
             long before = time.nanos();
             TimeSource real = TimeSource.system();
-            boolean unused = real.await(real.nanos() + Duration.ofMillis(400).toNanos(), passed);
+            real.await(real.nanos() + Duration.ofMillis(400).toNanos(), passed);
             passed.complete(Duration.ofNanos(time.nanos() - before));
         });
         return passed;

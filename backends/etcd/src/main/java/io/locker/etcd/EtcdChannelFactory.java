@@ -51,7 +51,7 @@ final class EtcdChannelFactory implements AutoCloseable {
     @SuppressWarnings("deprecation")
     EtcdChannelFactory(@Nullable TlsOptions tls) {
         if (tls != null) {
-            TlsOptions.Loaded unused = tls.load(); // An unusable file must not look like a network failure.
+            tls.load(); // An unusable file must not look like a network failure.
         }
         this.tls = tls;
         loop = new NioEventLoopGroup(1, DaemonThreads.factory("locker-etcd"));
@@ -148,7 +148,7 @@ final class EtcdChannelFactory implements AutoCloseable {
     /** Closes the sockets of all channels, and ends the thread. */
     @Override
     public void close() {
-        boolean unused = loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
+        loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
     }
 }

@@ -77,7 +77,7 @@ final class EtcdClient implements AutoCloseable {
         try {
             client.members.refresh(timeout.dividedBy(3));
             client.transport.prepare(client.members.known().order().get(0));
-            RangeResponse unused = client.range(EtcdRequests.KeyRange.only(address.prefix() + "/"), client.deadline());
+            client.range(EtcdRequests.KeyRange.only(address.prefix() + "/"), client.deadline());
             return client;
         } catch (RuntimeException e) {
             client.close();

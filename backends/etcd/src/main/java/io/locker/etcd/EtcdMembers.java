@@ -94,7 +94,7 @@ final class EtcdMembers {
                 EtcdRequests.txn(List.of(), List.of(), Collections.nCopies(TXN_OPERATIONS, EtcdRequests.get(key)));
         String fields = " server=" + member + " operations=" + TXN_OPERATIONS;
         try {
-            TxnResponse unused = client.callMember(member, EtcdMethods.TXN, largest);
+            client.callMember(member, EtcdMethods.TXN, largest);
         } catch (EtcdException e) {
             if (e.isOverOperationLimit()) {
                 checkup.finding(
@@ -118,7 +118,7 @@ final class EtcdMembers {
         TxnRequest largest = EtcdRequests.txn(List.of(), List.of(), List.of(EtcdRequests.delete(key)));
         String fields = " server=" + member + " bytes=" + REQUEST_BYTES;
         try {
-            TxnResponse unused = client.callMember(member, EtcdMethods.TXN, largest);
+            client.callMember(member, EtcdMethods.TXN, largest);
         } catch (EtcdException e) {
             if (e.isOverSizeLimit()) {
                 checkup.finding(

@@ -69,7 +69,7 @@ final class EtcdSessions implements StoreSessions {
         long deadline = client.deadline();
         long seconds = session.timeToLive().minusNanos(1).toSeconds() + 1;
         Lease lease = grant(seconds, client.lastTerm(), deadline);
-        TxnResponse unused = client.commit(
+        client.commit(
                 EtcdRequests.txn(List.of(EtcdRequests.putOnLease(key(session.id()), lease.id()))), deadline);
         EtcdWatch watch = new EtcdWatch(client, key(session.id()), listener, watchThread, time);
         own.put(session.id(), new OwnSession(lease, watch));
@@ -154,7 +154,7 @@ final class EtcdSessions implements StoreSessions {
 
     private void revoke(long lease, long deadline) {
         try {
-            LeaseResponse unused = client.callIdempotent(EtcdMethods.REVOKE, EtcdRequests.lease(lease), deadline);
+            client.callIdempotent(EtcdMethods.REVOKE, EtcdRequests.lease(lease), deadline);
         } catch (BackendUnavailableException e) {
             if (!(e.getCause() instanceof EtcdException why) || why.kind() != EtcdException.Kind.LEASE_NOT_FOUND) {
                 throw e;

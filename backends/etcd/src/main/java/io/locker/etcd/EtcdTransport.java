@@ -61,7 +61,7 @@ final class EtcdTransport implements AutoCloseable {
 
     /** Starts to connect. Loading gRPC takes a while, which should not count against a request. */
     void prepare(HostAddress member) {
-        EtcdConnection unused = connection(member);
+        connection(member);
     }
 
     /** Sends a request once, and waits for its response. */

@@ -51,10 +51,10 @@ final class KafkaSecurity {
     /** Reads the files and the password. Once that has succeeded, it cannot fail later on one of Kafka's threads. */
     void load() {
         if (tls != null) {
-            TlsOptions.Loaded unused = tls.load();
+            tls.load();
         }
         if (login != null) {
-            String unused = login.password();
+            login.password();
         }
     }
 

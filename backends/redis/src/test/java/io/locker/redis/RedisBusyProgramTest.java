@@ -92,7 +92,7 @@ final class RedisBusyProgramTest {
 
         private static void defineClasses() {
             while (true) {
-                Object unused = Proxy.newProxyInstance(
+                Proxy.newProxyInstance(
                         new ClassLoader() {}, new Class<?>[] {Runnable.class}, (proxy, method, values) -> null);
                 LockSupport.parkNanos(Duration.ofMillis(40).toNanos());
             }

@@ -132,7 +132,7 @@ final class RedisCostTest {
                 Locker other = Locker.open(server.url(), LONG_LEASE);
                 RedisConsole console = RedisConsole.of(server.port())) {
             for (int i = 0; i < 1_000; i++) {
-                Hold unused = locker.lock("orders/" + i).acquire(within(Await.SOON));
+                locker.lock("orders/" + i).acquire(within(Await.SOON));
             }
             for (int i = 0; i < 200; i++) {
                 var unused = other.lock("orders/" + i).acquireAsync();

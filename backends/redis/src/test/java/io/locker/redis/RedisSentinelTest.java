@@ -111,7 +111,7 @@ final class RedisSentinelTest {
                 RedisConsole old = RedisConsole.of(primary.port());
                 RedisConsole console = RedisConsole.of(sentinel.port())) {
             assertThat(old.ask("WAIT", "1", "10000").isNumber(1)).isTrue();
-            RedisReply unused = console.ask("SENTINEL", "FAILOVER", "mymaster");
+            console.ask("SENTINEL", "FAILOVER", "mymaster");
             Await.until(
                     "the Sentinel names the replica",
                     () -> console.ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")
@@ -144,7 +144,7 @@ final class RedisSentinelTest {
             RedisReply denied = old.ask("ACL", "SETUSER", "default", "-slaveof", "-replicaof", "-client|kill");
             assertThat(denied.text()).isEqualTo("OK");
 
-            RedisReply unused = console.ask("SENTINEL", "FAILOVER", "mymaster");
+            console.ask("SENTINEL", "FAILOVER", "mymaster");
 
             Await.until("the replica is promoted", this::isPromoted);
             try (RedisConsole promoted = RedisConsole.of(replica.port())) {

@@ -44,7 +44,7 @@ final class BackupFileWriter implements AutoCloseable {
         try {
             for (ByteBuffer part : bytes.asReadOnlyByteBufferList()) {
                 while (open != null && part.hasRemaining()) {
-                    int unused = open.write(part);
+                    open.write(part);
                 }
             }
         } catch (IOException e) {
@@ -58,7 +58,7 @@ final class BackupFileWriter implements AutoCloseable {
         if (open != null) {
             open.force(true);
         }
-        long unused = FileChecksumTrailer.check(fresh);
+        FileChecksumTrailer.check(fresh);
         rename();
         try (FileChannel names = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
             names.force(true);
@@ -71,11 +71,11 @@ final class BackupFileWriter implements AutoCloseable {
      */
     private void rename() throws IOException {
         try {
-            Path unused = Files.createLink(file, fresh);
+            Files.createLink(file, fresh);
         } catch (FileAlreadyExistsException e) {
             throw e;
         } catch (IOException | UnsupportedOperationException e) {
-            Path unused = Files.move(fresh, file);
+            Files.move(fresh, file);
         }
     }
 
@@ -88,6 +88,6 @@ final class BackupFileWriter implements AutoCloseable {
     @Override
     public void close() throws IOException {
         close(channel);
-        boolean unused = Files.deleteIfExists(fresh);
+        Files.deleteIfExists(fresh);
     }
 }

@@ -382,7 +382,7 @@ public final class ClusterAdminClient implements AutoCloseable {
         Proto.TransferLeadRequest request =
                 Proto.TransferLeadRequest.newBuilder().setNode(node).build();
         change(stub -> {
-            Proto.TransferLeadResponse unused = stub.transferLead(request);
+            stub.transferLead(request);
             awaitLeader(stub, node);
         });
     }
@@ -459,13 +459,13 @@ public final class ClusterAdminClient implements AutoCloseable {
 
     private void changeAt(HostPort node, Consumer<ClusterBlockingStub> change) {
         try {
-            Object unused = ask(node, stub -> done(change, stub, node, NodeCluster.UNKNOWN));
+            ask(node, stub -> done(change, stub, node, NodeCluster.UNKNOWN));
         } catch (StatusRuntimeException e) {
             HostPort leader = RemoteErrors.leader(e);
             if (leader == null || leader.equals(node)) {
                 throw e;
             }
-            Object unused = ask(leader, stub -> done(change, stub, leader, NodeCluster.of(e)));
+            ask(leader, stub -> done(change, stub, leader, NodeCluster.of(e)));
         }
     }
 
@@ -532,7 +532,7 @@ public final class ClusterAdminClient implements AutoCloseable {
 
     private boolean responds(HostAddress address) {
         try {
-            Proto.StatusResponse unused = askAt(address, this::probe);
+            askAt(address, this::probe);
             return true;
         } catch (StatusRuntimeException e) {
             return RemoteErrors.isRefusal(e) || GrpcPortDiscovery.isLikely(e);
@@ -551,7 +551,7 @@ public final class ClusterAdminClient implements AutoCloseable {
                     ClusterGrpc.newBlockingStub(channel).withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
             return call.apply(withToken(stub, location.token().text()));
         } finally {
-            ManagedChannel unused = channel.shutdownNow();
+            channel.shutdownNow();
         }
     }
 

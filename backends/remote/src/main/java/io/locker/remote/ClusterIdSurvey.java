@@ -72,7 +72,7 @@ final class ClusterIdSurvey {
                 .toArray(CompletableFuture<?>[]::new);
         // The deadlines of the calls run on the system's clock too.
         TimeSource time = TimeSource.system();
-        boolean unused = time.await(time.nanos() + wait.toNanos(), CompletableFuture.allOf(tasks));
+        time.await(time.nanos() + wait.toNanos(), CompletableFuture.allOf(tasks));
     }
 
     private Optional<NodeCluster> ask(HostAddress node, RemoteChannelFactory network, Duration wait) {
@@ -93,7 +93,7 @@ final class ClusterIdSurvey {
                     ? Optional.empty()
                     : ask(new HostAddress(grpc, node.ip()), network, wait);
         } finally {
-            ManagedChannel unused = channel.shutdownNow();
+            channel.shutdownNow();
         }
     }
 

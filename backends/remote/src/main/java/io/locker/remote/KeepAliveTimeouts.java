@@ -25,7 +25,7 @@ final class KeepAliveTimeouts {
     void learnLease(ServiceCall call) {
         if (call instanceof ServiceCall.ExecuteCommand carry && carry.command() instanceof Command.OpenSession open) {
             long half = Math.min(open.lease(), LONGEST_LEASE_MICROS) * 500;
-            long unused = silence.accumulateAndGet(Math.max(SHORTEST, half), Math::min);
+            silence.accumulateAndGet(Math.max(SHORTEST, half), Math::min);
         }
     }
 

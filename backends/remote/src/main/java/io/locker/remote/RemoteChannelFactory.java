@@ -86,7 +86,7 @@ final class RemoteChannelFactory implements AutoCloseable {
 
     @Override
     public void close() {
-        boolean unused = loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
+        loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
     }
 }

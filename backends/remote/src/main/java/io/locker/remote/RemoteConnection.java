@@ -100,7 +100,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         if (token != null) {
             headers.put(GrpcMetadataKeys.AUTHORIZATION, "Bearer " + token);
         }
-        StreamObserver<Proto.Calls> unused = LocksGrpc.newStub(channel)
+        LocksGrpc.newStub(channel)
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
                 .session(this);
         return welcome;
@@ -217,7 +217,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         if (said.getMaxFrameBytes() > 0) {
             maxFrame = said.getMaxFrameBytes();
         }
-        boolean unused = welcome.complete(said);
+        welcome.complete(said);
     }
 
     private void tell(List<ServiceMessage> messages) {
@@ -241,7 +241,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     @Override
     public void onCompleted() {
         BackendUnavailableException why = RemoteErrors.ended(node, null);
-        boolean unused = welcome.completeExceptionally(why);
+        welcome.completeExceptionally(why);
         end(why);
     }
 
@@ -282,7 +282,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         } finally {
             mutex.unlock();
         }
-        ManagedChannel unused = channel.shutdownNow();
+        channel.shutdownNow();
         return true;
     }
 
@@ -294,7 +294,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     public void close() {
         closed = true;
         flush();
-        boolean unused = stopStream();
+        stopStream();
         // Wait for a listener call that is in progress.
         listenerMutex.lock();
         try {

@@ -64,7 +64,7 @@ final class BatchQueue<T extends BatchQueue.Transaction> {
     /** Queues or sends a transaction. The caller that begins a gathering blocks until its end. */
     void submit(T transaction) {
         if (enqueue(transaction)) {
-            boolean unused = time.await(time.nanos() + GATHERING.toNanos(), transaction.reply());
+            time.await(time.nanos() + GATHERING.toNanos(), transaction.reply());
             endGathering();
         }
         sendDueBatches();

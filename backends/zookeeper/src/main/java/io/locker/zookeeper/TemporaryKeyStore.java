@@ -66,7 +66,7 @@ final class TemporaryKeyStore {
     /** Deletes the files that were written. */
     void delete() {
         for (Path written : files) {
-            boolean unused = written.toFile().delete();
+            written.toFile().delete();
         }
     }
 

@@ -144,7 +144,7 @@ final class ZooKeeperBackend implements StoreBackend {
     @Override
     public List<LockName> names(String prefix, String after, int limit) {
         List<String> znodes = root.call(deadline -> {
-            ZooKeeperTxnBatcher.Commit unused = transactions.barrier(deadline);
+            transactions.barrier(deadline);
             return connection.children(layout.locks(), deadline);
         });
         Comparator<String> byCodePoints = Comparator.comparing(text -> text.getBytes(UTF_8), Arrays::compareUnsigned);

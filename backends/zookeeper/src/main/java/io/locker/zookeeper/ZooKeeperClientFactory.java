@@ -96,7 +96,7 @@ final class ZooKeeperClientFactory {
             return;
         }
         try {
-            var unused = UserFile.check(file);
+            UserFile.check(file);
         } catch (IOException e) {
             throw UnusableFileException.error(
                     "A TLS file cannot be read. file=" + file + " detail=" + e.getMessage(), e);

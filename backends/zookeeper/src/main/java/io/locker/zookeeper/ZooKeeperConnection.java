@@ -97,7 +97,7 @@ final class ZooKeeperConnection implements AutoCloseable {
 
     /** Waits for a connection, and returns a positive number that changes with each new one. */
     long generation(long deadline) {
-        ZooKeeper unused = client(deadline);
+        client(deadline);
         return connects.get();
     }
 
@@ -116,7 +116,7 @@ final class ZooKeeperConnection implements AutoCloseable {
 
     /** Begins to connect. Loading the client takes a while, which should not count against a request. */
     void start() {
-        Handle unused = currentHandle();
+        currentHandle();
     }
 
     /** Waits until the client is connected. Fails past the deadline, and so ends every loop of retries. */
@@ -226,7 +226,7 @@ final class ZooKeeperConnection implements AutoCloseable {
 
     /** Lets the connected server catch up with its leader. Writes nothing, and so does not detect a deposed leader. */
     void sync(long deadline) {
-        Reply unused = sendIdempotent(
+        sendIdempotent(
                 deadline,
                 (client, reply) -> client.sync(
                         address.root(), (code, path, context) -> reply.complete(Reply.of(code, null)), null));
@@ -278,7 +278,7 @@ final class ZooKeeperConnection implements AutoCloseable {
             boolean wasConnecting = last.state().settled.complete(Code.SESSIONEXPIRED);
             CompletableFuture<?> done = last.closeInBackground(!wasConnecting);
             if (!wasConnecting) {
-                boolean unused = time.await(deadline(), done);
+                time.await(deadline(), done);
             }
         }
     }

@@ -54,7 +54,7 @@ public final class ZooKeeperGuard {
      * @throws InterruptedException if interrupted; a retry is safe
      */
     public void show(Offer offer) throws KeeperException, InterruptedException {
-        List<OpResult> unused = multi(offer, List.of());
+        multi(offer, List.of());
     }
 
     /**

@@ -49,7 +49,7 @@ final class ZooKeeperRoot {
         if (generation != checkedGeneration) {
             createMissing(deadline);
             // Detects a zxid that has gone backwards before a lock is written with it.
-            ZooKeeperTxnBatcher.Commit unused = transactions.barrier(deadline);
+            transactions.barrier(deadline);
             reader.forgetAll();
             checkedGeneration = generation;
         }

@@ -68,7 +68,7 @@ final class ZooKeeperSessions implements StoreSessions {
         String path = layout.session(session.id());
         String data = session.timeToLive().toMillis() + " " + session.holder();
         try {
-            Commit unused = root.call(deadline -> {
+            root.call(deadline -> {
                 wakeUps.subscribe(session.id(), listener, deadline);
                 return transactions
                         .commit(List.of(layout.create(path, data, CreateMode.PERSISTENT)), deadline)
@@ -114,7 +114,7 @@ final class ZooKeeperSessions implements StoreSessions {
     @Override
     public void close(String session) {
         forget(session);
-        boolean unused = commit(List.of(Op.delete(layout.session(session), ANY_VERSION)), connection.deadline());
+        commit(List.of(Op.delete(layout.session(session), ANY_VERSION)), connection.deadline());
     }
 
     private boolean commit(List<Op> ops, long deadline) {
@@ -210,7 +210,7 @@ final class ZooKeeperSessions implements StoreSessions {
             List<String> others = new ArrayList<>(connection.children(layout.sessions(), connection.deadline()));
             others.removeAll(heartbeats.keySet());
             Collections.shuffle(others);
-            Set<String> unused = bury(Set.copyOf(others.subList(0, Math.min(others.size(), SWEPT_AT_ONCE))));
+            bury(Set.copyOf(others.subList(0, Math.min(others.size(), SWEPT_AT_ONCE))));
         }
     }
 }

@@ -92,7 +92,7 @@ final class ZooKeeperWakeUps {
     void subscribe(String session, WakeListener listener, long deadline) {
         SessionWatcher watcher = new SessionWatcher(layout.wakeUps(session), listener);
         watchers.put(session, watcher);
-        Reply unused = connection.sendIdempotent(deadline, watcher::addTo);
+        connection.sendIdempotent(deadline, watcher::addTo);
     }
 
     void unsubscribe(String session) {

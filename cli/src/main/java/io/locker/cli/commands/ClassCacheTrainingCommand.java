@@ -89,7 +89,7 @@ final class ClassCacheTrainingCommand implements Callable<Integer> {
 
     /** What does not work, works no worse later. */
     private static void trainAt(String at) throws InterruptedException {
-        int unused = FailureReporter.guard(
+        FailureReporter.guard(
                 () -> RunCommand.run(List.of("--at", at, "--no-wait", "--history", "training", "--", "true")));
         LockerCommand.run("ls", "--json", "--at", at);
         LockerCommand.run("show", "--at", at, "training");

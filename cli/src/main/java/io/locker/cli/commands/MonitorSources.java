@@ -28,7 +28,7 @@ final class MonitorSources {
     /** Throws if the address or the login is wrong. An outage is only reported, because the user wants to watch it. */
     static void check(LockSource source) {
         try {
-            var unused = source.names("", 1);
+            source.names("", 1);
         } catch (BackendUnavailableException e) {
             if (!e.mayPass()) {
                 throw e;

@@ -112,7 +112,7 @@ final class ActDirector implements AutoCloseable {
         CompletableFuture<Release> probe =
                 locks.lock(prefix + "probe").acquireAsync().thenCompose(Hold::releaseAsync);
         try {
-            Release unused = probe.get(1, TimeUnit.SECONDS);
+            probe.get(1, TimeUnit.SECONDS);
             return true;
         } catch (TimeoutException | ExecutionException e) {
             return false;
@@ -131,7 +131,7 @@ final class ActDirector implements AutoCloseable {
 
     private static void await(CompletableFuture<Void> done) throws InterruptedException {
         try {
-            Void unused = done.get(LONGEST_STEP, TimeUnit.SECONDS);
+            done.get(LONGEST_STEP, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw tooLate();
         } catch (ExecutionException e) {

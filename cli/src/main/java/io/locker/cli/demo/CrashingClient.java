@@ -72,7 +72,7 @@ final class CrashingClient {
      */
     public static void main(String[] arguments) throws InterruptedException {
         Locker client = Locker.open(arguments[0], LockerOptions.defaults().withHolder("media-1:5216"));
-        var unused = client.lock(LOCK).acquire(AcquireOptions.defaults().purpose("resize uploads"));
+        client.lock(LOCK).acquire(AcquireOptions.defaults().purpose("resize uploads"));
         Runtime.getRuntime().halt(0);
     }
 }

@@ -108,7 +108,7 @@ final class EventFile implements DemoEventDisplay {
         }
         Kind kind = Kind.of(fields.getOrDefault("event", ""));
         if (kind == Kind.GRANTED || !facts.token().isEmpty()) {
-            FencingToken unused = FencingToken.parse(facts.token());
+            FencingToken.parse(facts.token()); // Validates the token.
         }
         return new DemoEvent(act, number(fields, "atMillis"), who, kind, facts);
     }

@@ -20,7 +20,7 @@ final class Pace {
     /** The locker is open. Without a lock, the first time all have it open at once, however late one of them comes. */
     void whileOpen() throws InterruptedException {
         atTheDoor.countDown();
-        boolean unused = atTheDoor.await(LONGEST_WAIT, TimeUnit.SECONDS);
+        atTheDoor.await(LONGEST_WAIT, TimeUnit.SECONDS);
         TimeUnit.MILLISECONDS.sleep(hurried ? between(70, 170) : BAG);
     }
 

@@ -103,7 +103,9 @@ final class PersonProcessHandle implements AutoCloseable {
         PersonProcessLauncher.signal(process, "CONT");
         Nap now = nap;
         nap = null;
-        boolean unused = now != null && now.over.complete(null);
+        if (now != null) {
+            now.over.complete(null);
+        }
     }
 
     private CompletableFuture<Void> either(CompletableFuture<Void> wanted) {
@@ -129,13 +131,15 @@ final class PersonProcessHandle implements AutoCloseable {
 
     /** An end that was wanted is no failure. */
     private void fail(Exception why) {
-        boolean unused = !closed && ended.completeExceptionally(why);
+        if (!closed) {
+            ended.completeExceptionally(why);
+        }
     }
 
     private String answer(String... words) throws InterruptedException {
         switch (words[0]) {
             case PersonProgram.NEXT -> {
-                boolean unused = current.done.complete(null);
+                current.done.complete(null);
                 current = tasks.take();
                 return current.words;
             }
@@ -166,7 +170,7 @@ final class PersonProcessHandle implements AutoCloseable {
                 freeze();
                 station.log.add(name, Kind.ASLEEP, Facts.NONE);
             }
-            boolean unused = now.begun.complete(null);
+            now.begun.complete(null);
             now.over.join();
             station.pace.whileOpen();
         }

@@ -72,7 +72,7 @@ public final class PersonProgram {
         switch (Act.valueOf(act)) {
             case NO_LOCK -> {
                 for (int i = 0; i < task.bags; i++) {
-                    boolean unused = bring(LuggageBox.NO_TOKEN, newBags(1));
+                    bring(LuggageBox.NO_TOKEN, newBags(1));
                 }
             }
             case LEASE, TOKEN -> bringUnderLock(locker, task);
@@ -104,11 +104,11 @@ public final class PersonProgram {
         MergePoint<String, String> point = locker.mergePoint(task.lock, MergeOptions.text(), batch -> {
             String token = batch.hold().token().toString();
             tell(Kind.GRANTED, token);
-            boolean unused = bring(token, batch.values());
+            bring(token, batch.values());
             batch.settleAll(LuggageBox.TAKEN);
         });
         tell(Kind.WAITS, Integer.toString(task.bags));
-        String unused = point.submit(String.join(",", newBags(task.bags)));
+        point.submit(String.join(",", newBags(task.bags)));
         tell(Kind.SETTLED, "");
     }
 
@@ -129,7 +129,7 @@ public final class PersonProgram {
     }
 
     private void tell(Kind kind, String fact) {
-        String unused = ask(kind.word() + " " + fact);
+        ask(kind.word() + " " + fact);
     }
 
     /**

@@ -96,11 +96,11 @@ public final class SampleActivity {
     /** Readers keep a writer waiting, and two clients share a semaphore. */
     private void share() throws InterruptedException {
         for (String name : WEB) {
-            var unused = client(name).lock("catalog").shared().acquire(purpose("browse"));
+            client(name).lock("catalog").shared().acquire(purpose("browse"));
         }
         var unusedWriter = client(BATCH).lock("catalog").acquireAsync(purpose("reindex"));
         for (String name : WORKERS) {
-            var unused = client(name).semaphore("exports", 4).acquire(1, purpose("CSV export"));
+            client(name).semaphore("exports", 4).acquire(1, purpose("CSV export"));
         }
     }
 
@@ -110,7 +110,7 @@ public final class SampleActivity {
             repeat(() -> {
                 Hold hold = stock.acquire(purpose("checkout"));
                 pause(Duration.ofSeconds(4));
-                var unused = hold.release();
+                hold.release();
                 pause(Duration.ofSeconds(1));
             });
         }
@@ -119,11 +119,11 @@ public final class SampleActivity {
     private void electAndShard() {
         for (String name : WORKERS) {
             String member = name.substring(0, name.indexOf(':'));
-            var unusedCandidate = client(name).election("scheduler").join(member, leadership -> {
+            client(name).election("scheduler").join(member, leadership -> {
                 leadership.publish("http://" + member + ":8080");
-                var unused = leadership.awaitEnd();
+                leadership.awaitEnd();
             });
-            var unusedMember = client(name).shards("tenants", 6).join(member, new ShardListener() {
+            client(name).shards("tenants", 6).join(member, new ShardListener() {
                 @Override
                 public void gained(OwnedShard shard) {}
 
@@ -161,7 +161,7 @@ public final class SampleActivity {
 
     private void pause(Duration time) {
         TimeSource clock = TimeSource.system();
-        boolean unused = clock.await(clock.nanos() + time.toNanos(), stopped);
+        clock.await(clock.nanos() + time.toNanos(), stopped);
     }
 
     private void stop() {

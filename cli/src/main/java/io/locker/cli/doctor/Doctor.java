@@ -58,7 +58,7 @@ public final class Doctor {
     public DoctorReport run(String scratchName, boolean mayCreate) throws InterruptedException {
         int failureCode = ExitCode.OK;
         try {
-            Checkup unused = retry(this::examine);
+            retry(this::examine);
             if (checkup.isReplica()) {
                 fillIn(
                         List.of(Check.RIGHTS, Check.ACQUIRE, Check.HAND_OVER),
@@ -117,7 +117,7 @@ public final class Doctor {
             new LockTrial(name, checkup).measureAcquire(client);
         }
         running = Check.CONNECTION;
-        Checkup unused = retry(this::examine);
+        retry(this::examine);
     }
 
     private void reportOpened() {

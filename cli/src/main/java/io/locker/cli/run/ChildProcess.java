@@ -84,7 +84,7 @@ final class ChildProcess {
         long self = ProcessHandle.current().pid();
         for (ProcessHandle one : tree.running()) {
             if (LinuxProcessInfo.shareGroup(self, one.pid()) && !LinuxProcessInfo.ignores(one.pid(), signal.number())) {
-                boolean unused = (signal.name().equals("TERM") ? told : warned).add(one);
+                (signal.name().equals("TERM") ? told : warned).add(one);
             }
         }
     }

@@ -116,7 +116,7 @@ final class GroupSignalDetector implements AutoCloseable {
                 if (now - end >= 0 && !dying) {
                     return false;
                 }
-                long unused = died.awaitNanos(dying ? GRACE : end - now);
+                died.awaitNanos(dying ? GRACE : end - now);
             }
             return true;
         } finally {

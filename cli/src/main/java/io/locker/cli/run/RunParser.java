@@ -77,7 +77,7 @@ final class RunParser {
         }
         if (parser.name == null) {
             // If --wait has taken the name for its time, that is the mistake to tell.
-            Duration unused = parser.longestWait();
+            parser.longestWait();
             throw CommandException.usage("locker run requires a lock name. usage: locker run NAME -- command");
         }
         if (end < 0 || end == words.size() - 1) {

@@ -66,7 +66,7 @@ final class RunRecorder {
     /** Records the schedule of a run that {@code --once-per} has skipped. */
     void skipped() throws InterruptedException {
         if (schedule.isPresent()) {
-            Optional<LockException> unused = attempt(() -> job.history().updateSchedule(schedule.get()));
+            attempt(() -> job.history().updateSchedule(schedule.get()));
         }
     }
 

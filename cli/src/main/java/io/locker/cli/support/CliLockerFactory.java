@@ -162,7 +162,7 @@ public final class CliLockerFactory {
     public static void examine(@Nullable String at, Checkup checkup) {
         BackendUri uri = read(address(at));
         BackendProvider provider = provider(uri);
-        Checkup unused = connect(uri, () -> {
+        connect(uri, () -> {
             provider.examine(request(uri), checkup);
             return checkup;
         });

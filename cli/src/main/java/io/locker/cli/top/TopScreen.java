@@ -169,7 +169,7 @@ public final class TopScreen implements AutoCloseable {
         JdkSignals.reset("TSTP");
         try {
             if (tty.sendStop()) {
-                boolean unused = continued.tryAcquire(STOP_SECONDS, TimeUnit.SECONDS);
+                continued.tryAcquire(STOP_SECONDS, TimeUnit.SECONDS);
             } else {
                 Terminal.say("Cannot suspend the process, because /bin/sh cannot be started.");
             }

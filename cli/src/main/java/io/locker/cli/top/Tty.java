@@ -54,11 +54,11 @@ final class Tty implements AutoCloseable {
 
     /** Makes each key available at once and without an echo. Keys that send signals keep doing so. */
     void passKeys() {
-        var unused = ask("-icanon -echo min 1 time 0");
+        ask("-icanon -echo min 1 time 0");
     }
 
     void restore(String mode) {
-        var unused = ask(mode);
+        ask(mode);
     }
 
     /**

@@ -59,7 +59,7 @@ final class MonitorCommandsTest extends CommandTest {
     @Test
     void thePageIsServedReadOnlyOnLoopback() throws Exception {
         try (Locker client = Locker.open(at(), LockerOptions.defaults().withRequestTimeout(Await.SOON))) {
-            Hold unused = client.lock("orders/42").acquire();
+            client.lock("orders/42").acquire();
 
             String url = locker("ui", "--listen", "0").awaitOut("/\n").out().strip();
 

@@ -65,7 +65,7 @@ final class TopTerminalTest extends CommandTest {
                 LockerOptions.defaults()
                         .withHolder("warehouse-17.example:123456")
                         .withRequestTimeout(Await.SOON));
-        var unused = client.lock("a").acquire();
+        client.lock("a").acquire();
     }
 
     @AfterEach

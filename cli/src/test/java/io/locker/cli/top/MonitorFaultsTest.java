@@ -113,8 +113,8 @@ final class MonitorFaultsTest {
             case DEADLOCK_IN_UPDATE_MODE ->
                 cross(name -> one.lock(name).update(), name -> two.lock(name).update(), PLAIN.purpose("reprice"));
             case CANDIDATE_BEHIND_A_HOLD -> {
-                var unusedHold = one.lock("a").acquire();
-                var unusedCandidate = two.election("a").join("two");
+                one.lock("a").acquire();
+                two.election("a").join("two");
                 block(one, two, "b");
             }
             case CONTENTION -> {
@@ -131,21 +131,21 @@ final class MonitorFaultsTest {
     private static void cross(
             Function<String, DistributedLock> one, Function<String, DistributedLock> two, AcquireOptions outer)
             throws InterruptedException {
-        var unusedA = one.apply("a").acquire(outer);
-        var unusedB = two.apply("b").acquire(outer);
+        one.apply("a").acquire(outer);
+        two.apply("b").acquire(outer);
         var unusedWaitForB = one.apply("b").acquireAsync(PLAIN.purpose("inner 1"));
         var unusedWaitForA = two.apply("a").acquireAsync(PLAIN.purpose("inner 2"));
     }
 
     private static void block(Locker holder, Locker waiter, String name) throws InterruptedException {
-        var unusedHold = holder.lock(name).acquire();
+        holder.lock(name).acquire();
         var unusedWait = waiter.lock(name).acquireAsync();
     }
 
     private static void elect(Locker leader, Locker next, String name) throws InterruptedException {
         assertThat(leader.election(name).join("leader").awaitLeadership(Await.EVENTUALLY))
                 .isPresent();
-        var unused = next.election(name).join("next");
+        next.election(name).join("next");
     }
 
     /** Returns the page's status once it has observed the locks for long enough to raise any alarm. */

@@ -131,7 +131,7 @@ final class TopFrameTest {
     void aSingleFrameWaitsOnlyToConfirmAnAlarm() {
         SkippingTime time = new SkippingTime();
 
-        var unused = Monitor.readOnce(new Locks(List.of(lock("a", "host", "s1", "s2"))), time);
+        Monitor.readOnce(new Locks(List.of(lock("a", "host", "s1", "s2"))), time);
         assertThat(time.nanos()).isZero();
 
         List<LockInfo> ownWaits = List.of(lock("a", "http", "s1", "s2"), lock("b", "http", "s3", "s4"));

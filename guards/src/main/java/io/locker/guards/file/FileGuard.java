@@ -109,7 +109,7 @@ public final class FileGuard {
                 content.writeTo(out);
                 channel.force(true);
             }
-            Path unused = tokens.admit(offer, () -> {
+            tokens.admit(offer, () -> {
                 Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
                 DurableFiles.keep(directory);
                 return target;

@@ -144,7 +144,7 @@ public final class RedisGuard {
      *     {@link Offer#of(String, Hold)}
      */
     public void show(String resource, Hold hold) {
-        Object unused = run(Offer.of(resource, hold), NOTHING);
+        run(Offer.of(resource, hold), NOTHING);
     }
 
     /**

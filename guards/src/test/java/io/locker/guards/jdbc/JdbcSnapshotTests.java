@@ -81,7 +81,7 @@ abstract class JdbcSnapshotTests extends JdbcMergeTests {
     void aSnapshotThatMissesNoGuardedCommitIsAccepted() throws SQLException {
         increment(FIVE, "a");
         try (Connection connection = beginWith(Connection.TRANSACTION_REPEATABLE_READ)) {
-            long unused = readThing(connection);
+            readThing(connection);
             increment(SIX, "unrelated");
             try (Connection rolledBack = begin()) {
                 checkAll(rolledBack, SIX, "a");

@@ -129,7 +129,7 @@ class TransactionInterleaving {
                     this::readAndWrite,
                     connection::commit);
             if (readsFirst()) {
-                int unused = total();
+                total();
             }
         }
 

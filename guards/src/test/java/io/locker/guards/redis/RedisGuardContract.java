@@ -202,7 +202,7 @@ abstract class RedisGuardContract {
     @Test
     void theLoadTestCatchesACheckThatIsNotAtomic() throws Exception {
         assertFoundOut((offer, change) -> {
-            Object unused = guard.run(offer, RedisCommand.script(""));
+            guard.run(offer, RedisCommand.script(""));
             return bare(
                     RedisHammer.EXPRESSION,
                     List.of(offer.resource()),

@@ -36,7 +36,7 @@ final class BeanCaller implements ScheduledJobs.Caller {
     @Override
     public void callAfter(Duration delay, Method method, Object execution) {
         TimeSource time = TimeSource.system();
-        TimeSource.Timer unused = time.at(
+        time.at(
                 time.nanos() + delay.toNanos(), () -> DaemonThreads.start("locker-job", () -> call(method, execution)));
     }
 

@@ -79,7 +79,7 @@ public final class LockerExtension implements BuildCompatibleExtension {
             Locked locked = method.getAnnotation(Locked.class);
             if (locked != null && !method.isSynthetic()) {
                 try {
-                    LockedMethod unused = new LockedMethod(method, locked, Optional.empty());
+                    new LockedMethod(method, locked, Optional.empty());
                 } catch (IllegalArgumentException e) {
                     problems.add(String.valueOf(e.getMessage()));
                 }
@@ -104,7 +104,7 @@ public final class LockerExtension implements BuildCompatibleExtension {
                 problems.add("Two methods have the same job name. method=" + method + " other=" + first);
             }
             try {
-                JobMethod unused = new JobMethod(method, job, Optional.empty());
+                new JobMethod(method, job, Optional.empty());
             } catch (IllegalArgumentException e) {
                 problems.add(String.valueOf(e.getMessage()));
             }
@@ -199,7 +199,7 @@ public final class LockerExtension implements BuildCompatibleExtension {
 
         @Override
         public void observe(EventContext<Startup> event, Parameters parameters) {
-            Locker unused = CDI.current().select(Locker.class).get();
+            CDI.current().select(Locker.class).get();
         }
     }
 }

@@ -46,7 +46,7 @@ final class LockerHealthCheck implements HealthCheck {
     @Override
     public HealthCheckResponse call() {
         TimeSource time = TimeSource.system();
-        boolean unused = time.await(time.nanos() + PATIENCE.toNanos(), currentProbe());
+        time.await(time.nanos() + PATIENCE.toNanos(), currentProbe());
         String outcome = lastOutcome;
         boolean up = outcome.equals(AVAILABLE) || !settings.requiredForReadiness();
         return new HealthCheckResponse(

@@ -31,10 +31,10 @@ final class Settings {
 
     /** Reports an invalid value when the application starts, if it would otherwise be read much later. */
     void check(@Observes Startup event) {
-        Optional<Duration> unusedWaitTime = waitTime();
-        Optional<Duration> unusedShutdownTimeout = shutdownTimeout();
-        LockName unusedHealthLock = healthLock();
-        boolean unusedRequired = requiredForReadiness();
+        waitTime();
+        shutdownTimeout();
+        healthLock();
+        requiredForReadiness();
     }
 
     /** Returns the address, or nothing if the locks are in a data source. Nothing is guessed. */

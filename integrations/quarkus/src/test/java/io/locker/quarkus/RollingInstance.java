@@ -25,7 +25,7 @@ public class RollingInstance {
     void report(ScheduledExecution execution) throws InterruptedException {
         long start = System.currentTimeMillis();
         System.out.println("began " + start);
-        boolean unused = new CountDownLatch(1).await(2, TimeUnit.SECONDS);
+        new CountDownLatch(1).await(2, TimeUnit.SECONDS);
         System.out.println("ended " + start);
     }
 }

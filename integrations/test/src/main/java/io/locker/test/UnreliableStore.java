@@ -43,7 +43,7 @@ final class UnreliableStore implements StoreBackend {
 
     private StoreBackend reach() {
         Delay present = Objects.requireNonNull(delay.get());
-        boolean unused = clock.await(clock.nanos() + present.nanos(), present.lifted());
+        clock.await(clock.nanos() + present.nanos(), present.lifted());
         if (refusing) {
             throw new BackendUnavailableException("The request failed because the test called refuseRequests().", null);
         }

@@ -151,7 +151,7 @@ public final class Audit implements AutoCloseable {
         endWindow();
         writer.shutdown();
         try {
-            boolean unused = writer.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+            writer.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -75,7 +75,7 @@ final class AuditFile implements AutoCloseable {
         for (int i = OLDER_FILES; i > 0; i--) {
             Path from = i == 1 ? file : older(i - 1);
             if (Files.exists(from)) {
-                Path unused = Files.move(from, older(i), StandardCopyOption.REPLACE_EXISTING);
+                Files.move(from, older(i), StandardCopyOption.REPLACE_EXISTING);
             }
         }
     }

@@ -170,7 +170,7 @@ public final class HoldLog implements TableObserver, AutoCloseable {
     public void close() {
         writer.shutdown();
         try {
-            boolean unused = writer.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+            writer.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -438,7 +438,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
 
         /** Runs an input on the log's thread, which must not leave it to another thread. */
         private void locked(Runnable input) {
-            boolean unused = withCoreLocked(() -> {
+            withCoreLocked(() -> {
                 input.run();
                 turn();
                 return core.serves() && leaderFound.complete(null);
@@ -473,7 +473,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
         }
         ending.close();
         leaderFound.completeExceptionally(new LogException("This node was closed. node=" + settings.node(), null));
-        boolean unused = withCoreLocked(() -> {
+        withCoreLocked(() -> {
             core.stopLeading(Optional.empty());
             collect();
             timer.close();

@@ -156,7 +156,7 @@ public final class GrpcEndpoint implements AutoCloseable {
         GrpcEndpoint endpoint = new GrpcEndpoint(behind, settings);
         endpoint.serving(false);
         try {
-            Server unused = endpoint.server.start();
+            endpoint.server.start();
         } catch (IOException e) {
             endpoint.close();
             throw new BackendUnavailableException(
@@ -273,11 +273,11 @@ public final class GrpcEndpoint implements AutoCloseable {
     public void stop(Duration grace, Optional<String> leader) {
         stopping = true;
         health.enterTerminalState();
-        Server unused = server.shutdown();
+        server.shutdown();
         streams.forEach(stream -> stream.end(stops(), leader));
         boolean interrupted = false;
         try {
-            boolean unusedToo = server.awaitTermination(grace.toNanos(), TimeUnit.NANOSECONDS);
+            server.awaitTermination(grace.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             interrupted = true;
         }
@@ -291,12 +291,12 @@ public final class GrpcEndpoint implements AutoCloseable {
     @Override
     public void close() {
         stopping = true;
-        Server unused = server.shutdownNow();
+        server.shutdownNow();
         Future<?> accepted = accepting.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         Future<?> served = serving.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         // The port stays bound until then, so a node that restarts immediately could not listen.
-        boolean unusedWait = accepted.awaitUninterruptibly(2, TimeUnit.SECONDS);
-        boolean unusedWaitToo = served.awaitUninterruptibly(2, TimeUnit.SECONDS);
+        accepted.awaitUninterruptibly(2, TimeUnit.SECONDS);
+        served.awaitUninterruptibly(2, TimeUnit.SECONDS);
         aside.shutdown();
     }
 }

@@ -70,7 +70,7 @@ final class RequestRouter {
 
     private @Nullable ConnectionAcceptor admit(Route route, Credentials who) {
         if (route == Route.CLUSTER) {
-            var unused = admission.requireAdministrator(who);
+            admission.requireAdministrator(who);
         }
         return route.isOfNode() ? null : admission.admit(who);
     }

@@ -195,7 +195,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         RaftGroupService fresh =
                 new RaftGroupService(directory.group(), directory.identity().peer(), options, port);
         try {
-            Node unused = fresh.start(false);
+            fresh.start(false);
             options.started();
             directory.opened();
         } catch (RuntimeException e) {
@@ -258,7 +258,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         if (node() instanceof NodeImpl open) {
             for (PeerId peer : open.getCurrentConf().listPeers()) {
                 if (!peer.getEndpoint().equals(open.getServerId().getEndpoint())) {
-                    boolean unused = open.getRpcService().connect(peer.getEndpoint());
+                    open.getRpcService().connect(peer.getEndpoint());
                 }
             }
         }

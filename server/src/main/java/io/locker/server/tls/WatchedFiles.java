@@ -152,6 +152,6 @@ public final class WatchedFiles<T> implements AutoCloseable {
     /** Stops polling the files. */
     @Override
     public void close() {
-        List<Runnable> unused = timer.shutdownNow();
+        timer.shutdownNow();
     }
 }

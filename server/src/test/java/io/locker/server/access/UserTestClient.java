@@ -60,7 +60,7 @@ final class UserTestClient implements MessageSink, AutoCloseable {
                 acceptedReleases.incrementAndGet();
             }
         }
-        int unused = speakers.decrementAndGet();
+        speakers.decrementAndGet();
     }
 
     @Override

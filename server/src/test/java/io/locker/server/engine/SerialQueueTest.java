@@ -46,7 +46,7 @@ class SerialQueueTest {
             bringing.add(threads.submit(() -> bringMany(queue)));
         }
         for (Future<?> one : bringing) {
-            Object unused = one.get();
+            one.get();
         }
 
         // No thread is working and none will come, so a remaining item would never be handled.

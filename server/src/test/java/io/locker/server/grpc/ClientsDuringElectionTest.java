@@ -59,7 +59,7 @@ final class ClientsDuringElectionTest {
             if (patience != null) {
                 headers.put(GrpcMetadataKeys.PATIENCE, patience);
             }
-            StreamObserver<Proto.Calls> unused = LocksGrpc.newStub(channel)
+            LocksGrpc.newStub(channel)
                     .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
                     .session(this);
         }
@@ -77,17 +77,17 @@ final class ClientsDuringElectionTest {
 
         @Override
         public void onNext(Proto.Words frame) {
-            boolean unused = welcome.complete(frame.getWords(0).getWelcome());
+            welcome.complete(frame.getWords(0).getWelcome());
         }
 
         @Override
         public void onError(Throwable why) {
-            boolean unused = ended.complete(Status.fromThrowable(why));
+            ended.complete(Status.fromThrowable(why));
         }
 
         @Override
         public void onCompleted() {
-            boolean unused = ended.complete(Status.OK);
+            ended.complete(Status.OK);
         }
     }
 

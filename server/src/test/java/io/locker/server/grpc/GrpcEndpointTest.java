@@ -79,7 +79,7 @@ final class GrpcEndpointTest {
 
         static Client of(ManagedChannel channel, boolean reads) {
             Client client = new Client(reads);
-            StreamObserver<Proto.Calls> unused = LocksGrpc.newStub(channel).session(client);
+            LocksGrpc.newStub(channel).session(client);
             return client;
         }
 
@@ -122,13 +122,13 @@ final class GrpcEndpointTest {
 
         @Override
         public void onError(Throwable why) {
-            boolean unused = failure.complete(why);
-            boolean unusedToo = ended.complete(Status.fromThrowable(why));
+            failure.complete(why);
+            ended.complete(Status.fromThrowable(why));
         }
 
         @Override
         public void onCompleted() {
-            boolean unused = ended.complete(Status.OK);
+            ended.complete(Status.OK);
         }
     }
 
@@ -428,12 +428,12 @@ final class GrpcEndpointTest {
                     .serverReflectionInfo(new StreamObserver<>() {
                         @Override
                         public void onNext(ServerReflectionResponse response) {
-                            boolean unused = answer.complete(response);
+                            answer.complete(response);
                         }
 
                         @Override
                         public void onError(Throwable why) {
-                            boolean unused = answer.completeExceptionally(why);
+                            answer.completeExceptionally(why);
                         }
 
                         @Override

@@ -111,7 +111,7 @@ final class RestoreTest {
             Hold kept = lives.lock("kept").acquire();
             Hold givenBack = lives.lock("given back").acquire();
             Locker gone = Locker.open(nodes.uri(), PATIENT.withLease(SHORT));
-            Hold unused = gone.lock("of one who is gone").acquire();
+            gone.lock("of one who is gone").acquire();
             try (ContendingClients turns = ContendingClients.start(2, nodes::open)) {
                 turns.awaitMore(50);
                 backUp(nodes);
@@ -148,7 +148,7 @@ final class RestoreTest {
     void oneNodeIsRestoredAndOthersJoinIt() throws Exception {
         try (ProcessCluster first = ProcessCluster.start(1);
                 Locker locker = Locker.open(first.uri(), PATIENT)) {
-            Hold unused = locker.lock("held").acquire();
+            locker.lock("held").acquire();
             backUp(first);
             FencingToken last = token(locker, "last");
             first.node(0).kill();

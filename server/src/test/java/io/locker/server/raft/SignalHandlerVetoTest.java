@@ -20,7 +20,7 @@ final class SignalHandlerVetoTest {
         private Profiled() {}
 
         public static void main(String[] args) throws Exception {
-            Class<?> unused = Class.forName(NodeImpl.class.getName());
+            Class.forName(NodeImpl.class.getName());
             AtomicBoolean sampled = new AtomicBoolean();
             try (RecordingStream recording = new RecordingStream()) {
                 recording.enable("jdk.ExecutionSample").withPeriod(Duration.ofMillis(20));

@@ -52,7 +52,7 @@ final class SlowVotesTest {
 
     private Timeout standForElection(long writeMillis) {
         Timeout election = timer.newTimeout(due -> {}, 500, TimeUnit.MILLISECONDS);
-        boolean unused = timeout.timeVoteWrite(() -> {
+        timeout.timeVoteWrite(() -> {
             pass(writeMillis);
             return true;
         });

@@ -63,7 +63,7 @@ final class HttpPortTest {
                 ClusterAdminClient nodes = ClusterAdminClient.open(
                         cluster.httpUri().replace("://", "://127.0.0.1:" + frozen.getLocalPort() + ","),
                         Duration.ofMinutes(30))) {
-            int unused = cluster.leader();
+            cluster.leader();
 
             nodes.backup(file);
         }

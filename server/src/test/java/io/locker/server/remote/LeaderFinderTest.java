@@ -126,7 +126,7 @@ final class LeaderFinderTest {
             assertThat(listener.end()).isNotNull();
             int askedBefore = core.guests().size();
             long begin = System.nanoTime();
-            ServiceConnection unused = service.connect(new RecordingServiceListener());
+            service.connect(new RecordingServiceListener());
 
             Await.inTime(begin, Duration.ofMillis(400), "the answer, before the next node is asked too");
             assertThat(core.guests()).hasSize(askedBefore);
@@ -163,7 +163,7 @@ final class LeaderFinderTest {
             answers(service);
             endpoint.stop(Duration.ofSeconds(1), Optional.empty());
             assertThat(listener.end()).hasMessageEndingWith("detail=This node is stopping.");
-            ServiceConnection unused = service.connect(new RecordingServiceListener());
+            service.connect(new RecordingServiceListener());
 
             assertThat(other.guests()).hasSize(1);
         }
@@ -322,7 +322,7 @@ final class LeaderFinderTest {
                 client.getOutputStream()
                         .write("HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n"
                                 .getBytes(StandardCharsets.US_ASCII));
-                int unused = client.getInputStream().read();
+                client.getInputStream().read();
                 client.getInputStream().skipNBytes(Integer.MAX_VALUE);
             } catch (IOException e) {
                 // The client has gone.

@@ -138,7 +138,7 @@ final class RemoteConnectionTest {
     @Test
     void eventsArriveWithoutACall() {
         try (ServiceConnector service = open()) {
-            ServiceConnection unused = service.connect(listener);
+            service.connect(listener);
             ServiceMessage message =
                     new ServiceMessage.SessionEvent(new Event.Contended(new LockName("a"), new ClaimId("s", 1)), null);
             core.lastGuest().sink().deliver(List.of(message));
@@ -223,7 +223,7 @@ final class RemoteConnectionTest {
         @Test
         void theListenerIsToldWhenTheConnectionIsCut() {
             try (ServiceConnector service = open()) {
-                ServiceConnection unused = service.connect(listener);
+                service.connect(listener);
                 proxy.cut();
 
                 assertThat(listener.end()).isInstanceOf(BackendUnavailableException.class);
@@ -234,7 +234,7 @@ final class RemoteConnectionTest {
         @Test
         void theListenerIsToldWhenTheBackendIsClosed() {
             ServiceConnector service = open();
-            ServiceConnection unused = service.connect(listener);
+            service.connect(listener);
             service.close();
 
             assertThat(listener.end()).hasMessage("The backend is closed.");
@@ -278,7 +278,7 @@ final class RemoteConnectionTest {
             try (ServiceConnector service = open()) {
                 CompletableFuture<ServiceConnection> connection = new CompletableFuture<>();
                 RecordingServiceListener after = new RecordingServiceListener();
-                boolean unused = connection.complete(service.connect(new ServiceConnector.ServiceListener() {
+                connection.complete(service.connect(new ServiceConnector.ServiceListener() {
                     @Override
                     public void heard(List<ServiceMessage> messages) {
                         connection.join().close();

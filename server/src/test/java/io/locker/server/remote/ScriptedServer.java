@@ -91,7 +91,7 @@ public final class ScriptedServer implements ConnectionAcceptor {
 
         @Override
         public void close() {
-            int unused = closed.incrementAndGet();
+            closed.incrementAndGet();
         }
 
         public MessageSink sink() {

@@ -80,7 +80,7 @@ public final class TestCertificateAuthority {
     public void write(String file, String text) {
         try {
             Path fresh = Files.writeString(folder.resolve(file + ".new"), text);
-            Path unused = Files.move(fresh, folder.resolve(file), StandardCopyOption.ATOMIC_MOVE);
+            Files.move(fresh, folder.resolve(file), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -81,7 +81,7 @@ abstract class ElectionContract extends ContractPart {
         Candidate bob = joinBehind(election("bob"), "bob", 0);
         Await.until("the waiting candidate is seen", () -> lock.inspect().isElection());
         plain.close();
-        Leadership unused = lead(bob);
+        lead(bob);
 
         assertThat(lock.inspect().isElection()).isTrue();
     }

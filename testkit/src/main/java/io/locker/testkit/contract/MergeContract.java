@@ -184,7 +184,7 @@ abstract class MergeContract extends ContractPart {
 
     private static boolean refuses(Client client) {
         try {
-            List<LockName> unused = client.locker().names("", "", 1);
+            client.locker().names("", "", 1);
             return false;
         } catch (IllegalStateException closed) {
             return true;

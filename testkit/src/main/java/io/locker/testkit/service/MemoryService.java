@@ -83,7 +83,7 @@ public final class MemoryService implements AutoCloseable {
     }
 
     private void change(Runnable act) {
-        Boolean unused = ask(same -> {
+        ask(same -> {
             act.run();
             return true;
         });

@@ -63,13 +63,13 @@ public record QueueTrafficBytes(long arrival, long handOver, long poll, long fir
                 hold.release();
                 hold = tickets.get(round).await();
                 long handedOver = proxy.bytes();
-                LockInfo unused = locks.get(round % 2).inspect();
+                locks.get(round % 2).inspect();
                 bytes[0][round] = arrived - begin;
                 bytes[1][round] = handedOver - arrived;
                 bytes[2][round] = proxy.bytes() - handedOver;
             }
             long before = proxy.bytes();
-            LockInfo unused = third.lock(LOCK).inspect();
+            third.lock(LOCK).inspect();
             long firstLook = proxy.bytes() - before;
             return new QueueTrafficBytes(median(bytes[0]), median(bytes[1]), median(bytes[2]), firstLook);
         }

@@ -153,7 +153,7 @@ public abstract class StoreConnectionContract {
         DistributedLock lock = lock(through(proxy), SHORT_LEASE);
         Hold old = lock.acquire(within(Await.SOON));
         proxy.freeze();
-        Loss unused = Await.get(old.lost());
+        Await.get(old.lost());
 
         proxy.cut();
         proxy.thaw();

@@ -161,7 +161,7 @@ public abstract class StoreFailoverContract {
 
     /** The time counts from the moment at which the cluster has a leader. */
     private void awaitEverybody(TestCluster cluster, Duration atMost) {
-        TestServer unused = cluster.leader();
+        cluster.leader();
         awaitClients(CLIENTS, atMost);
     }
 

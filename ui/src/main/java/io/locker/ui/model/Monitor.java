@@ -206,7 +206,7 @@ public final class Monitor implements AutoCloseable {
                 publish(latest);
                 long period = interval.toNanos() * (isViewed ? 1 : 2);
                 long pause = Math.max(period / 2, start + period - time.nanos());
-                boolean unused = time.await(time.nanos() + pause, closed);
+                time.await(time.nanos() + pause, closed);
             }
             publish(new Overview(Snapshot.empty(), null));
             source.close();

@@ -95,7 +95,7 @@ final class PageInBrowserTest {
     @Test
     void searchAndPagesReachEveryLock() throws Exception {
         for (int i = 100; i < 151; i++) {
-            var unused = page.client("alice").lock("order/" + i).acquire();
+            page.client("alice").lock("order/" + i).acquire();
         }
         open("");
         browser.awaitText(".pager", "1 to 50 of 51");
@@ -112,7 +112,7 @@ final class PageInBrowserTest {
     @Test
     void aDeadlockIsMarkedUntilItEnds() throws Exception {
         Hold first = deadlock("alice", "x", "y");
-        var unused = page.client("carol").lock("z").acquire();
+        page.client("carol").lock("z").acquire();
         var unusedWait = page.client("dave").lock("z").acquireAsync();
         open("");
         browser.awaitExactly("tr[data-key=x] .badge, tr[data-key=y] .badge", "in a cycle", "in a cycle");
@@ -134,7 +134,7 @@ final class PageInBrowserTest {
     @Test
     void columnsSortAndPrefixesGroup() throws Exception {
         for (String name : List.of("mail", "orders/eu/1", "orders/eu/2", "orders/us/1")) {
-            var unused = page.client("alice").lock(name).acquire();
+            page.client("alice").lock(name).acquire();
         }
         var unusedWait = page.client("bob").lock("orders/eu/2").acquireAsync();
         open("");
@@ -254,7 +254,7 @@ final class PageInBrowserTest {
     void aReadOnlyPageOffersNoBreakAndDropsAWrongToken() throws Exception {
         page.close();
         page = new ServedPage(false);
-        var unused = page.client("alice").lock("a").acquire();
+        page.client("alice").lock("a").acquire();
         open("#token=of-an-earlier-start");
         browser.click(NAMES);
 
@@ -268,11 +268,11 @@ final class PageInBrowserTest {
         Locker client = page.client(MARKUP);
         browser.open(page.server().loginUrl().toString());
         browser.awaitExactly(".empty strong", "No locks.");
-        var unused = deadlock(MARKUP, MARKUP, "y" + "-long".repeat(30));
-        var unusedCandidate = client.election("e" + MARKUP).join(MARKUP);
-        var unusedMember = client.shards("s" + MARKUP, 2).join(MARKUP, new IdleMember());
+        deadlock(MARKUP, MARKUP, "y" + "-long".repeat(30));
+        client.election("e" + MARKUP).join(MARKUP);
+        client.shards("s" + MARKUP, 2).join(MARKUP, new IdleMember());
         recordFailedRun(client, "j" + MARKUP);
-        var unusedReversed = client.lock("r").acquire(AcquireOptions.defaults().purpose("a\u202Eb"));
+        client.lock("r").acquire(AcquireOptions.defaults().purpose("a\u202Eb"));
         browser.awaitText("tr[data-key=r]", "aU+202Eb");
         browser.awaitText("#views", "1 cycle");
 
@@ -309,8 +309,8 @@ final class PageInBrowserTest {
         Locker alice = page.client("alice");
         var unusedLeader = alice.election("scheduler").join("first").awaitLeadership(Await.EVENTUALLY);
         var unusedCandidate = page.client("bob").election("scheduler").join("second");
-        var unusedMember = alice.shards("mail", 2).join("w1", new IdleMember());
-        var unusedHold = page.client("carol").lock("report").acquire();
+        alice.shards("mail", 2).join("w1", new IdleMember());
+        page.client("carol").lock("report").acquire();
         recordFailedRun(alice, "report");
 
         open("#/elections");
@@ -386,7 +386,7 @@ final class PageInBrowserTest {
         page.isDown = true;
         browser.awaitText(".banner[data-key=unavailable]", "The <b>planted</b> outage is on.");
         before.close();
-        var unused = page.client("alice").lock("after").acquire();
+        page.client("alice").lock("after").acquire();
         assertThat(browser.texts(".state")).containsExactly("Backend unavailable");
         assertThat(browser.texts(".stale " + NAMES)).containsExactly("before");
         assertThat(browser.texts("body").get(0)).doesNotContain("0 locks", "so far");
@@ -427,7 +427,7 @@ final class PageInBrowserTest {
     private Hold deadlock(String client, String its, String bobs) throws InterruptedException {
         AcquireOptions options = AcquireOptions.defaults().purpose(client);
         Hold hold = page.client(client).lock(its).acquire(options);
-        var unused = page.client("bob").lock(bobs).acquire();
+        page.client("bob").lock(bobs).acquire();
         var unusedFirstWait = page.client(client).lock(bobs).acquireAsync(options);
         var unusedSecondWait = page.client("bob").lock(its).acquireAsync();
         return hold;

@@ -78,7 +78,7 @@ final class RoutesTest {
     @Test
     void aPlantedDeadlockIsShownAndABreakEndsIt() throws Exception {
         Hold x = first.lock("x").acquire();
-        Hold unused = second.lock("y").acquire();
+        second.lock("y").acquire();
         CompletableFuture<Hold> unusedWait = first.lock("y").acquireAsync();
         CompletableFuture<Hold> next = second.lock("x").acquireAsync();
         assertThat(await("blocking", "\"verdict\":\"possible\"")).contains("\"cycles\":1");
@@ -109,8 +109,8 @@ final class RoutesTest {
     void updateLocksWithPurposesAreNotShownAsElections() throws Exception {
         AcquireOptions one = AcquireOptions.defaults().purpose("reprice");
         AcquireOptions other = AcquireOptions.defaults().purpose("restock");
-        var unusedX = first.lock("x").update().acquire(one.lease(Duration.ofMinutes(5)));
-        var unusedY = second.lock("y").update().acquire(other);
+        first.lock("x").update().acquire(one.lease(Duration.ofMinutes(5)));
+        second.lock("y").update().acquire(other);
         var unusedWait = first.lock("y").update().acquireAsync(one);
         var unusedOtherWait = second.lock("x").update().acquireAsync(other);
 
@@ -141,8 +141,7 @@ final class RoutesTest {
     })
     void locksAreSortedAndGroupedBeforeTheyArePaged(String query, String names) throws Exception {
         for (String name : List.of("a/x", "a/y/1", "a/y/2", "b:1", "z")) {
-            Hold unused =
-                    (name.matches("a/y/2|b:1") ? second : first).lock(name).acquire();
+            (name.matches("a/y/2|b:1") ? second : first).lock(name).acquire();
         }
         var unusedWait = second.lock("z").acquireAsync();
         await("status", "\"locks\":5,\"held\":5,\"contended\":1");
@@ -195,7 +194,7 @@ final class RoutesTest {
     @Test
     void listsArePagedAndTextIsEscaped() throws Exception {
         for (String name : List.of("a", "b<script>\"\\\u00e9", "c")) {
-            Hold unused = first.lock(name).acquire();
+            first.lock(name).acquire();
         }
 
         assertThat(await("locks?offset=1&limit=1", "\"total\":3"))

@@ -313,7 +313,7 @@ public final class ConnectionPool implements ConnectionSource {
         opener.close();
         closeIdleNow();
         if (first && !abandoned.isEmpty() && !logins.isFailing()) {
-            boolean unused = TimeSource.system()
+            TimeSource.system()
                     .await(
                             System.nanoTime() + CLEAN_UP_NANOS,
                             CompletableFuture.runAsync(this::terminateAbandoned, ConnectionPool::inBackground));
@@ -323,7 +323,7 @@ public final class ConnectionPool implements ConnectionSource {
     private void terminateAbandoned() {
         long deadline = System.nanoTime() + 10 * CLEAN_UP_NANOS;
         try (Connection connection = opener.open(deadline).connection()) {
-            int unused = abandoned.terminate(connection, deadline);
+            abandoned.terminate(connection, deadline);
         } catch (SQLException e) {
             // The server ends them itself when their requests are no longer blocked.
         }

@@ -70,7 +70,7 @@ final class LoginThrottle {
                     return;
                 }
                 long wakeAt = now + Math.min(nextAttempt - now, lastChance - now);
-                long unused = Uninterruptibly.until(wakeAt, attemptEnded::awaitNanos);
+                Uninterruptibly.until(wakeAt, attemptEnded::awaitNanos);
             }
         } finally {
             mutex.unlock();

@@ -164,7 +164,7 @@ final class ReservedConnections implements ConnectionSource {
                     if (closed || deadline - System.nanoTime() <= 0) {
                         throw unavailable();
                     }
-                    long unused = Uninterruptibly.until(deadline, changed::awaitNanos);
+                    Uninterruptibly.until(deadline, changed::awaitNanos);
                 }
                 inUse = true;
                 return new Loan(this, current);

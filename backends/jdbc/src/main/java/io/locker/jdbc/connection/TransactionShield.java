@@ -61,7 +61,7 @@ public final class TransactionShield {
 
     /** Runs work without a result, as {@link #call} does. */
     static void run(Runnable work) {
-        boolean unused = call(() -> {
+        call(() -> {
             work.run();
             return true;
         });
@@ -78,7 +78,7 @@ public final class TransactionShield {
 
     private static boolean isPresent(String className) {
         try {
-            Class<?> unused = Class.forName(className, false, TransactionShield.class.getClassLoader());
+            Class.forName(className, false, TransactionShield.class.getClassLoader());
             return true;
         } catch (ClassNotFoundException | LinkageError absent) {
             return false;

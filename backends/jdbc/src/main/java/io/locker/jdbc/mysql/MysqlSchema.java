@@ -348,7 +348,7 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
     @Override
     public void resume() {
         Set<String> present = presentObjects();
-        boolean unusedExceptForVersionCheck = hasVersion(present);
+        hasVersion(present); // Throws if the version is not supported.
         if (policy.installs()) {
             optional.prepare(present, Duration.ZERO);
         }
@@ -468,7 +468,7 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
     }
 
     private void createFirstTable(MysqlStatement statement) {
-        boolean unused = sender.ask((connection, millis) -> {
+        sender.ask((connection, millis) -> {
             FirstTable first =
                     FirstTable.of(connection, SqlProduct.MYSQL, new StoreName(prefix, true), StoreKind.NATIVE);
             first.createOnMysql(

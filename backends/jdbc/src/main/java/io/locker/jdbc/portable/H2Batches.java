@@ -125,7 +125,7 @@ final class H2Batches {
         List<String> parameters = new ArrayList<>();
         versions.forEach((key, version) -> parameters.add(key));
         versions.forEach((key, version) -> parameters.add(version));
-        int unused = store.changeRows("delete from " + table + ifUnchanged(versions.size()), parameters, timeout);
+        store.changeRows("delete from " + table + ifUnchanged(versions.size()), parameters, timeout);
     }
 
     /** The parameters are lists of {@code count} values each: first the keys, and then the expected versions. */

@@ -194,7 +194,7 @@ record ItemTable(SqlRequests requests, Database database, StoreName store, Durat
     private void create() {
         String sql = definition(database.product(), store.prefix());
         try {
-            boolean unused = ask((connection, seconds) -> {
+            ask((connection, seconds) -> {
                 FirstTable.of(connection, database.product(), store, StoreKind.PORTABLE)
                         .create(connection, seconds, sql);
                 return true;

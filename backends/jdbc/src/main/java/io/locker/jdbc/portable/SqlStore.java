@@ -243,7 +243,7 @@ final class SqlStore extends AbstractVersionedStore implements BulkWriteStore {
 
     @Override
     protected void readClock(Attempt attempt) {
-        boolean unused = requests.send(attempt, (statements, seconds) -> {
+        requests.send(attempt, (statements, seconds) -> {
             long sentAt = clock.nanos();
             clock.observe(database.time(statements), sentAt);
             return true;

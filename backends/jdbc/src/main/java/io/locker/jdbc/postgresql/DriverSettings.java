@@ -103,7 +103,7 @@ final class DriverSettings {
             throw new IllegalArgumentException(
                     "The parameter 'sslmode' must be require or stronger if ca, cert or key is set. address=" + uri);
         }
-        TlsOptions unusedExceptForValidation = TlsOptions.of(uri, true, uri.scheme());
+        TlsOptions.of(uri, true, uri.scheme()); // Validates the parameters.
         uri.file("ca").ifPresent(file -> settings.put(ROOT_CERT, file.toString()));
         uri.file("cert").ifPresent(file -> settings.put(PGProperty.SSL_CERT.getName(), file.toString()));
         uri.file("key").ifPresent(file -> {

@@ -58,7 +58,7 @@ final class PostgresRecovery implements SchemaRepair.Schema {
     /** A restored dump may be older than the optional functions. */
     @Override
     public void resume() {
-        boolean unused = schema.prepareOptionalFunctions();
+        schema.prepareOptionalFunctions();
         epoch.verify();
     }
 

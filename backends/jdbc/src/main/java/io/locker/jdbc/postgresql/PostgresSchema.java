@@ -160,7 +160,7 @@ final class PostgresSchema implements UpgradableSchema {
 
     /** Does what the first client would do, throws what it would throw, and rolls everything back. */
     void rehearse() {
-        ExistingSchema unused = find();
+        find();
         // The empty commit would otherwise wait for a synchronous standby.
         String trial = in(schema, """
                 do $locker$ begin
@@ -231,7 +231,7 @@ final class PostgresSchema implements UpgradableSchema {
             }
             throw NotSetUp.error("server=" + calls.errors().server() + " schema=" + schema);
         }
-        boolean unused = hasFixedRows();
+        hasFixedRows();
     }
 
     /** Creates the tables if there are none; of concurrent clients, only one does. */
@@ -291,8 +291,8 @@ final class PostgresSchema implements UpgradableSchema {
     boolean prepareOptionalFunctions() {
         boolean hasFunctions = ensure(HAS_OPTIONAL, "optional.sql");
         if (hasFunctions) {
-            boolean unused = ensure(HAS_PLANNER_SETTINGS, "planner.sql");
-            boolean unusedToo = ensure(HAS_SIGNED_WAKE_UPS, "signed.sql");
+            ensure(HAS_PLANNER_SETTINGS, "planner.sql");
+            ensure(HAS_SIGNED_WAKE_UPS, "signed.sql");
         }
         return hasFunctions;
     }
@@ -315,7 +315,7 @@ final class PostgresSchema implements UpgradableSchema {
                     "A restore may be running, so nothing was installed; try again when it has ended. schema=" + schema,
                     null);
         }
-        boolean unused = prepareOptionalFunctions();
+        prepareOptionalFunctions();
     }
 
     boolean hasOptionalFunctions() {

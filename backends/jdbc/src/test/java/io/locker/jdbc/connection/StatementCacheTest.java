@@ -44,7 +44,7 @@ final class StatementCacheTest {
 
     @Test
     void aStatementForgetsItsParameters() throws SQLException {
-        boolean unused = cache.run("select cast(? as int)", statement -> {
+        cache.run("select cast(? as int)", statement -> {
             statement.setInt(1, 7);
             return statement.execute();
         });

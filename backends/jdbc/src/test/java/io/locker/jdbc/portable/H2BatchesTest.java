@@ -99,7 +99,7 @@ final class H2BatchesTest {
 
     @Test
     void anExistingKeyRefusesOnlyItsOwnCreation() {
-        String unused = put("l1");
+        put("l1");
 
         assertThat(write(creation("l0"), creation("l1"), replacement("l2", put("l2"))))
                 .containsExactly(SKIPPED, SKIPPED, WRITTEN);

@@ -72,7 +72,7 @@ public final class RedisConnection implements AutoCloseable {
         }
         long now = time.nanos();
         try {
-            Object unused = ask(new RedisRequest("PING"), now + Math.min(CHECK_TIMEOUT, (deadline - now) / 3));
+            ask(new RedisRequest("PING"), now + Math.min(CHECK_TIMEOUT, (deadline - now) / 3));
         } catch (BrokenConnectionException e) {
             return false;
         } catch (RedisErrorReplyException e) {

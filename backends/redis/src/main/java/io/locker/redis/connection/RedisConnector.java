@@ -247,13 +247,13 @@ public final class RedisConnector implements AutoCloseable {
                 for (RedisRequest request : handshake) {
                     required.add(connection.send(request));
                     if (!answeredFirstRequest && !proven.contains(address)) {
-                        Object unused = connection.await(required.remove(0), deadline);
+                        connection.await(required.remove(0), deadline);
                         answeredFirstRequest = true;
                     }
                 }
                 name = connection.send(new RedisRequest("CLIENT", "SETNAME", CLIENT_NAME));
                 for (PendingRedisRequest request : required) {
-                    Object unused = connection.await(request, deadline);
+                    connection.await(request, deadline);
                 }
             } catch (RedisErrorReplyException e) {
                 connection.close();
@@ -267,7 +267,7 @@ public final class RedisConnector implements AutoCloseable {
                 throw e;
             }
             try {
-                Object unused = connection.await(name, deadline);
+                connection.await(name, deadline);
             } catch (RedisErrorReplyException e) {
                 // The name only helps operators, and not every server or user may set one.
             }

@@ -217,7 +217,7 @@ final class RedisPipeline {
         while (!isOver(call)) {
             long left = deadline - time.nanos();
             leaderWaits = true;
-            boolean unused = receive(stream.isFlushed() && shouldWrite() ? 0 : left);
+            receive(stream.isFlushed() && shouldWrite() ? 0 : left);
             if (left <= 0 || call.isDone()) {
                 return;
             }

@@ -134,7 +134,7 @@ public final class RedisExaminer {
                 ConnectionOverrides.NONE,
                 request.requestTimeout(),
                 request.time())) {
-            LockRecord unused = backend.read(new LockName("locker-doctor"));
+            backend.read(new LockName("locker-doctor"));
         } catch (LockException e) {
             checkup.finding(
                     Check.RIGHTS,
@@ -302,7 +302,7 @@ public final class RedisExaminer {
             failure = awaitMessage(subscription, Kind.SUBSCRIBED);
             if (failure.isEmpty()) {
                 String publish = primary.server().hasShardedChannels() ? "SPUBLISH" : "PUBLISH";
-                RedisReply unused = ask(new RedisRequest(publish, channel, "doctor"));
+                ask(new RedisRequest(publish, channel, "doctor"));
                 failure = awaitMessage(subscription, Kind.MESSAGE);
             }
         } catch (RedisErrorReplyException e) {

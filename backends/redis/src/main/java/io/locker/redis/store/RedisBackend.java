@@ -151,7 +151,7 @@ public final class RedisBackend implements StoreBackend {
 
     private void demandWait() {
         try {
-            RedisReply unused = link.ask(new RedisRequest("WAIT").add(0).add(1));
+            link.ask(new RedisRequest("WAIT").add(0).add(1));
         } catch (BackendUnavailableException e) {
             if (e.getCause() instanceof RedisErrorReplyException refusal) {
                 throw BackendUnavailableException.lasting(

@@ -67,10 +67,10 @@ final class RedisSessionStore implements StoreSessions {
         List<byte[]> life = List.of(number(timeToLive), Utf8.bytes(about));
         if (own.isEmpty()) {
             // By the first heartbeat, the server may have reached maxclients.
-            RedisReply unusedPong = heartbeats.ask(new RedisRequest("PING"));
+            heartbeats.ask(new RedisRequest("PING"));
         }
         // Send a repeatable request first, to detect a connection that the server has closed.
-        RedisReply unused = link.ask(new RedisRequest("PING"));
+        link.ask(new RedisRequest("PING"));
         RedisReply said = link.run(
                 Repeatability.ONCE, (found, deadline) -> RedisLuaScript.OPEN.run(found.wire(), key, life, deadline));
         if (said.isNumber(0)) {
@@ -130,7 +130,7 @@ final class RedisSessionStore implements StoreSessions {
     public void close(String session) {
         own.remove(session);
         wakes.forget(session);
-        RedisReply unused = link.ask(new RedisRequest("DEL").add(keys.session(session)));
+        link.ask(new RedisRequest("DEL").add(keys.session(session)));
     }
 
     @Override

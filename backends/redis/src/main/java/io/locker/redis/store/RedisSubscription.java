@@ -83,7 +83,7 @@ public final class RedisSubscription implements AutoCloseable {
             PublishedMessage message = nextReceived();
             for (; message == null && left > 0; left = deadline - time.nanos()) {
                 transmit();
-                boolean unused = stream.receive(left);
+                stream.receive(left);
                 message = nextReceived();
             }
             return message;

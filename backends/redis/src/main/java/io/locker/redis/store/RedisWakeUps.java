@@ -240,7 +240,7 @@ final class RedisWakeUps implements AutoCloseable {
             mutex.unlock();
         }
         try {
-            boolean unused = hurry.tryAcquire(pause, TimeUnit.NANOSECONDS);
+            hurry.tryAcquire(pause, TimeUnit.NANOSECONDS);
             hurry.drainPermits();
         } catch (InterruptedException e) {
             // No other code has a reference to this thread, so it is never interrupted.

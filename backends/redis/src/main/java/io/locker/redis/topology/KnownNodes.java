@@ -56,7 +56,7 @@ final class KnownNodes {
         primary = found.server();
         if (found.server().isCluster()) {
             try {
-                Object unused = found.wire().await(askForNodes(found), deadline);
+                found.wire().await(askForNodes(found), deadline);
             } catch (BrokenConnectionException | RedisErrorReplyException e) {
                 // The client works without the list, and its next request notices a broken connection.
             }
@@ -68,7 +68,7 @@ final class KnownNodes {
         if (!refused
                 && time.nanos() - lastAsked >= REFRESH_INTERVAL
                 && found.server().isCluster()) {
-            PendingRedisRequest unused = askForNodes(found);
+            askForNodes(found);
         }
     }
 

@@ -270,7 +270,7 @@ public final class RedisPrimaryConnection implements AutoCloseable {
     /** Leaves the present server for the new primary. If that fails, the next request searches as usual. */
     public void moveTo(HostPort primary) {
         discardIf(node -> !node.equals(primary));
-        FoundPrimary unused = connect(time.nanos() + timeout, deadline -> finder.findAt(primary, deadline));
+        connect(time.nanos() + timeout, deadline -> finder.findAt(primary, deadline));
     }
 
     /** Closes the connection if its server matches. The next request connects again. */

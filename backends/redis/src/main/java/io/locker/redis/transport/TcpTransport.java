@@ -63,7 +63,7 @@ public final class TcpTransport implements Transport {
         } catch (UnsupportedAddressTypeException e) {
             throw new IOException("IPv6 is not available in this JVM.");
         }
-        boolean unused = select(SelectionKey.OP_CONNECT, nanos);
+        select(SelectionKey.OP_CONNECT, nanos);
         return channel.finishConnect();
     }
 

@@ -225,7 +225,7 @@ public final class TlsTransport implements Transport {
             engine.closeOutbound();
             ByteBuffer alert = ByteBuffer.allocate(packetSize());
             engine.wrap(ByteBuffer.allocate(0), alert);
-            boolean unused = network.write(alert.flip());
+            network.write(alert.flip());
         }
     }
 }

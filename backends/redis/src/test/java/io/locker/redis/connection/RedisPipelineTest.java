@@ -124,7 +124,7 @@ final class RedisPipelineTest {
                 wire.send(call);
                 return String.valueOf(wire.await(call, time.nanos() + Await.EVENTUALLY.toNanos()));
             });
-            Thread unused = start(task);
+            start(task);
             replies.add(task);
             expect(ENCODED_PING);
         }
@@ -154,8 +154,8 @@ final class RedisPipelineTest {
     void requestsGatherUntilTheWokenFollowersHaveResumed() throws Exception {
         Future<Object> unusedLeader = wakeASlowFollower();
 
-        PendingRedisRequest unusedFirst = wire.send(PING);
-        PendingRedisRequest unusedSecond = wire.send(PING);
+        wire.send(PING);
+        wire.send(PING);
         assertThat(transport.wakeUps).hasValue(0);
         resumed.complete(true);
 

@@ -38,7 +38,7 @@ final class PrimarySearchTest {
 
     private void search(List<Candidate> candidates, IntFunction<Answer> answers) {
         TimeSource time = TimeSource.system();
-        var unused = new PrimarySearch(
+        new PrimarySearch(
                         candidates,
                         candidate -> {
                             visited.add(candidate.node().port());

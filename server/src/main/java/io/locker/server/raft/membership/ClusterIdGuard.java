@@ -112,7 +112,7 @@ public final class ClusterIdGuard implements AutoCloseable {
             }
         }
         if (verdict == Verdict.FOREIGN) {
-            String unused = refusals.refused(id, call.clusterId(), address.get());
+            refusals.refused(id, call.clusterId(), address.get());
         }
         return verdict;
     }
@@ -184,7 +184,7 @@ public final class ClusterIdGuard implements AutoCloseable {
             while (!closed && (id.isEmpty() || !callers.isEmpty() || withoutId.containsValue(Verdict.ADMITTED))) {
                 wakeUp = new CompletableFuture<>();
                 queryOnce();
-                boolean unused = time.await(time.nanos() + PAUSE.toNanos(), wakeUp);
+                time.await(time.nanos() + PAUSE.toNanos(), wakeUp);
             }
         } catch (IllegalStateException e) {
             // The node has stopped.

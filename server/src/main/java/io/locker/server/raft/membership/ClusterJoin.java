@@ -121,7 +121,7 @@ public final class ClusterJoin implements AutoCloseable {
 
     private void decide(BootstrapDecision role, TimeSource time) {
         if (listensFirst) {
-            boolean unused = time.await(time.nanos() + LISTENING.toNanos(), calledOrClosed);
+            time.await(time.nanos() + LISTENING.toNanos(), calledOrClosed);
         }
         while (!closed) {
             String latest = foundsAlone ? caller : null;
@@ -150,7 +150,7 @@ public final class ClusterJoin implements AutoCloseable {
 
     private void apply() {
         while (!closed && joiningNode.isOutside()) {
-            var unused = discovery.round(others, caller);
+            discovery.round(others, caller);
             pause(LONG_WAIT_ROUNDS);
             if (joiningNode.isOutside() && !joiningNode.isVoter()) {
                 reportWaiting(NOT_TAKEN_IN, 2);

@@ -41,7 +41,7 @@ public final class MembershipChanges {
 
     /** Adds a node, replacing any member that has the same name but another data directory. */
     public CompletableFuture<Void> add(String address) {
-        PeerId unused = PeerIds.parse(address);
+        PeerIds.parse(address); // Validates the address.
         return RaftCalls.whenDone(
                 NOT_TAKEN_IN + " node=" + address, done -> aside(0).execute(() -> find(address, ATTEMPTS, done)));
     }

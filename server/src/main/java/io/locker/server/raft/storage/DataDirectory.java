@@ -82,7 +82,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Refuses a directory that was not written by Locker, or was written in a format that this version lacks. */
     static void requireKnownFormat(Path root) throws IOException {
-        String[] unused = fields(root.resolve(FORMAT));
+        fields(root.resolve(FORMAT));
     }
 
     /** A check of a directory that has no lock file, so that a refusal leaves none behind. */
@@ -169,7 +169,7 @@ public final class DataDirectory implements AutoCloseable {
     /** Refuses the directory of another node or cluster. */
     static void verifyOwner(RaftSettings settings) throws IOException {
         if (Files.exists(settings.directory().resolve(FORMAT))) {
-            String unused = checkFormat(settings);
+            checkFormat(settings);
         }
     }
 
@@ -185,7 +185,7 @@ public final class DataDirectory implements AutoCloseable {
         if (promises.isPresent()) {
             String group = checkFormat(settings);
             checkWhole(root, promises, known);
-            String unused = ClusterIdFile.read(root);
+            ClusterIdFile.read(root);
             return group;
         }
         ForeignFilesCheck.requireNoClash(root);

@@ -46,7 +46,7 @@ public final class DataDirectoryCheck {
                 // The files of the log are changing, but the node's name and cluster are not.
                 DataDirectory.verifyOwner(settings);
             } else {
-                String unused = DataDirectory.verify(settings);
+                DataDirectory.verify(settings);
             }
             return inUse;
         } catch (IOException e) {

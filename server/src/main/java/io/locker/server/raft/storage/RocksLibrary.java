@@ -66,9 +66,9 @@ final class RocksLibrary {
             NativeLibraryLoader.getInstance().loadLibrary(directory.getPath());
         } finally {
             for (File file : Objects.requireNonNullElse(directory.listFiles(), new File[0])) {
-                boolean unused = file.delete();
+                file.delete();
             }
-            boolean unused = directory.delete();
+            directory.delete();
         }
     }
 }

@@ -36,7 +36,7 @@ final class PeerRpcClientTest {
         peer = new Endpoint(listening.getInetAddress().getHostAddress(), listening.getLocalPort());
         client.init(new RpcOptions());
         EmbeddedChannel channel = new EmbeddedChannel();
-        boolean unused = channel.finish();
+        channel.finish();
         client.getRpcClient().getConnectionManager().add(new Connection(channel), peer.toString());
     }
 

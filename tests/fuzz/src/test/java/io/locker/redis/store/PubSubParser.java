@@ -14,7 +14,7 @@ public final class PubSubParser {
      */
     public static void parse(RedisReply reply) {
         try {
-            var unused = RedisSubscription.parse(reply);
+            RedisSubscription.parse(reply);
         } catch (ProtocolException e) {
             // Most replies are not pub/sub messages.
         }

@@ -13,6 +13,6 @@ public final class ClusterSlotsParser {
      * @param reply any reply
      */
     public static void parse(RedisReply reply) {
-        var unused = KnownNodes.parse(new HostPort("a", 1), reply.said());
+        KnownNodes.parse(new HostPort("a", 1), reply.said());
     }
 }

@@ -51,7 +51,7 @@ final class TimedCalls implements AutoCloseable {
         add("the first tryAcquire", TIMEOUT.multipliedBy(2), lock(open(opener), "first")::tryAcquire);
 
         Locker closing = open(opener);
-        Hold unused = hold(lock(closing, "closing"));
+        hold(lock(closing, "closing"));
         add("Locker.close", TIMEOUT.multipliedBy(3), Executors.callable(closing::close));
     }
 
@@ -129,7 +129,7 @@ final class TimedCalls implements AutoCloseable {
     private static String time(Call call) throws Exception {
         long begin = System.nanoTime();
         try {
-            Object unused = call.body.call();
+            call.body.call();
         } catch (LockException expected) {
             // Only the time counts.
         } catch (ExecutionException e) {

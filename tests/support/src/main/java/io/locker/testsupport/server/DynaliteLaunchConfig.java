@@ -83,7 +83,7 @@ public final class DynaliteLaunchConfig implements ServerLaunchConfig {
     @Override
     public boolean isReady(int port) {
         try {
-            String unused = call(port, "CreateTable", CREATE_TABLE);
+            call(port, "CreateTable", CREATE_TABLE);
             return call(port, "DescribeTable", "{\"TableName\": \"" + TABLE + "\"}")
                     .contains("\"ACTIVE\"");
         } catch (IOException notYet) {

@@ -146,7 +146,7 @@ public record MongoLaunchConfig(Topology topology, List<String> flags) implement
                 timeout / 5,
                 "catchUpTimeoutMillis",
                 2_000);
-        String unused = MongoWire.run(
+        MongoWire.run(
                 ports.get(0),
                 "replSetInitiate",
                 Map.of("_id", REPLICA_SET, "members", members, "settings", settings),

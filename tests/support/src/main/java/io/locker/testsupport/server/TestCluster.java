@@ -21,7 +21,7 @@ public final class TestCluster implements AutoCloseable {
     public TestCluster(List<ServerLaunchConfig> members, IntPredicate leads) {
         this.servers = members.stream().map(TestServers::own).toList();
         this.leads = leads;
-        TestServer unused = leader();
+        leader();
     }
 
     /**

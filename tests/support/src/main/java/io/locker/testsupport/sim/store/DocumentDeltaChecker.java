@@ -42,7 +42,7 @@ final class DocumentDeltaChecker {
 
     /** The process has written this record itself. */
     void written(LockName name, LockRecord record) {
-        Optional<LockRecord> unused = cache.resolve(name, null, record);
+        cache.resolve(name, null, record);
     }
 
     /** Sends a record to the process; false if the process has to read it again. */

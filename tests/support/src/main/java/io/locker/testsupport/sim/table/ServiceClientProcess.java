@@ -68,7 +68,7 @@ final class ServiceClientProcess extends TableClientProcess {
         looks.put(ticket, looked -> found.accept(serviceClient.waitingWork(name, looked)));
         host.after(world.scenario().times().timeout(), () -> {
             if (looks.remove(ticket) != null) {
-                boolean unused = serviceClient.abandon(ticket);
+                serviceClient.abandon(ticket);
             }
         });
         pump();

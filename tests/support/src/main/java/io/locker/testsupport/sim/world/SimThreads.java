@@ -99,7 +99,7 @@ public final class SimThreads implements Executor, TimeSource {
 
     /** Blocks the calling thread for some nanoseconds. */
     public void sleep(long nanos) {
-        boolean unused = await(nanos() + nanos, new CompletableFuture<>());
+        await(nanos() + nanos, new CompletableFuture<>());
     }
 
     /** Blocks the calling thread until something is done, however it ends. */
