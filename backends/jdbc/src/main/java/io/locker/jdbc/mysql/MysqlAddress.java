@@ -5,6 +5,7 @@ import io.locker.internal.credentials.Authority;
 import io.locker.internal.credentials.Credentials;
 import io.locker.internal.credentials.PasswordSource;
 import io.locker.internal.tls.TlsOptions;
+import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
@@ -170,16 +171,11 @@ final class MysqlAddress {
 
     private MysqlOptions readOptions() {
         MysqlOptions defaults = MysqlOptions.defaults();
-        String connections = uri.parameters().getOrDefault("connections", Integer.toString(defaults.connections()));
-        if (!connections.matches("[0-9]{1,9}")) {
-            throw new IllegalArgumentException(
-                    "The number of connections must be between 1 and 100. connections=" + connections);
-        }
         return new MysqlOptions(
                 uri.parameters().getOrDefault("prefix", defaults.prefix()),
                 uri.duration("lookAgain", TimeUnit.MILLISECONDS, Duration.ofMillis(1), Duration.ofHours(3))
                         .orElse(defaults.lookAgain()),
-                Integer.parseInt(connections));
+                SqlTarget.parseConnections(uri, "connections"));
     }
 
     /** Returns the driver's name of the mode, or {@link #PREFERRED}, which the driver lacks. */

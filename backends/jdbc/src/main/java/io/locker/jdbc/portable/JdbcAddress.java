@@ -98,12 +98,8 @@ final class JdbcAddress implements ConnectionOpener {
 
     private static JdbcOptions options(BackendUri uri) {
         JdbcOptions defaults = JdbcOptions.defaults();
-        String connections = uri.parameters().getOrDefault(CONNECTIONS, Integer.toString(defaults.connections()));
-        if (!connections.matches("[0-9]{1,9}")) {
-            throw new IllegalArgumentException("The parameter must be a number. " + CONNECTIONS + "=" + connections);
-        }
         return defaults.withPrefix(uri.parameters().getOrDefault(PREFIX, defaults.prefix()))
-                .withConnections(Integer.parseInt(connections));
+                .withConnections(SqlTarget.parseConnections(uri, CONNECTIONS));
     }
 
     /** {@link DriverManager} offers only the drivers that Locker's own class loader can see. */

@@ -3,8 +3,8 @@ package io.locker.jdbc.postgresql;
 import io.locker.internal.credentials.Authority;
 import io.locker.internal.credentials.PasswordSource;
 import io.locker.internal.text.BooleanText;
+import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
-import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
 import java.net.URLEncoder;
@@ -57,7 +57,6 @@ record PostgresAddress(
             "port",
             "dbname");
 
-    static final int DEFAULT_CONNECTIONS = ConnectionSource.DEFAULT_CONNECTIONS;
     private static final String HOST = "([A-Za-z0-9._-]+|\\[[0-9A-Fa-f:.]+])(:[0-9]{1,5})?";
 
     /** The driver's settings unless the address overrides them. */
@@ -110,7 +109,7 @@ record PostgresAddress(
                         .toList(),
                 settings,
                 options(uri),
-                number(uri.parameters(), CONNECTIONS, DEFAULT_CONNECTIONS, 100),
+                SqlTarget.parseConnections(uri, CONNECTIONS),
                 uri.toString(),
                 password);
     }
@@ -149,18 +148,6 @@ record PostgresAddress(
         return options.withListening(BooleanText.parse(listen)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "The parameter 'listen' must be true or false. listen=" + listen)));
-    }
-
-    private static int number(Map<String, String> parameters, String name, int unlessSet, int most) {
-        String text = parameters.get(name);
-        if (text == null) {
-            return unlessSet;
-        }
-        if (!text.matches("[1-9][0-9]{0,6}") || Integer.parseInt(text) > most) {
-            throw new IllegalArgumentException(
-                    "The parameter " + name + " must be a number from 1 to " + most + ". " + name + "=" + text);
-        }
-        return Integer.parseInt(text);
     }
 
     /** Returns the host of each URL. */

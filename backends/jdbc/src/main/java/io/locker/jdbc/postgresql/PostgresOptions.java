@@ -100,7 +100,7 @@ public record PostgresOptions(String schema, @Nullable Duration lookAgain, boole
      * @throws NotPermittedException if the user may not create or use the tables
      */
     public StoreBackend open(DataSource dataSource, Duration requestTimeout) {
-        return open(dataSource, requestTimeout, PostgresAddress.DEFAULT_CONNECTIONS);
+        return open(dataSource, requestTimeout, ConnectionSource.DEFAULT_CONNECTIONS);
     }
 
     /**

@@ -185,7 +185,7 @@ public final class DataDirectory implements AutoCloseable {
         if (promises.isPresent()) {
             String group = checkFormat(settings);
             checkWhole(root, promises, known);
-            ClusterIdFile.read(root);
+            ClusterIdFile.read(root); // Refuses a damaged file.
             return group;
         }
         ForeignFilesCheck.requireNoClash(root);
