@@ -4,6 +4,7 @@ import static io.locker.internal.sql.SqlFailure.BROKEN;
 import static io.locker.internal.sql.SqlFailure.CONFLICT;
 import static io.locker.internal.sql.SqlFailure.DENIED;
 import static io.locker.internal.sql.SqlFailure.DUPLICATE_KEY;
+import static io.locker.internal.sql.SqlFailure.FIREWALL;
 import static io.locker.internal.sql.SqlFailure.LOCK_TIMEOUT;
 import static io.locker.internal.sql.SqlFailure.LOGIN_REFUSED;
 import static io.locker.internal.sql.SqlFailure.NO_DATABASE;
@@ -15,9 +16,15 @@ import static io.locker.internal.sql.SqlFailure.READ_ONLY;
 import static io.locker.internal.sql.SqlFailure.UNKNOWN_DATABASE;
 import static io.locker.internal.sql.SqlFailure.UNUSABLE;
 
+import java.io.IOException;
 import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
+import java.sql.SQLRecoverableException;
+import java.sql.SQLTimeoutException;
+import java.sql.SQLTransientConnectionException;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The error codes that Locker knows, each with its kind, its SQLSTATE and, where the state is not precise, the vendor's
@@ -25,7 +32,7 @@ import java.util.Objects;
  *
  * <p>A star stands for the rest of a state, {@code none} for a missing state, and a space separates alternatives.
  */
-enum SqlErrorCode {
+public enum SqlErrorCode {
     // Constraints other than a unique key. Many products give these the same state as a duplicate key.
     NOT_NULL_VIOLATION(OTHER_CONSTRAINT, "23502"),
     FOREIGN_KEY_VIOLATION(OTHER_CONSTRAINT, "23503"),
@@ -155,7 +162,7 @@ enum SqlErrorCode {
     // Failed connections.
     CONNECTION_EXCEPTION(BROKEN, "08*"),
 
-    // Codes of no kind, for which SqlFailure has a method of its own.
+    // Codes of no kind, which only the methods below ask for.
     TRANSACTION_ROLLBACK(OTHER, "40*"),
     FIREBIRD_FREE_TEXT(OTHER, "HY000", 335544382),
     DERBY_OBJECT_EXISTS(OTHER, "X0Y32"),
@@ -165,6 +172,8 @@ enum SqlErrorCode {
     TIMEOUT_EXPIRED(OTHER, "HYT00"),
     POSTGRES_SHUTDOWN(OTHER, "57P*"),
     NO_STATE_OR_CODE(OTHER, "none", 0);
+
+    private static final int MAX_CAUSES = 20;
 
     private final SqlFailure kind;
     private final String states;
@@ -186,7 +195,62 @@ enum SqlErrorCode {
         this.lastCode = lastCode;
     }
 
-    static SqlFailure kindOf(SQLException e) {
+    public static SqlFailure kindOf(SQLException e) {
+        String message = String.valueOf(e.getMessage());
+        // Druid reports neither a state nor a code.
+        if (NO_STATE_OR_CODE.matches(e) && message.startsWith("sql injection violation")) {
+            return FIREWALL;
+        }
+        // Firebird 3 has no code for a row that was deleted during an update.
+        if (FIREBIRD_FREE_TEXT.matches(e) && message.contains("cannot update erased record")) {
+            return CONFLICT;
+        }
+        SqlFailure kind = firstMatch(e);
+        boolean broken = Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                        .limit(MAX_CAUSES)
+                        .anyMatch(IOException.class::isInstance)
+                || e instanceof SQLNonTransientConnectionException
+                || e instanceof SQLRecoverableException;
+        return kind == OTHER && broken ? BROKEN : kind;
+    }
+
+    /** Returns whether a transaction lost against another one, and may succeed when it is repeated. */
+    public static boolean isConflict(SQLException e) {
+        return TRANSACTION_ROLLBACK.matches(e) || kindOf(e) == CONFLICT;
+    }
+
+    /** Returns whether this is a serialization failure without the state 40001, as on MariaDB from 11.6.2. */
+    public static boolean isSnapshotConflict(SQLException e) {
+        return isAny(e, MARIADB_RECORD_CHANGED, ORACLE_CANNOT_SERIALIZE, SQL_SERVER_SNAPSHOT_CONFLICT);
+    }
+
+    /** Returns whether a table exists already, on Derby, Db2 and Oracle, or after a lost race on SQL Server. */
+    public static boolean isExistingTable(SQLException e) {
+        return isAny(e, DERBY_OBJECT_EXISTS, DB2_DUPLICATE_NAME, ORACLE_NAME_IN_USE, SQL_SERVER_OBJECT_EXISTS);
+    }
+
+    /** Returns whether a statement gave up waiting, or was cancelled. */
+    public static boolean isTimeout(SQLException e) {
+        return e instanceof SQLTimeoutException
+                || kindOf(e) == LOCK_TIMEOUT
+                || isAny(e, QUERY_CANCELLED, OPERATION_CANCELLED, TIMEOUT_EXPIRED);
+    }
+
+    /** Returns whether the connection may have failed. Otherwise the database has refused the statement. */
+    public static boolean isConnectionFailure(SQLException e) {
+        return isAny(e, CONNECTION_EXCEPTION, POSTGRES_SHUTDOWN)
+                || (NO_STATE_OR_CODE.matches(e) && kindOf(e) != FIREWALL)
+                || e instanceof SQLTransientConnectionException
+                || e instanceof SQLNonTransientConnectionException
+                || e instanceof SQLRecoverableException
+                || isTimeout(e);
+    }
+
+    public static String code(SQLException e) {
+        return e.getSQLState() + "/" + e.getErrorCode();
+    }
+
+    private static SqlFailure firstMatch(SQLException e) {
         return Arrays.stream(values())
                 .filter(row -> row.matches(e))
                 .findFirst()
@@ -194,11 +258,11 @@ enum SqlErrorCode {
                 .orElse(OTHER);
     }
 
-    static boolean isAny(SQLException e, SqlErrorCode... rows) {
+    private static boolean isAny(SQLException e, SqlErrorCode... rows) {
         return Arrays.stream(rows).anyMatch(row -> row.matches(e));
     }
 
-    boolean matches(SQLException e) {
+    private boolean matches(SQLException e) {
         String state = Objects.requireNonNullElse(e.getSQLState(), "none");
         return e.getErrorCode() >= firstCode
                 && e.getErrorCode() <= lastCode

@@ -1,7 +1,7 @@
 package io.locker.guards.jdbc;
 
 import io.locker.api.Hold;
-import io.locker.internal.sql.SqlFailure;
+import io.locker.internal.sql.SqlErrorCode;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.ExecutionException;
@@ -39,7 +39,7 @@ final class RetriedTransaction {
                 failure = e;
             }
             boolean mayPass =
-                    SqlFailure.isConflict(failure) || (maybeCommitted && SqlFailure.isConnectionFailure(failure));
+                    SqlErrorCode.isConflict(failure) || (maybeCommitted && SqlErrorCode.isConnectionFailure(failure));
             if (!mayPass || tries >= TRIES || !hold.isValid()) {
                 throw failure;
             }
@@ -103,7 +103,7 @@ final class RetriedTransaction {
         try {
             connection.commit();
         } catch (SQLException e) {
-            if (!SqlFailure.isConnectionFailure(e)) {
+            if (!SqlErrorCode.isConnectionFailure(e)) {
                 throw e;
             }
             throw new UnansweredCommitException(e);

@@ -1,6 +1,7 @@
 package io.locker.jdbc.connection;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import java.sql.SQLException;
 
@@ -9,7 +10,7 @@ public final class SqlFirewall {
     private SqlFirewall() {}
 
     public static boolean hasRejected(SQLException e) {
-        return SqlFailure.of(e) == SqlFailure.FIREWALL;
+        return SqlErrorCode.kindOf(e) == SqlFailure.FIREWALL;
     }
 
     /** Returns the exception for a rejected statement. The fields begin with a space. */

@@ -1,5 +1,6 @@
 package io.locker.jdbc.connection;
 
+import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -78,7 +79,7 @@ public final class StatementCache {
             answered = true;
             return result;
         } catch (SQLException e) {
-            answered = SqlFailure.of(e) == SqlFailure.DUPLICATE_KEY;
+            answered = SqlErrorCode.kindOf(e) == SqlFailure.DUPLICATE_KEY;
             throw e;
         } finally {
             if (answered) {

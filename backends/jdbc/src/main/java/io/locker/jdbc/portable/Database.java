@@ -1,5 +1,6 @@
 package io.locker.jdbc.portable;
 
+import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.connection.Connections;
@@ -69,7 +70,7 @@ record Database(
         try {
             return Connections.queryText(connection, query).equals("0") ? Commits.BEFORE_RESPONSE : Commits.DELAYED;
         } catch (SQLException e) {
-            if (SqlFailure.of(e) == SqlFailure.BROKEN) {
+            if (SqlErrorCode.kindOf(e) == SqlFailure.BROKEN) {
                 throw e;
             }
             return Commits.UNKNOWN; // The user may not read the setting.

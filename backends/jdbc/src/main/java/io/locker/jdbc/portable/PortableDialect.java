@@ -1,5 +1,6 @@
 package io.locker.jdbc.portable;
 
+import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.connection.Connections;
@@ -90,7 +91,7 @@ final class PortableDialect implements Dialect {
             connection.setReadOnly(connection.isReadOnly());
             return false;
         } catch (SQLException e) {
-            if (SqlFailure.of(e) == SqlFailure.BROKEN) {
+            if (SqlErrorCode.kindOf(e) == SqlFailure.BROKEN) {
                 throw e;
             }
             return true;

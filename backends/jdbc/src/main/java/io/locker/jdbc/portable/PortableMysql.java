@@ -1,6 +1,7 @@
 package io.locker.jdbc.portable;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.jdbc.connection.StatementCache;
 import io.locker.jdbc.connection.StatementCache.Execution;
@@ -33,7 +34,7 @@ final class PortableMysql implements Safeguards {
         try {
             return query.run(statements, execution);
         } catch (SQLException plain) {
-            SqlFailure failure = SqlFailure.of(plain);
+            SqlFailure failure = SqlErrorCode.kindOf(plain);
             // A replica may not have a new table yet.
             if (failure != SqlFailure.READ_ONLY && failure != SqlFailure.NO_TABLE) {
                 throw plain;
@@ -43,7 +44,7 @@ final class PortableMysql implements Safeguards {
                 splitsReads = failure == SqlFailure.READ_ONLY;
                 return result;
             } catch (SQLException e) {
-                throw SqlFailure.of(e) == SqlFailure.DENIED ? plain : e;
+                throw SqlErrorCode.kindOf(e) == SqlFailure.DENIED ? plain : e;
             }
         }
     }

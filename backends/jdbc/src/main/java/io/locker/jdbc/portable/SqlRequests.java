@@ -1,6 +1,7 @@
 package io.locker.jdbc.portable;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
@@ -156,7 +157,7 @@ final class SqlRequests {
             try {
                 return work.run(statements, PortableDialect.secondsUntil(deadline));
             } catch (SQLException e) {
-                throw SqlFailure.of(e) == SqlFailure.OTHER
+                throw SqlErrorCode.kindOf(e) == SqlFailure.OTHER
                                 && !statements.connection().isValid(CANCEL_SECONDS)
                         ? new SQLException(e.getMessage(), SqlFailure.BROKEN_STATE, e.getErrorCode(), e)
                         : e;

@@ -1,5 +1,6 @@
 package io.locker.jdbc.portable;
 
+import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
 import io.locker.internal.store.BulkWriteStore;
@@ -214,7 +215,7 @@ final class SqlStore extends AbstractVersionedStore implements BulkWriteStore {
         try {
             return safeguards.change(statements, write);
         } catch (SQLException e) {
-            if (SqlFailure.of(e) == SqlFailure.DUPLICATE_KEY) {
+            if (SqlErrorCode.kindOf(e) == SqlFailure.DUPLICATE_KEY) {
                 return 0;
             }
             throw e;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import java.sql.SQLException;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +44,7 @@ final class SqlFailureTest {
             22001, -302, UNUSABLE
             """)
     void eachErrorIsRecognized(String state, int code, SqlFailure kind) {
-        assertThat(SqlFailure.of(new SQLException("", state, code))).isEqualTo(kind);
+        assertThat(SqlErrorCode.kindOf(new SQLException("", state, code))).isEqualTo(kind);
     }
 
     @ParameterizedTest
@@ -65,7 +66,7 @@ final class SqlFailureTest {
     @ParameterizedTest
     @CsvSource({"cannot update erased record, CONFLICT", "another text, OTHER"})
     void firebirdReportsAConcurrentDeletionOnlyByItsText(String text, SqlFailure kind) {
-        assertThat(SqlFailure.of(new SQLException(text, "HY000", 335544382))).isEqualTo(kind);
+        assertThat(SqlErrorCode.kindOf(new SQLException(text, "HY000", 335544382))).isEqualTo(kind);
     }
 
     @ParameterizedTest
