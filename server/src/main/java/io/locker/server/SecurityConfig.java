@@ -57,11 +57,6 @@ public record SecurityConfig(
         this(access, clients, peers, audit, new Exposure(insecure, Set.of()));
     }
 
-    /** Returns whether the node may accept remote connections without TLS and access control. */
-    public boolean insecure() {
-        return exposure.insecure();
-    }
-
     /** Returns settings without TLS or access control, for a node that accepts only local connections. */
     public static SecurityConfig none() {
         return NONE;

@@ -77,18 +77,8 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
         return of(data, self, new Cluster(nodes, true, ELECTION_TIMEOUT, ""));
     }
 
-    /** Returns the configuration of a node that waits to be added to an existing cluster. */
-    public static ServerConfig joining(Path data, NodeAddress self, List<NodeAddress> nodes) {
-        return of(data, self, new Cluster(nodes, false, ELECTION_TIMEOUT, ""));
-    }
-
     private static ServerConfig of(Path data, NodeAddress self, Cluster cluster) {
         return new ServerConfig(data, self, self.host(), cluster, ServerLimits.defaults());
-    }
-
-    /** Returns a copy of this configuration with the given limits. */
-    public ServerConfig with(ServerLimits changed) {
-        return new ServerConfig(data, self, listen, cluster, changed);
     }
 
     /**

@@ -35,11 +35,6 @@ record RabbitAddress(
     private static final Set<String> PARAMETERS =
             Set.of("stream", "maxBytes", "ca", "cert", "key", PasswordSource.PARAMETER);
 
-    /** Reads an address. */
-    static RabbitAddress of(BackendUri uri) {
-        return of(uri, PasswordSource.of(uri));
-    }
-
     /** Reads an address whose password comes from the given source, unless that is null. */
     static RabbitAddress of(BackendUri uri, @Nullable PasswordSource password) {
         uri.allowOnly(PARAMETERS);

@@ -69,10 +69,6 @@ final class RabbitBackend implements LogBackend {
     }
 
     /** Opens the backend and its first connection. */
-    static RabbitBackend open(RabbitAddress location, Duration requestTimeout, TimeSource time) {
-        return open(location, requestTimeout, time, true);
-    }
-
     static RabbitBackend open(RabbitAddress location, Duration requestTimeout, TimeSource time, boolean mayCreate) {
         RabbitBackend backend = new RabbitBackend(location, requestTimeout, time, mayCreate);
         try {

@@ -3,6 +3,7 @@ package io.locker.rabbitmq;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.locker.internal.credentials.PasswordSource;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
 import java.io.IOException;
@@ -17,13 +18,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RabbitAddressTest {
 
     private static RabbitAddress of(String address) {
-        return RabbitAddress.of(BackendUri.parse(address));
+        BackendUri uri = BackendUri.parse(address);
+        return RabbitAddress.of(uri, PasswordSource.of(uri));
     }
 
     @Test
     void thePasswordFileIsReadForEachLogin(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("password"), "one\n");
-        RabbitAddress address = RabbitAddress.of(BackendUri.parse("rabbitmq://app@one?passwordFile=" + file));
+        RabbitAddress address = of("rabbitmq://app@one?passwordFile=" + file);
         assertThat(address.login().password()).isEqualTo("one");
 
         Files.writeString(file, "two\n");

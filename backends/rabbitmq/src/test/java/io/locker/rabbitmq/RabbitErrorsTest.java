@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Tests which of RabbitMQ's failures count as transient. */
 final class RabbitErrorsTest {
     private static boolean mayPass(Throwable failure) {
-        RabbitAddress location = RabbitAddress.of(BackendUri.parse("rabbitmq://localhost"));
+        RabbitAddress location = RabbitAddress.of(BackendUri.parse("rabbitmq://localhost"), null);
         return RabbitErrors.unreachable(failure, location) instanceof BackendUnavailableException away
                 && away.mayPass();
     }

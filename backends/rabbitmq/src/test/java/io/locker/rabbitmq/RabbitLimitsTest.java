@@ -33,7 +33,7 @@ final class RabbitLimitsTest {
 
         assertThat(RabbitErrors.unreachable(
                         new ShutdownSignalException(true, false, close, this),
-                        RabbitAddress.of(BackendUri.parse("rabbitmq://localhost"))))
+                        RabbitAddress.of(BackendUri.parse("rabbitmq://localhost"), null)))
                 .isInstanceOfSatisfying(
                         BackendUnavailableException.class,
                         e -> assertThat(e.mayPass()).isEqualTo(mayPass));

@@ -63,14 +63,9 @@ public final class ClusterAdminClient implements AutoCloseable {
      * @param dataFault what has happened to the node's data directory; empty if it is in place, or if that is unknown
      */
     public record NodeStatus(String address, Optional<View> view, String failure, String dataFault, Space space) {
-        /** Creates the status of a node that does not report its space. */
-        public NodeStatus(String address, Optional<View> view, String failure, String dataFault) {
-            this(address, view, failure, dataFault, new Space(0, 0, 0, 0));
-        }
-
-        /** Creates the status of a node that reports no fault of its data directory. */
+        /** Creates the status of a node that reports neither a fault of its data directory nor its space. */
         public NodeStatus(String address, Optional<View> view, String failure) {
-            this(address, view, failure, "");
+            this(address, view, failure, "", new Space(0, 0, 0, 0, new Disk("", 0)));
         }
     }
 
@@ -82,11 +77,6 @@ public final class ClusterAdminClient implements AutoCloseable {
      * @param tableLimit the memory above which the leader refuses new sessions and claims
      */
     public record Space(long diskFree, long diskSize, long table, long tableLimit, Disk disk) {
-        /** Creates the space of a node that reports only the size of its disk. */
-        public Space(long diskFree, long diskSize, long table, long tableLimit) {
-            this(diskFree, diskSize, table, tableLimit, new Disk("", 0));
-        }
-
         /**
          * Describes a disk that hangs or {@linkplain Checkup#isNearlyFull is nearly full}.
          *
@@ -136,11 +126,6 @@ public final class ClusterAdminClient implements AutoCloseable {
      */
     public record Leadership(
             long term, String leader, List<String> members, Map<String, String> addresses, String clusterId) {
-        /** Creates an instance for a cluster without an id. */
-        public Leadership(long term, String leader, List<String> members, Map<String, String> addresses) {
-            this(term, leader, members, addresses, "");
-        }
-
         public Leadership {
             members = List.copyOf(members);
             addresses = Map.copyOf(addresses);

@@ -2,6 +2,7 @@ package io.locker.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.remote.ClusterAdminClient.Disk;
 import io.locker.remote.ClusterAdminClient.Node;
 import io.locker.remote.ClusterAdminClient.NodeStatus;
 import io.locker.remote.ClusterAdminClient.Role;
@@ -30,7 +31,7 @@ final class NodeSpaceTest {
                 .mapToLong(cell -> Long.parseLong(String.valueOf(cell)))
                 .toArray();
         NodeStatus status =
-                new NodeStatus("a", Optional.empty(), "", "", new Space(bytes[0], bytes[1], bytes[2], bytes[3]));
+                new NodeStatus("a", Optional.empty(), "", "", new Space(bytes[0], bytes[1], bytes[2], bytes[3], new Disk("", 0)));
         Node node = new Node("a", status, Role.SERVES, true, OptionalLong.of(0));
         Checkup checkup = new Checkup(Clock.systemUTC());
         checkup.claim(Question.SPACE);

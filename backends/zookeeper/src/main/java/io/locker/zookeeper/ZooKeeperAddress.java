@@ -58,10 +58,6 @@ record ZooKeeperAddress(
             @Nullable Path keyStore,
             @Nullable TlsOptions identity) {}
 
-    static ZooKeeperAddress of(BackendUri uri) {
-        return of(uri, PasswordSource.of(uri));
-    }
-
     /** Reads an address whose password comes from the given source, unless that is null. */
     static ZooKeeperAddress of(BackendUri uri, @Nullable PasswordSource password) {
         uri.allowOnly(

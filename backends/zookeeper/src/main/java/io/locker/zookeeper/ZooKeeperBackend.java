@@ -68,10 +68,6 @@ final class ZooKeeperBackend implements StoreBackend {
     }
 
     /** Connects and creates the root, so that a wrong address or login is reported immediately. */
-    static StoreBackend open(ZooKeeperAddress address, Duration timeout, TimeSource time) {
-        return open(address, timeout, time, true);
-    }
-
     static StoreBackend open(ZooKeeperAddress address, Duration timeout, TimeSource time, boolean mayCreate) {
         ZooKeeperBackend backend = new ZooKeeperBackend(address, timeout, time, mayCreate);
         try {

@@ -18,7 +18,7 @@ final class QuickRetryHostProviderTest {
                 .mapToObj(port -> "127.0.0.1:" + port)
                 .collect(Collectors.joining(","));
         BackendUri uri = BackendUri.parse("zookeeper://" + hosts + "?sessionTimeout=" + sessionMillis);
-        ZooKeeperAddress address = ZooKeeperAddress.of(uri);
+        ZooKeeperAddress address = ZooKeeperAddress.of(uri, null);
         return new QuickRetryHostProvider(
                 address, Duration.ofMillis(requestMillis), new AddressRotation(address.servers(), () -> 0));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.internal.credentials.Credentials;
+import io.locker.internal.credentials.PasswordSource;
 import io.locker.spi.BackendUri;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class ZooKeeperAddressTest {
     private static ZooKeeperAddress parse(String text) {
-        return ZooKeeperAddress.of(BackendUri.parse(text));
+        BackendUri uri = BackendUri.parse(text);
+        return ZooKeeperAddress.of(uri, PasswordSource.of(uri));
     }
 
     @ParameterizedTest

@@ -159,9 +159,9 @@ final class ZooKeeperBackendTest {
     void aPollOfLocksAndLiveSessionsWritesNothing() throws Exception {
         List<LockName> names =
                 IntStream.range(0, 300).mapToObj(i -> new LockName("lock " + i)).toList();
-        ZooKeeperAddress address = ZooKeeperAddress.of(BackendUri.parse(place.address()));
+        ZooKeeperAddress address = ZooKeeperAddress.of(BackendUri.parse(place.address()), null);
         store.post(names.get(260), List.of("one", "two"), Set.of());
-        try (StoreBackend poller = ZooKeeperBackend.open(address, Await.SOON, new VirtualTime())) {
+        try (StoreBackend poller = ZooKeeperBackend.open(address, Await.SOON, new VirtualTime(), true)) {
             poller.sessions().open(new NewSession("alive", LONG, "me"), new WakeRecorder());
             int writes = place.client().exists(place.path() + "/clock", false).getVersion();
 

@@ -41,7 +41,7 @@ final class ZooKeeperCostTest {
 
     private StoreBackend open() {
         return ZooKeeperBackend.open(
-                ZooKeeperAddress.of(BackendUri.parse(place.address())), Await.SOON, new VirtualTime());
+                ZooKeeperAddress.of(BackendUri.parse(place.address()), null), Await.SOON, new VirtualTime(), true);
     }
 
     /** Every transaction writes the clock once. */

@@ -30,7 +30,7 @@ final class ZooKeeperPipeliningTest {
     private final ZooKeeperTestStore place = ZooKeeperTestStore.shared();
     private final AtomicInteger roundTrips = new AtomicInteger();
     private final StoreBackend store = ZooKeeperBackend.open(
-            ZooKeeperAddress.of(BackendUri.parse(place.address())), Await.SOON, new ReplyCountingTime());
+            ZooKeeperAddress.of(BackendUri.parse(place.address()), null), Await.SOON, new ReplyCountingTime(), true);
 
     @AfterEach
     void close() {

@@ -29,7 +29,7 @@ class ZooKeeperReleasedDataTest {
         String url = TestServers.shared(ZooKeeperLaunchConfig.PLAIN).url();
         String root = "/released-" + UUID.randomUUID();
         try (ZooKeeperConnection console =
-                new ZooKeeperConnection(ZooKeeperAddress.of(BackendUri.parse(url)), Await.SOON, TimeSource.system())) {
+                new ZooKeeperConnection(ZooKeeperAddress.of(BackendUri.parse(url), null), Await.SOON, TimeSource.system())) {
             console.client(console.deadline())
                     .multi(data.values().stream()
                             .map(stored -> Op.create(

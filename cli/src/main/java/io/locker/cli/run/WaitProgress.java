@@ -52,14 +52,6 @@ final class WaitProgress {
         return LinuxProcessInfo.isInBackground(ProcessHandle.current().pid());
     }
 
-    /** Says something about the wait, on a line of its own. */
-    void say(String sentence) {
-        if (!isQuiet) {
-            clear();
-            Terminal.say(sentence);
-        }
-    }
-
     /** Leaves the terminal as it was. */
     void clear() {
         if (isShown && !isInBackground()) {

@@ -34,24 +34,4 @@ final class SettingsHelp {
         }
         return text.toString();
     }
-
-    /** Returns the table for the documentation. */
-    static String table() {
-        StringBuilder table =
-                new StringBuilder("| Command line and file | Environment | Default | Description |\n|--|--|--|--|\n");
-        for (Setting setting : Setting.values()) {
-            table.append("| `--")
-                    .append(setting.key())
-                    .append("` ")
-                    .append(setting.value().replace("|", " or "))
-                    .append(" | `")
-                    .append(setting.variable())
-                    .append("` | ")
-                    .append(setting.usual().isEmpty() ? "" : "`" + setting.usual() + "`")
-                    .append(" | ")
-                    .append(setting.meaning())
-                    .append(" |\n");
-        }
-        return table.toString();
-    }
 }

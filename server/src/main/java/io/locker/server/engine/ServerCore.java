@@ -85,10 +85,6 @@ final class ServerCore {
         return now != null && now.serves();
     }
 
-    boolean leads() {
-        return leadership != null;
-    }
-
     /** Returns the name of the node that leads, if it is another one and that is known. */
     Optional<String> leader() {
         return leader;

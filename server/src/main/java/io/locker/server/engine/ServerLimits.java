@@ -67,11 +67,6 @@ public record ServerLimits(
                 Math.max(1 << 20, (heap - EMPTY_BYTES) / 2));
     }
 
-    /** Returns a copy with the given connection limits. */
-    public ServerLimits with(ConnectionLimits changed) {
-        return new ServerLimits(changed, ofEntry, calls, snapshotBytes, tableBytes);
-    }
-
     /** Returns a copy that takes a snapshot after the given bytes of entries. */
     public ServerLimits withSnapshotBytes(long bytes) {
         return new ServerLimits(ofConnection, ofEntry, calls, bytes, tableBytes);

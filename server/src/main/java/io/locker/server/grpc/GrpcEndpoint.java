@@ -88,12 +88,7 @@ public final class GrpcEndpoint implements AutoCloseable {
      *
      * @param space returns the latest measurement, without blocking
      */
-    public record ServedNode(ClientAuthenticator admission, NodeAdministration node, Supplier<Space> space) {
-        /** Describes a node that does not measure its space. */
-        public ServedNode(ClientAuthenticator admission, NodeAdministration node) {
-            this(admission, node, () -> new Space(0, 0, 0, 0, new Disk("", 0)));
-        }
-    }
+    public record ServedNode(ClientAuthenticator admission, NodeAdministration node, Supplier<Space> space) {}
 
     /**
      * The space of a node, in bytes. A number is zero if it is unknown.

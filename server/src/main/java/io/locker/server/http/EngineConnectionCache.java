@@ -30,10 +30,6 @@ final class EngineConnectionCache {
         this.most = most;
     }
 
-    int size() {
-        return open.size();
-    }
-
     /** Returns the connection of an acceptor. */
     CompletableFuture<EngineConnection> of(ConnectionAcceptor acceptor) {
         CompletableFuture<EngineConnection> present = open.get(acceptor);

@@ -53,10 +53,6 @@ final class EventStream {
         return channel.eventLoop();
     }
 
-    boolean isOver() {
-        return over;
-    }
-
     /** Starts the response. */
     void begin(Duration atMost) {
         HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);

@@ -105,15 +105,6 @@ public final class HttpEndpoint implements AutoCloseable {
     }
 
     /**
-     * Starts the HTTP endpoint of a node.
-     *
-     * @throws BackendUnavailableException if the port cannot be opened
-     */
-    public static HttpEndpoint start(HttpSettings settings, HttpEndpointContext node) {
-        return start(settings, node, UiSettings.OFF);
-    }
-
-    /**
      * Starts the HTTP endpoint of a node, which may also serve the web page.
      *
      * @throws BackendUnavailableException if the port cannot be opened

@@ -66,11 +66,6 @@ public record HttpLimits(Sizes sizes, Counts counts, Patience patience, Serving 
                 .with(new Serving(serving.call(), maxWait, serving.grace(), serving.stream()));
     }
 
-    /** Returns a copy with the given concurrency limits. */
-    public HttpLimits with(Counts changed) {
-        return new HttpLimits(sizes, changed, patience, serving);
-    }
-
     /** Returns a copy with the given limits for slow or idle clients. */
     public HttpLimits with(Patience changed) {
         return new HttpLimits(sizes, counts, changed, serving);

@@ -26,13 +26,4 @@ public record HttpSettings(
      *     instead
      */
     public record Peers(Function<String, @Nullable String> urls, Optional<ReloadingTls> tls) {}
-
-    /** Creates the settings for an endpoint that accepts any host name. */
-    public HttpSettings(
-            InetSocketAddress listen,
-            Function<String, @Nullable String> urls,
-            Optional<ReloadingTls> tls,
-            HttpLimits limits) {
-        this(listen, new Peers(urls, Optional.empty()), tls, limits, AllowedHosts.any());
-    }
 }

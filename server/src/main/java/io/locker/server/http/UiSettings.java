@@ -8,9 +8,6 @@ package io.locker.server.http;
  * @param keepsObserving whether the leader reads the locks while nobody views the page
  */
 public record UiSettings(Mode mode, String address, boolean keepsObserving) {
-    /** The settings of a node without the page. */
-    public static final UiSettings OFF = new UiSettings(Mode.OFF, "", false);
-
     /** The level of access that the web page offers. */
     public enum Mode {
         /** The node does not serve the page. */

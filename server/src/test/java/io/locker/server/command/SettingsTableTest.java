@@ -19,12 +19,12 @@ final class SettingsTableTest {
         int begin = page.indexOf(BEGIN) + BEGIN.length();
         int end = page.indexOf(END);
         if (System.getProperty("docs.update") != null) {
-            page = page.substring(0, begin) + SettingsHelp.table() + page.substring(end);
+            page = page.substring(0, begin) + table() + page.substring(end);
             Files.writeString(PAGE, page);
             end = page.indexOf(END);
         }
 
-        assertThat(page.substring(begin, end)).isEqualTo(SettingsHelp.table());
+        assertThat(page.substring(begin, end)).isEqualTo(table());
     }
 
     @Test
@@ -32,5 +32,25 @@ final class SettingsTableTest {
         for (Setting setting : Setting.values()) {
             assertThat(SettingsHelp.text()).contains("--" + setting.key() + " ").contains(setting.variable());
         }
+    }
+
+    /** Returns the table for the documentation. */
+    private static String table() {
+        StringBuilder table =
+                new StringBuilder("| Command line and file | Environment | Default | Description |\n|--|--|--|--|\n");
+        for (Setting setting : Setting.values()) {
+            table.append("| `--")
+                    .append(setting.key())
+                    .append("` ")
+                    .append(setting.value().replace("|", " or "))
+                    .append(" | `")
+                    .append(setting.variable())
+                    .append("` | ")
+                    .append(setting.usual().isEmpty() ? "" : "`" + setting.usual() + "`")
+                    .append(" | ")
+                    .append(setting.meaning())
+                    .append(" |\n");
+        }
+        return table.toString();
     }
 }

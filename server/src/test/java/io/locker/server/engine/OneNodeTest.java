@@ -214,9 +214,9 @@ class OneNodeTest {
         @Test
         void callsAboveTheConnectionLimitAreRefused() {
             nodes.stop(0);
-            ServerLimits.ConnectionLimits of = ServerLimits.defaults().ofConnection();
-            nodes.limit(ServerLimits.defaults()
-                    .with(new ServerLimits.ConnectionLimits(10, of.unsentBytes(), of.unsentWords(), of.names())));
+            ServerLimits usual = ServerLimits.defaults();
+            ServerLimits.ConnectionLimits of = usual.ofConnection();
+            nodes.limit(new ServerLimits(new ServerLimits.ConnectionLimits(10, of.unsentBytes(), of.unsentWords(), of.names()), usual.ofEntry(), usual.calls(), usual.snapshotBytes(), usual.tableBytes()));
             nodes.start(0);
             NodeTestClient line = line();
             line.open("s", LONG);

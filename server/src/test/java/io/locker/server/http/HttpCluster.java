@@ -4,6 +4,7 @@ import io.locker.server.access.Audit;
 import io.locker.server.access.ClientAuthenticator;
 import io.locker.server.engine.Nodes;
 import io.locker.server.engine.ServerEngine;
+import io.locker.server.http.request.AllowedHosts;
 import io.locker.spi.TimeSource;
 import io.locker.testsupport.server.TestServers;
 import io.netty.util.concurrent.EventExecutor;
@@ -37,10 +38,8 @@ final class HttpCluster implements AutoCloseable {
         for (int i = 0; i < count; i++) {
             HttpSettings settings = new HttpSettings(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.get(i)),
-                    urls::get,
-                    Optional.empty(),
-                    limits);
-            fronts.add(HttpEndpoint.start(settings, node(nodes.get(i))));
+                    new HttpSettings.Peers(urls::get, Optional.empty()), Optional.empty(), limits, AllowedHosts.any());
+            fronts.add(HttpEndpoint.start(settings, node(nodes.get(i)), new UiSettings(UiSettings.Mode.OFF, "", false)));
         }
         nodes.awaitAllReady();
         nodes.leader();

@@ -56,9 +56,8 @@ class HttpLimitsTest {
     }
 
     private void start(Duration requestTimeout, Duration idleTimeout) {
-        HttpLimits limits = HttpLimits.defaults()
-                .with(new HttpLimits.Counts(20, 4, 2, 10))
-                .with(new HttpLimits.Patience(requestTimeout, idleTimeout, Duration.ofMillis(500), 64 << 10));
+        HttpLimits usual = HttpLimits.defaults();
+        HttpLimits limits = new HttpLimits(usual.sizes(), new HttpLimits.Counts(20, 4, 2, 10), new HttpLimits.Patience(requestTimeout, idleTimeout, Duration.ofMillis(500), 64 << 10), usual.serving());
         scene = new HttpCluster(root, 1, limits);
     }
 

@@ -8,6 +8,7 @@ import io.locker.api.Hold;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.ServerConfig;
+import io.locker.server.engine.ServerLimits;
 import io.locker.server.raft.LeaderPin;
 import io.locker.testkit.Await;
 import java.net.URI;
@@ -38,7 +39,8 @@ final class JoinedNodeTest {
     @Test
     void clientsThatKnowOnlyTheFirstNodeFindTheAddedOne() throws Exception {
         LockerOptions patient = LockerOptions.defaults().withLease(Duration.ofSeconds(30));
-        ServerConfig joining = ServerConfig.joining(root.resolve("joined"), joined, List.of(first, joined));
+        ServerConfig.Cluster cluster = new ServerConfig.Cluster(List.of(first, joined), false, Duration.ofMillis(500), "");
+        ServerConfig joining = new ServerConfig(root.resolve("joined"), joined, joined.host(), cluster, ServerLimits.defaults());
         try (LockerServer old = LockerServer.start(ServerConfig.alone(root.resolve("first"), first))) {
             Await.get(old.ready(), SOON);
             try (LockerServer fresh = LockerServer.start(joining);

@@ -7,6 +7,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
 import io.locker.fuzz.RefusalChecks;
+import io.locker.internal.credentials.PasswordSource;
 import io.locker.spi.BackendUri;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +43,8 @@ class ZooKeeperFuzzTest {
         String text = new String(bytes, UTF_8);
         Stat stat = new Stat();
         stat.setMzxid(1);
-        read(() -> ZooKeeperAddress.of(BackendUri.parse(text)))
+        read(() -> BackendUri.parse(text))
+                .flatMap(uri -> read(() -> ZooKeeperAddress.of(uri, PasswordSource.of(uri))))
                 .ifPresent(address -> PathUtils.validatePath(address.root()));
         read(() -> new LockName(text)).ifPresent(name -> {
             PathUtils.validatePath("/" + ZnodeLayout.encode(text));

@@ -63,11 +63,6 @@ public final class UiServer implements AutoCloseable {
         server = HttpServer.create(listen, 0);
     }
 
-    /** Starts a server for a backend without nodes. The caller closes the monitor. */
-    public static UiServer start(Monitor monitor, InetSocketAddress listen, boolean allowBreak) throws IOException {
-        return start(monitor, null, listen, allowBreak);
-    }
-
     /** Starts a server. The cluster is null unless the backend is the lock server. The caller closes the monitor. */
     public static UiServer start(
             Monitor monitor, @Nullable ClusterMonitor cluster, InetSocketAddress listen, boolean allowBreak)

@@ -37,7 +37,7 @@ final class UiServerTest {
     }
 
     private UiServer start(boolean allowBreak) throws IOException {
-        servers.add(UiServer.start(monitor, LOOPBACK, allowBreak));
+        servers.add(UiServer.start(monitor, null, LOOPBACK, allowBreak));
         return servers.get(0);
     }
 

@@ -8,7 +8,6 @@ import io.locker.internal.hosts.SeparateServers;
 import io.locker.internal.tls.UnenforcedTls;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.connection.ConnectionOpener;
-import io.locker.jdbc.connection.ConnectionPool;
 import io.locker.jdbc.connection.Connections;
 import io.locker.jdbc.connection.LoginHints;
 import io.locker.spi.BackendProvider.OpenRequest;
@@ -45,10 +44,6 @@ final class MysqlConnector implements ConnectionOpener {
         return address.hosts().stream()
                 .map(host -> HostPort.parse(host, 0).orElseThrow())
                 .toList();
-    }
-
-    static ConnectionPool pool(MysqlAddress address, int connections) {
-        return new ConnectionPool(new MysqlConnector(address), new MysqlDialect(), connections);
     }
 
     static SqlTarget target(MysqlAddress address, OpenRequest request) {

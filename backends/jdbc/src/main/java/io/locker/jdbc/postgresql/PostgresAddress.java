@@ -73,12 +73,7 @@ record PostgresAddress(
         settings = Map.copyOf(settings);
     }
 
-    /** Parses an address. No error message shows its password. */
-    static PostgresAddress of(BackendUri uri) {
-        return of(uri, PasswordSource.of(uri));
-    }
-
-    /** Reads an address whose password comes from the given source, unless that is null. */
+    /** Reads an address whose password comes from the given source, unless that is null. No error shows it. */
     static PostgresAddress of(BackendUri uri, @Nullable PasswordSource password) {
         if (!uri.rest().startsWith("//")) {
             throw new IllegalArgumentException(

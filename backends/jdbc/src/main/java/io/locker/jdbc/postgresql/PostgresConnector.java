@@ -8,7 +8,6 @@ import io.locker.internal.hosts.SeparateServers;
 import io.locker.internal.tls.UnenforcedTls;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.connection.ConnectionOpener;
-import io.locker.jdbc.connection.ConnectionPool;
 import io.locker.jdbc.connection.Connections;
 import io.locker.jdbc.connection.LoginHints;
 import io.locker.spi.BackendProvider.OpenRequest;
@@ -58,13 +57,6 @@ final class PostgresConnector implements ConnectionOpener {
     private boolean choosesSockets() {
         return !address.settings().containsKey(PGProperty.SOCKET_FACTORY.getName())
                 && PostgresSockets.areVisibleToDriver();
-    }
-
-    static ConnectionPool pool(PostgresAddress address) {
-        return new ConnectionPool(
-                new PostgresConnector(address, new Driver()),
-                new PostgresDialect(address.options().schema()),
-                address.connections());
     }
 
     static SqlTarget target(PostgresAddress address, OpenRequest request) {

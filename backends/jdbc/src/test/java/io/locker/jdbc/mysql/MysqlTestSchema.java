@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
+import io.locker.jdbc.connection.ConnectionPool;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
@@ -101,7 +102,7 @@ final class MysqlTestSchema implements StoreSubject {
     StoreBackend openWithQuietPeriod(Duration quietPeriod) {
         MysqlAddress address = new MysqlAddress(BackendUri.parse(address()), null);
         return MysqlBackend.open(
-                MysqlConnector.pool(address, 4),
+                new ConnectionPool(new MysqlConnector(address), new MysqlDialect(), 4),
                 address.options(),
                 "test",
                 PATIENT.requestTimeout(),

@@ -42,7 +42,7 @@ final class PgpassTest {
     }
 
     private static List<String> split(String address) {
-        PostgresAddress parsed = PostgresAddress.of(BackendUri.parse(address));
+        PostgresAddress parsed = PostgresAddress.of(BackendUri.parse(address), null);
         return parsed.urls().stream()
                 .map(url -> url + " "
                         + Objects.requireNonNull(Driver.parseURL(url, parsed.properties(Await.SOON)))

@@ -3,6 +3,7 @@ package io.locker.jdbc.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.locker.internal.credentials.PasswordSource;
 import io.locker.spi.BackendUri;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -17,7 +18,8 @@ final class PostgresAddressTest {
     private static final Duration PATIENCE = Duration.ofMillis(1500);
 
     private static PostgresAddress address(String text) {
-        return PostgresAddress.of(BackendUri.parse(text));
+        BackendUri uri = BackendUri.parse(text);
+        return PostgresAddress.of(uri, PasswordSource.of(uri));
     }
 
     private static void assertRefused(String text, String sentence) {

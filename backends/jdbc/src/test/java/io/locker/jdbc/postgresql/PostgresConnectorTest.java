@@ -42,7 +42,7 @@ final class PostgresConnectorTest {
     private PostgresConnector connector(int first, int second, boolean firstTryIsSlow) {
         String hosts = ":" + first + ",127.0.0.1:" + second + "/";
         BackendUri address = BackendUri.parse(testSchema.address().replace(":" + port + "/", hosts));
-        return new PostgresConnector(PostgresAddress.of(address), new Driver() {
+        return new PostgresConnector(PostgresAddress.of(address, null), new Driver() {
             @Override
             public @Nullable Connection connect(String url, @Nullable Properties given) throws SQLException {
                 tried.add(URI.create(url.substring("jdbc:".length())).getPort());

@@ -2,6 +2,7 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.LockerOptions;
 import io.locker.api.LockName;
+import io.locker.jdbc.connection.ConnectionPool;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
@@ -94,11 +95,18 @@ final class PostgresTestSchema implements AutoCloseable {
         return open(address(), PATIENT.requestTimeout());
     }
 
+    static ConnectionPool pool(PostgresAddress address) {
+        return new ConnectionPool(
+                new PostgresConnector(address, new Driver()),
+                new PostgresDialect(address.options().schema()),
+                address.connections());
+    }
+
     /** Opens a backend that waits for the given period before it reinstalls missing tables. */
     StoreBackend openWithQuietPeriod(Duration quietPeriod) {
-        PostgresAddress address = PostgresAddress.of(BackendUri.parse(address()));
+        PostgresAddress address = PostgresAddress.of(BackendUri.parse(address()), null);
         return PostgresBackend.open(
-                PostgresConnector.pool(address),
+                pool(address),
                 address.options(),
                 "test",
                 PATIENT.requestTimeout(),

@@ -45,11 +45,7 @@ public sealed interface ApiRequest {
     }
 
     /** A request to renew the lease of a hold's session, and to check that the hold still exists. */
-    record Renew(LockName name, HttpSessionId session, long claim) implements ApiRequest {
-        public ClaimId id() {
-            return new ClaimId(session.id(), claim);
-        }
-    }
+    record Renew(LockName name, HttpSessionId session, long claim) implements ApiRequest {}
 
     /** A request to release a hold or a ticket. */
     record Release(LockName name, RequestNumber request, long claim) implements ApiRequest {
