@@ -17,7 +17,6 @@
     <test.secondRuns>1</test.secondRuns>
     <test.notInBare>ci</test.notInBare>
     <module.name>io.locker.cli</module.name>
-    <doclint.packages>io.locker.cli</doclint.packages>
     <!-- Each test starts some processes. -->
     <test.threadsPerCore>2</test.threadsPerCore>
     <signals.class>io/locker/cli/run/JdkSignals</signals.class>

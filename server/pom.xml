@@ -16,7 +16,6 @@
   <properties>
     <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.server</module.name>
-    <doclint.packages>io.locker.server,io.locker.server.log,io.locker.server.engine,io.locker.server.grpc,io.locker.server.access,io.locker.server.tls,io.locker.server.http</doclint.packages>
     <test.alone>test</test.alone>
     <!-- Nodes compute more than clients that wait. -->
     <test.threadsPerCore>2</test.threadsPerCore>

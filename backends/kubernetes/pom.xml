@@ -17,7 +17,6 @@
   <properties>
     <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.kubernetes</module.name>
-    <doclint.packages>io.locker.kubernetes</doclint.packages>
     <hidden>io.locker.kubernetes.shaded</hidden>
     <nanojson.version>1.10</nanojson.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>

@@ -17,7 +17,6 @@
   <properties>
     <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.nis</module.name>
-    <doclint.packages>io.locker.nis</doclint.packages>
     <!-- Each write to NIS starts several processes. -->
     <test.threadsPerCore>2</test.threadsPerCore>
   </properties>

@@ -17,7 +17,6 @@
   <properties>
     <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.rabbitmq</module.name>
-    <doclint.packages>io.locker.rabbitmq</doclint.packages>
     <!-- They mostly wait for leases to end. In this order each process begins with a long class. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
   </properties>

@@ -17,7 +17,6 @@
   <properties>
     <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.remote</module.name>
-    <doclint.packages>io.locker.remote</doclint.packages>
   </properties>
 
   <dependencies>

@@ -16,7 +16,6 @@
 
   <properties>
     <module.name>io.locker.wire</module.name>
-    <doclint.packages>io.locker.wire</doclint.packages>
     <proto.sources>${project.build.directory}/generated-sources/protobuf</proto.sources>
   </properties>
 

@@ -52,11 +52,7 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
             }
         }
 
-        /**
-         * Creates the settings of a cluster whose nodes have only the given names.
-         *
-         * @param name the name of a restored cluster; otherwise empty
-         */
+        /** Creates a cluster whose nodes have only the given names. Its own name is empty unless it was restored. */
         public Cluster(List<NodeAddress> nodes, boolean founded, Duration electionTimeout, String name) {
             this(nodes, founded, electionTimeout, name, List.of());
         }

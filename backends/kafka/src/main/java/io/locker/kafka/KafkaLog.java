@@ -52,11 +52,7 @@ final class KafkaLog implements LogBackend {
         }
     }
 
-    /**
-     * Creates the log of a partition, without I/O.
-     *
-     * @param atClose called once when the log is closed
-     */
+    /** Creates the log of a partition, without I/O. It calls {@code atClose} once, when it is closed. */
     KafkaLog(KafkaSharedClients shared, ExistingTopics found, int partition, Runnable atClose) {
         clients = shared.clients();
         appender = shared.appender();

@@ -104,12 +104,7 @@ final class KafkaSnapshots {
         }
     }
 
-    /**
-     * The creation of a log.
-     *
-     * @param micros when it was created, by the broker's clock
-     * @param partitions the number of partitions at that time
-     */
+    /** When a log was created, in microseconds by the broker's clock, and with how many partitions. */
     record LogCreation(long micros, int partitions) {}
 
     /** A backward search for the headers of complete snapshots before an offset. */

@@ -12,9 +12,6 @@ import java.util.Set;
 /** The provider of backends with addresses of the form {@code nis://master/domain?secretFile=FILE}. */
 public final class NisBackendProvider implements BackendProvider {
 
-    /** Creates the provider. Called by {@link java.util.ServiceLoader}. */
-    public NisBackendProvider() {}
-
     @Override
     public Set<String> schemes() {
         return Set.of("nis");

@@ -12,9 +12,6 @@ import java.util.Set;
  */
 public final class RabbitBackendProvider implements BackendProvider {
 
-    /** Creates the provider. Called by {@link java.util.ServiceLoader}. */
-    public RabbitBackendProvider() {}
-
     @Override
     public Set<String> schemes() {
         return Set.of("rabbitmq", "rabbitmqs");

@@ -71,11 +71,7 @@ final class RabbitSnapshots {
         return parts;
     }
 
-    /**
-     * Finds the newest snapshot for which the stream still has all later entries.
-     *
-     * @param end the offset of the last message to consider
-     */
+    /** Finds the newest snapshot up to and including the offset {@code end} whose later entries the stream has. */
     Optional<Snapshot> newest(long end, long deadline) throws IOException {
         if (begin < 0) {
             first = link.first();

@@ -47,11 +47,7 @@ final class RabbitStreamSetup {
         arguments.put(SEGMENT, Math.min(location.maxBytes() / SEGMENTS, GREATEST_SEGMENT));
     }
 
-    /**
-     * Makes sure that the stream exists.
-     *
-     * @return its retention limit in bytes; a very large number if it has no limit, or the limit is unknown
-     */
+    /** Makes sure that the stream exists. Returns its retention limit in bytes; very large if none is known. */
     static long declare(Connection connection, RabbitAddress location, boolean mayCreate) throws IOException {
         if (!mayCreate && !exists(connection, location.stream())) {
             throw NotSetUp.error(location.shown());

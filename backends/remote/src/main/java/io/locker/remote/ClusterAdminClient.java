@@ -186,11 +186,7 @@ public final class ClusterAdminClient implements AutoCloseable {
         }
     }
 
-    /**
-     * The role of each node of a cluster, derived from the responses of all nodes.
-     *
-     * @param nodes the nodes of the address, then the other members
-     */
+    /** The role of each node, from the responses of all: first the nodes of the address, then the other members. */
     public record Health(List<Node> nodes) {
         public Health {
             nodes = List.copyOf(nodes);

@@ -110,11 +110,7 @@ final class LeaderSearch implements AutoCloseable {
         time = context.time();
     }
 
-    /**
-     * Returns the connection to the leader.
-     *
-     * @param wasThere whether to continue even if no node can be reached
-     */
+    /** Returns the connection to the leader. If {@code wasThere}, continues even if no node can be reached. */
     RemoteConnection run(List<HostPort> nodes, boolean wasThere) {
         for (int round = 1; ; round++) {
             long pause = BACKOFF.delay(round);

@@ -7,11 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A parsed {@code locker:} address.
- *
- * @param security the TLS options; null for plaintext
- */
+/** A parsed {@code locker:} address. Its TLS options are null for plaintext. */
 record RemoteAddress(
         List<HostPort> nodes, AccessToken token, @Nullable TlsOptions security) {
     static final int PORT = 7420;

@@ -17,9 +17,6 @@ public final class RemoteBackendProvider implements BackendProvider {
 
     static final Set<String> SCHEMES = Set.of("locker", "lockers");
 
-    /** Creates the provider. Called by {@link java.util.ServiceLoader}. */
-    public RemoteBackendProvider() {}
-
     @Override
     public Set<String> schemes() {
         return SCHEMES;

@@ -24,9 +24,6 @@ public final class FileChecksumTrailer {
 
     private final MessageDigest digest = sha256();
 
-    /** Creates a trailer for an empty file. */
-    public FileChecksumTrailer() {}
-
     private static MessageDigest sha256() {
         try {
             return MessageDigest.getInstance("SHA-256");

@@ -65,11 +65,7 @@ final class CrashingClient {
         }
     }
 
-    /**
-     * Takes the lock at the address in the arguments, and ends the process without releasing it.
-     *
-     * @throws InterruptedException never in practice
-     */
+    /** Takes the lock at the address in the arguments, and ends the process without releasing it. */
     public static void main(String[] arguments) throws InterruptedException {
         Locker client = Locker.open(arguments[0], LockerOptions.defaults().withHolder("media-1:5216"));
         client.lock(LOCK).acquire(AcquireOptions.defaults().purpose("resize uploads"));

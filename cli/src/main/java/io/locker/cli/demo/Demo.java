@@ -59,7 +59,6 @@ public final class Demo {
     /**
      * Runs the demo, and returns the exit code.
      *
-     * @throws InterruptedException if interrupted
      * @throws IOException if a file cannot be written
      */
     public static int run(Options options) throws InterruptedException, IOException {

@@ -51,7 +51,6 @@ public final class PersonProgram {
      * Runs the commands from standard input until the input ends.
      *
      * @param out the stream to which the program writes its actions and requests
-     * @throws InterruptedException if interrupted
      * @throws CommandException if standard input has ended
      */
     public static void run(String name, PrintStream out) throws InterruptedException {

@@ -185,11 +185,7 @@ final class ChildSupervisor {
         return ExitCode.LOCK_LOST;
     }
 
-    /**
-     * Releases the lock.
-     *
-     * @return the same; or that the lock was lost, if the command ended by itself
-     */
+    /** Releases the lock. Returns the given code, or that for a lost lock if the command ended by itself. */
     int release(int code) {
         try {
             if (hold.release() == Release.ALREADY_LOST && code != ExitCode.LOCK_LOST) {

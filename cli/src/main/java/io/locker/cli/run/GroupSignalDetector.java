@@ -101,11 +101,7 @@ final class GroupSignalDetector implements AutoCloseable {
         replaceLater();
     }
 
-    /**
-     * Says whether a signal went to all processes of this job, as far as is known; if not, that takes a moment.
-     *
-     * @throws InterruptedException if interrupted
-     */
+    /** Says whether a signal went to all processes of this job, as far as is known; if not, that takes a moment. */
     boolean wasSentToGroup(Signalled signal) throws InterruptedException {
         long end = signal.at() + GRACE;
         guard.lock();

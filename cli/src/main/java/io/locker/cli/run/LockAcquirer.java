@@ -60,7 +60,6 @@ final class LockAcquirer {
      * @param signals told when the queue is attended to
      * @throws CommandException if a signal came, or the lock is busy
      * @throws LockException if the backend failed or refused
-     * @throws InterruptedException if interrupted
      */
     Hold take(SignalListener signals) throws InterruptedException {
         try {

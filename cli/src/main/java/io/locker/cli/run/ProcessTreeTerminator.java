@@ -37,7 +37,6 @@ final class ProcessTreeTerminator {
      * Ends everything and returns when nothing is left.
      *
      * @param grace how long after TERM comes KILL
-     * @throws InterruptedException if interrupted
      */
     void end(Duration grace) throws InterruptedException {
         long start = System.nanoTime();

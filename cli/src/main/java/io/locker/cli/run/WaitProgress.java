@@ -18,11 +18,7 @@ final class WaitProgress {
     private boolean isShown;
     private boolean hasSpoken;
 
-    /**
-     * Makes a line that is not shown yet.
-     *
-     * @param holder how this process named itself
-     */
+    /** Creates a line that is not shown yet, for the process that has named itself {@code holder}. */
     WaitProgress(String holder, boolean isQuiet) {
         this.holder = holder;
         this.isQuiet = isQuiet;

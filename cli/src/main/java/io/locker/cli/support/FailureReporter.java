@@ -15,11 +15,7 @@ public final class FailureReporter {
 
     private FailureReporter() {}
 
-    /**
-     * Runs a command, reports its failure, if any, and returns the exit code.
-     *
-     * @param arguments the command line, whose passwords are not shown
-     */
+    /** Runs a command and returns its exit code. Reports any failure, without the passwords in the arguments. */
     public static int guard(Callable<Integer> command, String... arguments) {
         try {
             return command.call();

@@ -44,12 +44,7 @@ public final class WaitAndRetryPolicy {
     private final LongSupplier processorWait;
     private long quietUntil = start;
 
-    /**
-     * Creates a policy whose wait starts now.
-     *
-     * @param longest how long to wait; null to wait indefinitely
-     * @param isQuiet whether to suppress progress messages
-     */
+    /** Creates a policy whose wait starts now, and has no limit if that is null. A quiet one reports no progress. */
     public WaitAndRetryPolicy(@Nullable Duration longest, boolean isQuiet) {
         this(longest, isQuiet, ProcessorWait::nanos);
     }
@@ -63,11 +58,7 @@ public final class WaitAndRetryPolicy {
     /** A pause between two attempts. */
     @FunctionalInterface
     public interface Pause {
-        /**
-         * Returns at {@code end}, on the clock of {@link System#nanoTime()}.
-         *
-         * @throws InterruptedException if interrupted
-         */
+        /** Returns at {@code end}, on the clock of {@link System#nanoTime()}. */
         void until(long end) throws InterruptedException;
     }
 
@@ -78,8 +69,6 @@ public final class WaitAndRetryPolicy {
 
     /**
      * Opens a client as {@link #retryUntilDeadline} would, and also stops waiting for its credentials at the deadline.
-     *
-     * @throws InterruptedException if interrupted
      */
     public <T> T openUntilDeadline(Supplier<T> open, Pause pause) throws InterruptedException {
         if (longest != null) {
@@ -105,7 +94,6 @@ public final class WaitAndRetryPolicy {
      * @param call the call to make; must leave nothing behind if it fails
      * @throws LockException if the deadline has passed or the failure is not transient; this is the exception from the
      *     last attempt
-     * @throws InterruptedException if interrupted
      */
     public <T> T retryUntilDeadline(Supplier<T> call, Pause pause) throws InterruptedException {
         Long over = end();

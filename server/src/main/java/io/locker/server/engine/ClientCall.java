@@ -4,11 +4,7 @@ import io.locker.api.LockException;
 import io.locker.service.ServiceCall;
 import io.locker.service.ServiceMessage;
 
-/**
- * A call on a connection.
- *
- * @param text the command as a line of an entry; empty if the call appends nothing to the log
- */
+/** A call on a connection, and its command as a line of an entry; empty if it appends nothing to the log. */
 record ClientCall(ClientConnectionState connection, ServiceCall call, String text) {
 
     void fail(LockException why) {

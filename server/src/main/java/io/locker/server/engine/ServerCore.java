@@ -62,11 +62,7 @@ final class ServerCore {
     private @Nullable LeaderTermState leadership;
     private Optional<String> leader = Optional.empty();
 
-    /**
-     * Creates the core of a node that has applied no entries.
-     *
-     * @param signature the text that identifies this node's entries
-     */
+    /** Creates the core of a node that has applied no entries. The signature identifies the entries that it writes. */
     ServerCore(String node, String signature, ServerLimits limits) {
         this.node = node;
         this.signature = signature;

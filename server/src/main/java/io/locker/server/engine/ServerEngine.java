@@ -141,11 +141,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
         return Optional.ofNullable(signature);
     }
 
-    /**
-     * Scans the next page of the table.
-     *
-     * @return the result of the last complete scan; all zero unless this node serves
-     */
+    /** Scans the next page of the table, and returns the last complete result; all zero unless this node serves. */
     public TableStatistics scanTable() {
         return withCoreLocked(() -> core.scanTable(time.nanos()));
     }

@@ -15,10 +15,6 @@ public interface TableObserver {
      */
     default void begin(LockTable table) {}
 
-    /**
-     * Called after a command has been applied.
-     *
-     * @param table the table afterwards, to be read only during the call
-     */
+    /** Called after a command has been applied, with the table afterwards, to be read only during the call. */
     void applied(Command command, LockTable.CommandResult result, LockTable table);
 }

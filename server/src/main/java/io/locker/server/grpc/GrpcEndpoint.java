@@ -83,11 +83,7 @@ public final class GrpcEndpoint implements AutoCloseable {
      */
     public record NodeDirectory(String server, Function<String, @Nullable String> addresses) {}
 
-    /**
-     * The components that the endpoint exposes.
-     *
-     * @param space returns the latest measurement, without blocking
-     */
+    /** The components that the endpoint exposes. {@code space} returns the latest measurement, without blocking. */
     public record ServedNode(ClientAuthenticator admission, NodeAdministration node, Supplier<Space> space) {}
 
     /**

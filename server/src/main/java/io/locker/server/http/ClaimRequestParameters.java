@@ -7,11 +7,7 @@ import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.ClaimOrigin;
 import java.time.Duration;
 
-/**
- * The parameters of a request for a claim.
- *
- * @param maxWait how long to wait before responding
- */
+/** The parameters of a request for a claim, which waits at most {@code maxWait} before it responds. */
 record ClaimRequestParameters(LockName name, HttpSessionId session, ClaimId id, Duration maxWait, Kind kind) {
     private static final Duration RECALL = Duration.ofMillis(ClaimOrigin.RECALL_MILLIS);
 

@@ -83,11 +83,7 @@ final class ClaimRequests {
         return update(claim, request, group -> queueing.apply(request.loop()));
     }
 
-    /**
-     * Removes a request that is about to report the claim to its client.
-     *
-     * @return false if it must not, because the claim was withdrawn
-     */
+    /** Removes a request that is about to report the claim. False if it must not, because the claim was withdrawn. */
     boolean report(ClaimId claim, Request request, boolean granted) {
         return Boolean.TRUE.equals(update(claim, request, group -> {
             group.claimReported = true;

@@ -8,9 +8,6 @@ package io.locker.server.http;
 public final class PrometheusText {
     private final StringBuilder out = new StringBuilder();
 
-    /** Creates an empty builder. */
-    public PrometheusText() {}
-
     /** Adds a gauge without labels. */
     public void gauge(String name, String help, Number value) {
         header(name, "gauge", help);

@@ -27,11 +27,7 @@ public interface LogStateMachine {
      */
     void lostLeadership();
 
-    /**
-     * Called when another node becomes the leader, or the leader becomes unknown.
-     *
-     * @param leader the leader's peer address; empty if unknown
-     */
+    /** Called when another node becomes the leader, with its peer address; empty if the leader becomes unknown. */
     void leaderChanged(Optional<String> leader);
 
     /**

@@ -13,11 +13,7 @@ import java.util.Optional;
  */
 public record LogStatus(
         String address, Term latest, List<String> members, Progress progress, Optional<String> waitsFor) {
-    /**
-     * A period in which at most one node leads.
-     *
-     * @param leader the leader's peer address, which may be this node's; empty if unknown
-     */
+    /** A period in which at most one node leads. The leader is a peer address, maybe this node's; empty if unknown. */
     public record Term(long number, Optional<String> leader) {}
 
     /**

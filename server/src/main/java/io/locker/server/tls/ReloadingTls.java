@@ -57,11 +57,7 @@ public final class ReloadingTls implements AutoCloseable {
         return files.clientAuth();
     }
 
-    /**
-     * Derives a value from the files, and derives it again whenever they change.
-     *
-     * @return a thread-safe supplier of the current value
-     */
+    /** Returns a thread-safe supplier of a value that is derived from the files, and again whenever they change. */
     public <T> Supplier<T> each(Function<TlsMaterial, T> making) {
         return new Each<>(making);
     }

@@ -111,11 +111,7 @@ public final class Monitor implements AutoCloseable {
         return snapshot;
     }
 
-    /**
-     * Returns the current view and keeps the background reader running. No I/O.
-     *
-     * @param visible the locks that the viewer may see, or null for all
-     */
+    /** Returns the view of the visible locks, or of all for null, and keeps the background reader running. No I/O. */
     public View look(@Nullable Predicate<LockName> visible) {
         Overview shared;
         OptionalLong busySince;

@@ -8,7 +8,7 @@ import java.util.ServiceLoader;
 
 /**
  * A provider that can open its store on another provider's connections. The database decides which store a client uses,
- * and the providers find each other through this interface, so that no backend depends on another. Not public API.
+ * and the providers find each other through this interface, so that no backend depends on another.
  */
 public interface SqlStoreProvider extends BackendProvider {
     /** Opens this provider's store, with a policy for missing tables. */

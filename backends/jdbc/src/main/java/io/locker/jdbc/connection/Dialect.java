@@ -52,11 +52,7 @@ public interface Dialect {
     /** Returns false only if the connection certainly has no open transaction. */
     boolean mayBeInTransaction(Connection connection) throws SQLException;
 
-    /**
-     * Prepares a connection for Locker's requests, and returns its marker.
-     *
-     * @param borrowed whether the connection will return to the application's pool
-     */
+    /** Prepares a connection for Locker, and returns its marker. A borrowed one returns to the application's pool. */
     String attach(Connection connection, boolean borrowed) throws SQLException;
 
     /** Undoes {@link #attach} before a borrowed connection returns to the application's pool. */

@@ -20,11 +20,7 @@ public final class LoginHints {
         return append(failure, password == null ? "" : password.hint());
     }
 
-    /**
-     * Returns a failure with the given hint in its message.
-     *
-     * @return the failure itself if it is not a refused login, or if the hint is empty
-     */
+    /** Returns a refused login with a hint in its message; any other failure, or any with an empty hint, as it is. */
     public static SQLException append(SQLException failure, String hint) {
         return hint.isEmpty() || !String.valueOf(failure.getSQLState()).startsWith(INVALID_AUTHORIZATION)
                 ? failure

@@ -18,9 +18,6 @@ import java.util.Set;
 public final class FileBackendProvider implements BackendProvider {
     private static final String SCHEME = "file";
 
-    /** Creates the provider. Called by {@link java.util.ServiceLoader}. */
-    public FileBackendProvider() {}
-
     @Override
     public Set<String> schemes() {
         return Set.of(SCHEME);

@@ -6,28 +6,17 @@ import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.spi.Checkup;
 import io.locker.spi.StoreBackend;
 
-/** Opens the native store for an address of another scheme. Not public API. */
+/** Opens the native store for an address of another scheme. */
 final class MysqlStores {
     private MysqlStores() {}
 
-    /**
-     * Opens a backend.
-     *
-     * @param target the database
-     * @param policy what to do about missing tables
-     * @return a backend, to be closed by the caller
-     */
+    /** Opens a backend, which the caller closes. The policy says what to do about missing tables. */
     static StoreBackend open(SqlTarget target, Policy policy) {
         return MysqlBackend.open(
                 pool(target), options(target), target.shown(), target.request().requestTimeout(), policy);
     }
 
-    /**
-     * Runs the checks of {@code locker doctor}.
-     *
-     * @param target the database
-     * @param checkup the receiver of the results
-     */
+    /** Runs the checks of {@code locker doctor}. */
     static void examine(SqlTarget target, Checkup checkup) {
         MysqlExaminer.examine(target, checkup);
     }

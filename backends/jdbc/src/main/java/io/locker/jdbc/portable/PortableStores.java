@@ -7,29 +7,18 @@ import io.locker.jdbc.connection.SqlErrors;
 import io.locker.spi.Checkup;
 import io.locker.spi.StoreBackend;
 
-/** Opens the portable store for an address of another scheme. Not public API. */
+/** Opens the portable store for an address of another scheme. */
 final class PortableStores {
     private PortableStores() {}
 
-    /**
-     * Opens a backend.
-     *
-     * @param target the database
-     * @param policy what to do about missing tables
-     * @return a backend, to be closed by the caller
-     */
+    /** Opens a backend, which the caller closes. The policy says what to do about missing tables. */
     static StoreBackend open(SqlTarget target, Policy policy) {
         String prefix = checkedPrefix(target);
         return SqlStore.open(requests(target), prefix, true, policy, target.request())
                 .openBackend(policy, target.request());
     }
 
-    /**
-     * Runs the checks of {@code locker doctor}.
-     *
-     * @param target the database
-     * @param checkup the receiver of the results
-     */
+    /** Runs the checks of {@code locker doctor}. */
     static void examine(SqlTarget target, Checkup checkup) {
         String prefix = checkedPrefix(target);
         JdbcExaminer.examine(requests(target), prefix, true, target.request(), checkup);

@@ -21,11 +21,7 @@ final class PostgresRequestSender {
     /** One request. */
     interface Request<T> {
 
-        /**
-         * Sends the request.
-         *
-         * @param lockTimeoutMillis the maximum time for which the server may wait for locks
-         */
+        /** Sends the request, for which the server may wait for locks at most {@code lockTimeoutMillis}. */
         T send(PostgresStatementRunner sql, int lockTimeoutMillis) throws SQLException;
     }
 

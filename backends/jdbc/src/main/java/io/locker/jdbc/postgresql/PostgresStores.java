@@ -7,17 +7,11 @@ import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.spi.Checkup;
 import io.locker.spi.StoreBackend;
 
-/** Opens the native store for an address of any scheme. Not public API. */
+/** Opens the native store for an address of any scheme. */
 final class PostgresStores {
     private PostgresStores() {}
 
-    /**
-     * Opens a backend.
-     *
-     * @param target the database
-     * @param policy what to do about missing tables
-     * @return a backend, to be closed by the caller
-     */
+    /** Opens a backend, which the caller closes. The policy says what to do about missing tables. */
     static StoreBackend open(SqlTarget target, Policy policy) {
         return open(target, options(target), policy);
     }
@@ -26,12 +20,7 @@ final class PostgresStores {
         return PostgresBackend.open(sender(target), options, storeName(target), policy);
     }
 
-    /**
-     * Runs the checks of {@code locker doctor}.
-     *
-     * @param target the database
-     * @param checkup the receiver of the results
-     */
+    /** Runs the checks of {@code locker doctor}. */
     static void examine(SqlTarget target, Checkup checkup) {
         PostgresExaminer.examine(target, options(target), checkup);
     }

@@ -33,9 +33,8 @@ public final class RespStream implements AutoCloseable {
     }
 
     /**
-     * Waits like {@link Transport#await}, and reads once. Must be called only after {@link #next} has returned null.
-     *
-     * @return whether any bytes have arrived
+     * Waits like {@link Transport#await}, reads once, and returns whether any bytes have arrived. Must be called only
+     * after {@link #next} has returned null.
      */
     public boolean receive(long nanos) throws IOException {
         if (!transport.await(nanos)) {

@@ -40,11 +40,7 @@ public final class RedisSubscription implements AutoCloseable {
         ENDED
     }
 
-    /**
-     * A received message.
-     *
-     * @param text its payload, or the server's error message
-     */
+    /** A received message. Its text is the payload, or the server's error message. */
     public record PublishedMessage(Kind kind, String channel, String text) {}
 
     /** A request to subscribe or to unsubscribe, with the kind of message that confirms it. */

@@ -34,11 +34,7 @@ public enum Route {
     private final String method;
     private final String path;
 
-    /**
-     * The result of matching a request to a route.
-     *
-     * @param variable the lock name or session id in the path, still percent-encoded; empty if there is none
-     */
+    /** A matching route, and the lock name or session id in the path: still percent-encoded, and empty for none. */
     public record Found(Route route, String variable) {}
 
     Route(String method, String path) {

@@ -36,11 +36,7 @@ public final class BootstrapDecision {
     private Map<String, Integer> seen = Map.of();
     private String waitsFor;
 
-    /**
-     * The decision.
-     *
-     * @param group the name of its Raft group; empty for the default name
-     */
+    /** The identity with which the node joins, and the name of its Raft group; empty for the default name. */
     public record Role(NodeIdentity identity, String group) {}
 
     /**

@@ -29,21 +29,13 @@ public record RaftSettings(Path directory, String address, String listen, Group 
             nodes = List.copyOf(nodes);
         }
 
-        /**
-         * Creates a group from the initial members of a new log; the list is empty if no members are known.
-         *
-         * @param members all nodes of a new log; empty to wait until a leader adds this node
-         */
+        /** Creates a group from all members of a new log; without any, this node waits until a leader adds it. */
         public Group(String name, List<String> members) {
             this(name, members, !members.isEmpty(), List.of());
         }
     }
 
-    /**
-     * Creates the settings of a node in a group with the default name.
-     *
-     * @param members all nodes of a new log
-     */
+    /** Creates the settings of a node in a group with the default name, given all members of a new log. */
     public RaftSettings(Path directory, String address, String listen, List<String> members, Duration electionTimeout) {
         this(directory, address, listen, new Group("", members), electionTimeout);
     }
