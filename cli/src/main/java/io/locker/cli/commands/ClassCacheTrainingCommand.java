@@ -24,8 +24,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
- * What the launcher runs once for each kind of backend so that later starts are fast. Which classes they need shows in
- * a command under a lock, and in a look at the locks there: on a file, or in a server as far as one gets without one.
+ * The command that the launcher runs once for each kind of backend, so that later starts are fast. It loads their
+ * classes by running a command under a lock and listing the locks: on a file, or by trying to reach a server.
  *
  * <p>The training has no real server, because that would hardly shorten later starts.
  */
@@ -56,14 +56,14 @@ final class ClassCacheTrainingCommand implements Callable<Integer> {
         System.setProperty("aws.disableEc2Metadata", "true");
         if (kind.equals("kafka") || kind.equals("rabbitmq")) {
             openInVain(kind + "://127.0.0.1:1");
-            // What runs on a log does so in memory too.
+            // The log in memory loads the classes that all logs share.
             trainAt("memory-log:training");
         } else if (STORE_ADDRESSES.containsKey(kind)) {
             try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 HostPort server = new HostPort(silent.getInetAddress().getHostAddress(), silent.getLocalPort());
                 openInVain(STORE_ADDRESSES.get(kind).replace("SERVER", server.toString()));
             }
-            // What runs on a store does so in a file too.
+            // The store in a file loads the classes that all stores share.
             trainAt("file:" + directory + "/locks");
         } else if (kind.equals("jdbc")) {
             trainAt("jdbc:h2:" + directory + "/locks");
@@ -75,7 +75,7 @@ final class ClassCacheTrainingCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Nobody answers there, and for some clients that is no reason to give up early. */
+    /** Loads a client's classes. No server answers, so a short timeout keeps the client from waiting for one. */
     private static void openInVain(String at) {
         LockerOptions options = LockerOptions.defaults().withRequestTimeout(IN_VAIN);
         try {
@@ -87,7 +87,7 @@ final class ClassCacheTrainingCommand implements Callable<Integer> {
         }
     }
 
-    /** What does not work, works no worse later. */
+    /** Runs the usual commands. A failure only leaves classes out of the cache, which a later start loads as usual. */
     private static void trainAt(String at) throws InterruptedException {
         FailureReporter.guard(
                 () -> RunCommand.run(List.of("--at", at, "--no-wait", "--history", "training", "--", "true")));

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
             ClusterCommand.BackupCommand.class
         })
 final class ClusterCommand implements Callable<Integer> {
-    /** A node that is taken in gets all that there is before this is over. */
+    /** The timeout of a change, which must let a new node receive the whole table. */
     private static final Duration LONGEST = Duration.ofMinutes(2);
 
     private static final Duration LONGEST_BACKUP = Duration.ofMinutes(30);
@@ -52,7 +52,7 @@ final class ClusterCommand implements Callable<Integer> {
 
     static ClusterAdminClient open(CommonOptions where, Duration timeout) {
         String at = where.address();
-        // Whoever has another address does not have what the client needs either.
+        // Checked first, because for another address the launcher leaves gRPC off the class path.
         if (!CliLockerFactory.scheme(at).matches("lockers?")) {
             throw CommandException.usage(
                     "locker cluster requires the address of a lock server, such as --at locker://host. at=" + at);

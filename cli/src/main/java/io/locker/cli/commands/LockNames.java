@@ -12,7 +12,7 @@ final class LockNames {
 
     private LockNames() {}
 
-    /** Returns the name if it is one. */
+    /** Returns the name, or throws if it is invalid. */
     static String checked(String name) {
         try {
             return new LockName(name).value();

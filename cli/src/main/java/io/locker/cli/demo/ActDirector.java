@@ -19,8 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Brings about the acts: says who wants what, who is frozen and when he goes on. What comes of it, only the events
- * tell.
+ * Directs the acts: gives each person a task, and freezes and resumes processes. Only the events show the outcome.
  */
 final class ActDirector implements AutoCloseable {
     private static final Duration LEASE = Duration.ofSeconds(10);
@@ -78,7 +77,7 @@ final class ActDirector implements AutoCloseable {
         await(alice);
     }
 
-    /** The one who sleeps is frozen before anybody else comes, so she holds up nobody in the backend. */
+    /** Freezes the sleeper before the others start, so that it cannot block them within the backend. */
     private void withSleep(Act act) throws InterruptedException {
         PersonProcessHandle sleeper = people.get(0);
         CompletableFuture<Void> asleep = sleeper.fallAsleep();

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * What came of an act, told by its events alone.
+ * The outcome of an act, derived from its events alone.
  *
  * @param text one line
  * @param expected whether it is what the act is there to show

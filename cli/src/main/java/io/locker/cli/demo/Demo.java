@@ -90,7 +90,7 @@ public final class Demo {
         }
     }
 
-    /** Who wants a picture is told before the demo, not after it, that there will be none. */
+    /** Fails before the demo runs, and not after it, if the picture cannot be written. */
     private static void checkWritable(Path svg) {
         Path there = Files.exists(svg) ? svg : svg.toAbsolutePath().getParent();
         if (there == null || !Files.isWritable(there) || Files.isDirectory(svg)) {

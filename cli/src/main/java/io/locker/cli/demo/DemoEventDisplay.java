@@ -6,7 +6,7 @@ interface DemoEventDisplay {
     /** Something has happened. */
     void see(DemoEvent event);
 
-    /** The act that has just ended came to this. */
+    /** Shows the outcome of the act that has just ended. */
     void hear(ActOutcome outcome);
 
     /** Nothing has happened until this moment of the act. */

@@ -8,8 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The one stream of events. Whoever does something waits until it stands here, so what comes of it stands after it. May
- * be used from any thread.
+ * The single stream of events. A person waits until an action is logged, so its effects follow it. Thread-safe.
  */
 final class EventLog {
     private final DemoEventDisplay audience;
@@ -46,7 +45,7 @@ final class EventLog {
         audience.hear(ActOutcome.of(ofAct));
     }
 
-    /** Tells those who watch how late it is, while nothing happens. */
+    /** Reports the current time to the displays while nothing happens. */
     synchronized void tick() {
         if (!ofAct.isEmpty() && ofAct.get(ofAct.size() - 1).kind() != Kind.ENDED) {
             audience.passTo(now());

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PersonProcessHandle implements AutoCloseable {
     private static final Duration LEASE = Duration.ofSeconds(10);
-    /** Of one who is frozen as soon as he has the lock: the others wait for its end. */
+    /** The lease of a person who is frozen as soon as he has the lock. The others wait for it to end. */
     private static final Duration OF_SLEEPER = Duration.ofSeconds(1);
-    /** Of one who is killed later: where nobody sees him die, the others wait for its end. */
+    /** The lease of a person who is killed. Unless the backend notices that, the others wait for it to end. */
     private static final Duration OF_VICTIM = Duration.ofSeconds(5);
 
     private static final int INTERRUPTED = ExitCode.ofSignal(2);
@@ -129,7 +129,7 @@ final class PersonProcessHandle implements AutoCloseable {
         }
     }
 
-    /** An end that was wanted is no failure. */
+    /** Reports a failure, unless the process was ended on purpose. */
     private void fail(Exception why) {
         if (!closed) {
             ended.completeExceptionally(why);
@@ -177,7 +177,7 @@ final class PersonProcessHandle implements AutoCloseable {
         return there;
     }
 
-    /** A process that was frozen while it wrote to the backend would hold up all, so it is let end that. */
+    /** A process that is frozen during a write to the backend would block all others, so it may finish that write. */
     private void freeze() throws InterruptedException {
         PersonProcessLauncher.signal(process, "STOP");
         while (!station.probe.succeeds()) {

@@ -27,7 +27,7 @@ final class PersonProcessLauncher {
     }
 
     /**
-     * As this process was started, with all that makes a start fast; or plainly, where the system does not tell how.
+     * Returns this JVM's command, with its options for a fast start; a plain one if the system does not reveal it.
      */
     private static List<String> java() {
         ProcessHandle.Info self = ProcessHandle.current().info();

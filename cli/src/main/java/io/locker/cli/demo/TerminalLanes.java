@@ -118,7 +118,7 @@ final class TerminalLanes implements DemoEventDisplay {
         out.println(line);
     }
 
-    /** The text of a lane, beside its bar. Behind that of the last there is nothing to be moved to its place. */
+    /** The text of a lane, beside its bar. The last lane needs no padding, because nothing follows it. */
     private String cell(String lane, String text) {
         int room = laneWidth() - 2;
         String cut = TextWidth.cut(text, room);

@@ -70,12 +70,12 @@ final class ChildProcess {
         }
     }
 
-    /** Whether who signals the group of this process signals the command too. */
+    /** Returns whether a signal to the group of this process also reaches the command. */
     boolean isInOurGroup() {
         return LinuxProcessInfo.shareGroup(ProcessHandle.current().pid(), process.pid());
     }
 
-    /** Notes a signal that the command and all that came out of it have had from elsewhere. */
+    /** Notes a signal that the command and its descendants have received from another process. */
     void noteReceived(Signalled signal) {
         if (!ENDING.contains(signal.name())) {
             return;
@@ -89,7 +89,7 @@ final class ChildProcess {
         }
     }
 
-    /** Ends what is left of a command that was told to end and has. */
+    /** Ends the descendants that remain after the command has exited on a signal. */
     void endRest(Duration grace) throws InterruptedException {
         new ProcessTreeTerminator(tree, told, warned).end(grace);
     }

@@ -38,7 +38,7 @@ final class ChildSupervisor {
 
     private static final int SIGNALLED = 128;
     private static final int LAST_SIGNAL = 64;
-    /** What ends a command that does not care, by its number. */
+    /** The signals that end a command without a handler, by number. */
     private static final Map<Integer, String> ENDING = Map.of(1, "HUP", 2, "INT", 3, "QUIT", 15, "TERM");
 
     private final Hold hold;
@@ -142,7 +142,7 @@ final class ChildSupervisor {
         }
     }
 
-    /** A renewal may have come after all; and once the lease is over, the loss is told by itself. */
+    /** False if a renewal has arrived after all, or if the lease is over, whose loss is an event of its own. */
     private boolean isInDanger() {
         return hold.isValid() && hold.remaining().compareTo(times.danger()) <= 0;
     }

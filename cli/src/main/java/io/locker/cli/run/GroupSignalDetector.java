@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  * programs take the second for "at once".
  */
 final class GroupSignalDetector implements AutoCloseable {
-    /** Lives as long as this process does or less: then its input ends. What kills it leaves no file behind. */
+    /** The witness, which exits when this process does, because its input ends. A signal leaves no core file. */
     private static final List<String> IDLE = List.of("/bin/sh", "-c", "ulimit -c 0; exec cat");
 
-    /** Whoever signals one process after the other needs a moment. */
+    /** The time for a supervisor that signals one process after another to reach the witness. */
     private static final long GRACE = TimeUnit.MILLISECONDS.toNanos(200);
     /** For so long after a witness died the next one may not be there, and some send two signals at once. */
     private static final long BLIND = TimeUnit.SECONDS.toNanos(1);
@@ -142,7 +142,7 @@ final class GroupSignalDetector implements AutoCloseable {
                         || !present.toHandle().isAlive());
     }
 
-    /** Waits for nobody: a witness that is being called just now is sent away by who calls it. */
+    /** Does not block. A witness that is just starting is ended by the thread that starts it. */
     @Override
     public void close() {
         closed = true;

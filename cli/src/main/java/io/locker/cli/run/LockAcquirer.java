@@ -27,8 +27,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Taking the lock: at once if it is free; else by waiting in the queue, telling how it goes, standing in it again when
- * the place was lost, and leaving it on a signal.
+ * Acquires the lock. While it waits in the queue, it reports progress, joins again if it loses its place, and leaves on a signal.
  */
 final class LockAcquirer {
     private static final int LONGEST_PURPOSE = 200;

@@ -61,7 +61,7 @@ final class ProcessTree {
         }
     }
 
-    /** A process that has ended and was not fetched by its parent is no longer running. */
+    /** A zombie, which has ended but which its parent has not reaped, does not count as running. */
     private static boolean isRunning(ProcessHandle process) {
         return process.isAlive() && state(process.pid()).map(s -> s != 'Z').orElse(true);
     }

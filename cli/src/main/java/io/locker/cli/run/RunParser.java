@@ -76,7 +76,7 @@ final class RunParser {
             end += 2;
         }
         if (parser.name == null) {
-            // If --wait has taken the name for its time, that is the mistake to tell.
+            // If --wait has consumed the name as its value, this reports that mistake instead.
             parser.longestWait();
             throw CommandException.usage("locker run requires a lock name. usage: locker run NAME -- command");
         }

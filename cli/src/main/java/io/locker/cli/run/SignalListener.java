@@ -66,12 +66,12 @@ final class SignalListener {
         }
     }
 
-    /** What ends this process without a word, as its signal would. */
+    /** Returns the exception that ends this process silently, with the exit code of the signal. */
     static CommandException endedBy(Signalled signal) {
         return new CommandException(ExitCode.ofSignal(signal.number()), "");
     }
 
-    /** Lets this process end by a signal when its goodbye to the backend takes longer than a short grace. */
+    /** Exits with the signal's code if closing the client takes longer than a short grace period. */
     static void endSoon(Signalled signal) {
         DaemonThreads.start("locker-end", () -> {
             pause();

@@ -60,7 +60,7 @@ final class WaitProgress {
         return HolderText.ordinal(place(seen.waiters())) + " in line, " + HolderText.heldBy(seen.holders());
     }
 
-    /** Who has not been seen in the queue yet stands behind all that have. */
+    /** Returns the place in the queue, which is the last one until this process appears there. */
     private int place(List<LockInfo.Waiter> waiters) {
         for (int i = 0; i < waiters.size(); i++) {
             if (waiters.get(i).holder().equals(holder)) {
