@@ -86,6 +86,7 @@
     <jctools.version>4.0.5</jctools.version>
     <jackson.version>2.22.4</jackson.version>
     <jedis.version>8.0.2</jedis.version>
+    <jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
     <jraft.version>1.4.1</jraft.version>
     <json-schema.version>1.5.9</json-schema.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -726,6 +727,13 @@
     <dependency>
       <groupId>com.google.errorprone</groupId>
       <artifactId>error_prone_annotations</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <!-- Its version is not managed, so that it cannot reach the older one that Kotlin brings to an application. -->
+    <dependency>
+      <groupId>org.jetbrains</groupId>
+      <artifactId>annotations</artifactId>
+      <version>${jetbrains-annotations.version}</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

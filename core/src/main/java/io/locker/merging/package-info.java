@@ -3,6 +3,7 @@
  * current holder of the lock.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.merging;
 
 import org.jspecify.annotations.NullMarked;

@@ -3,6 +3,7 @@
  * It uses no threads, clocks or I/O.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.replica;
 
 import org.jspecify.annotations.NullMarked;

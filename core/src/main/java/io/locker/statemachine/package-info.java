@@ -7,6 +7,7 @@
  * order of a log. Equal input gives equal state on every machine.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.statemachine;
 
 import org.jspecify.annotations.NullMarked;

@@ -3,6 +3,7 @@
  * threads, clocks or I/O.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.tableclient;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,6 @@
 /** A node of the lock server. */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.server;
 
 import org.jspecify.annotations.NullMarked;

@@ -17,6 +17,7 @@ import java.util.Set;
  * <p>Further parameters: {@code endpoint}, the URL of another server than the region's; {@code ca}, a PEM file of the
  * certificates to trust; {@code passwordFile}, a file with the secret key.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class DynamoDbBackendProvider implements BackendProvider {
 
     /** Creates the provider; called by the service loader. */

@@ -15,6 +15,7 @@ import java.util.Set;
  * <p>Parameters: {@code passwordFile}, a file with the password; {@code ca}, a PEM file of the certificates to trust;
  * {@code cert} and {@code key}, the client's PEM files.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class EtcdBackendProvider implements BackendProvider {
 
     /** Creates the provider; called by the service loader. */

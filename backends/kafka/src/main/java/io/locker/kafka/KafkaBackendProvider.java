@@ -21,6 +21,7 @@ import java.util.Set;
  * <p>{@code user:password@} or {@code user@} with {@code passwordFile} is a SASL login, and needs
  * {@code sasl.mechanism}. {@code ca}, {@code cert} and {@code key} name PEM files for TLS.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class KafkaBackendProvider implements BackendProvider {
 
     /** Creates the provider. Called by {@link java.util.ServiceLoader}. */

@@ -18,6 +18,7 @@ import java.util.Set;
  * of MongoDB's connection strings that say how to connect, such as {@code replicaSet}, {@code authSource} and
  * {@code tls}.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class MongoBackendProvider implements BackendProvider {
 
     /** Creates the provider; called by the service loader. */

@@ -27,6 +27,7 @@ import java.util.Set;
  * {@code cert} and {@code key}, the client's PEM files; {@code sentinelMasterId}, {@code sentinelUser},
  * {@code sentinelPassword} and {@code sentinelPasswordFile}.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class RedisBackendProvider implements BackendProvider {
 
     /** Creates the provider; called by the service loader. */

@@ -3,6 +3,7 @@
  * Every kind of call, reply, event and failure survives a round trip unchanged.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.wire;
 
 import org.jspecify.annotations.NullMarked;

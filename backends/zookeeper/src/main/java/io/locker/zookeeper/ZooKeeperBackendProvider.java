@@ -18,6 +18,7 @@ import java.util.Set;
  * milliseconds; {@code ca}, a PEM file of the certificates to trust; {@code cert} and {@code key}, PEM files with the
  * client's certificate and key, or {@code keyStore}, a single file with both.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class ZooKeeperBackendProvider implements BackendProvider {
 
     /** Creates the provider; called by the service loader. */

@@ -21,6 +21,7 @@ final class HouseRules {
         rules.put("each test has a tier", TierRules::eachTestHasATier);
         rules.put("tests start processes in one way", SourceRules::testsStartProcessesInOneWay);
         rules.put("libraries list their API", ApiRules::librariesListTheirApi);
+        rules.put("public types are API or internal", ApiRules::publicTypesAreApiOrInternal);
         rules.put("libraries leave applications alone", DependencyRules::librariesLeaveApplicationsAlone);
         rules.put("links resolve", MarkdownRules::linksResolve);
         rules.put("headings make a tree", MarkdownRules::headingsMakeATree);

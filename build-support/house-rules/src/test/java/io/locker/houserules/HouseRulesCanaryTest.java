@@ -72,6 +72,7 @@ class HouseRulesCanaryTest {
                         type.formatted("    void six(int a, int b, int c, int d, int e, int f) {}\n"),
                         "more than 5 parameters"),
                 arguments("packages are null-marked", MAIN + "A.java", "", "@NullMarked"),
+                arguments("public types are API or internal", MAIN + "A.java", "public class A {}", "in no api.txt"),
                 arguments(
                         "the machine has no floating point",
                         MAIN + "statemachine/A.java",
@@ -186,6 +187,20 @@ class HouseRulesCanaryTest {
     void onlyCodeCountsTowardsTheLengthOfAFile() throws IOException {
         plant(MAIN + "A.java", "import a.B;\n\n/**\n * Text.\n */\n// Text.\nint a;\n".repeat(500));
         assertThat(LengthRules.filesAndLines(new Repository(directory))).isEmpty();
+    }
+
+    @Test
+    void aMarkCoversItsOwnPackageAndNoApi() throws IOException {
+        plant("core/api.txt", "package a\npublic class Offered\n");
+        plant(MAIN + "a/package-info.java", "@ApiStatus.Internal package a;");
+        plant(MAIN + "a/Hidden.java", "package a; public class Hidden {}");
+        plant(MAIN + "a/Offered.java", "package a; public class Offered {}");
+        plant(MAIN + "a/b/Marked.java", "package a.b; @ApiStatus.Internal public class Marked {}");
+        plant(MAIN + "a/b/Unmarked.java", "package a.b; public class Unmarked {}");
+        assertThat(ApiRules.publicTypesAreApiOrInternal(new Repository(directory)))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("Offered.java:1: is API"),
+                        second -> assertThat(second).contains("Unmarked.java:1: is in no api.txt"));
     }
 
     @Test

@@ -3,6 +3,7 @@
  * events, from which all output is rendered.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.cli.demo;
 
 import org.jspecify.annotations.NullMarked;

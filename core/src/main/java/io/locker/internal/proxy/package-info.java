@@ -1,5 +1,6 @@
-/** Reads proxy settings, and chooses between a proxy and a direct connection. Not public API. */
+/** Reads proxy settings, and chooses between a proxy and a direct connection. */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.internal.proxy;
 
 import org.jspecify.annotations.NullMarked;

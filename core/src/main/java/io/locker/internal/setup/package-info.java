@@ -1,5 +1,6 @@
-/** Describes a backend whose tables, topics or files its owner has to create or upgrade. Not public API. */
+/** Describes a backend whose tables, topics or files its owner has to create or upgrade. */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.internal.setup;
 
 import org.jspecify.annotations.NullMarked;

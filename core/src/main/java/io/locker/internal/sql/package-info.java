@@ -1,5 +1,6 @@
-/** Recognizes SQL products, and the errors that their drivers report. Not public API. */
+/** Recognizes SQL products, and the errors that their drivers report. */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.internal.sql;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,6 @@
-/**
- * Implements what several stores need: shared commits, signed wake-ups, and checks of heartbeats and revisions. Not
- * public API.
- */
+/** Implements what several stores need: shared commits, signed wake-ups, and checks of heartbeats and revisions. */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.internal.store;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,6 @@
-/** Reads certificates and keys, builds TLS contexts, and reports when certificates expire. Not public API. */
+/** Reads certificates and keys, builds TLS contexts, and reports when certificates expire. */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.internal.tls;
 
 import org.jspecify.annotations.NullMarked;

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * write or under a row lock, with a locking read on PostgreSQL and MySQL. Any read may show that a token is stale,
  * because tokens only rise. If reads and writes keep disagreeing, a locking read decides on PostgreSQL.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class GuardTable {
     /**
      * Other transactions can add or remove the row between two attempts, but each such change takes a whole

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /** Runs the guard's SQL on one connection, and blocks meanwhile. Not public API. */
+@org.jetbrains.annotations.ApiStatus.Internal
 public interface Statements {
     /**
      * Adapts JDBC.

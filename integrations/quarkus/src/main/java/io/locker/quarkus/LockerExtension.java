@@ -36,6 +36,7 @@ import java.util.TreeSet;
  * Runs while the application is built: validates {@link Locked} and {@link LockedJob} methods, and adds the
  * {@link Locker} bean unless the application has its own. Public only for the container.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class LockerExtension implements BuildCompatibleExtension {
     private static final Set<String> INTERCEPTORS =
             Set.of(LockedInterceptor.class.getName(), LockedJobInterceptor.class.getName());

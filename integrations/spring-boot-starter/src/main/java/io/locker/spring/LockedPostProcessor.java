@@ -59,6 +59,7 @@ import org.springframework.util.ReflectionUtils;
  * outside a transaction.
  */
 @SuppressWarnings("serial") // serializable only by inheritance
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
         implements SmartInitializingSingleton {
     /** The name of a bean that only the contexts of Spring's test framework have. */

@@ -29,6 +29,7 @@ import org.springframework.web.servlet.support.RequestContextUtils;
  * and releases it as for any other call. The starter registers this adapter, which leaves all other work to the
  * application's own.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class LockingHandlerAdapter implements HandlerAdapter, Ordered, SmartInitializingSingleton {
     private final LockedPostProcessor advice;
     private final ApplicationContext ownContext;

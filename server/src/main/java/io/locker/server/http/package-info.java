@@ -3,6 +3,7 @@
  * each request may use a different connection or node.
  */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.server.http;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,6 @@
-/**
- * Gives a database one set of locks for each prefix, although PostgreSQL and MySQL can hold two kinds of store. Not
- * public API.
- */
+/** Gives a database one set of locks for each prefix, although PostgreSQL and MySQL can hold two kinds of store. */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.jdbc.choice;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,6 @@
-/** Connection handling that the SQL backends share. Internal: not part of Locker's API. */
+/** Connection handling that the SQL backends share. */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.jdbc.connection;
 
 import org.jspecify.annotations.NullMarked;

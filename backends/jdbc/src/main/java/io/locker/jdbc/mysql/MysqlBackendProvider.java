@@ -19,6 +19,7 @@ import java.util.Set;
  * one is used. An address needs {@code org.mariadb.jdbc:mariadb-java-client} on the class path. An application that has
  * a {@link javax.sql.DataSource}, with either vendor's driver, uses {@link MysqlOptions} instead.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class MysqlBackendProvider implements SqlStoreProvider {
     private static final Set<String> SCHEMES = Set.of("mysql", "mariadb");
 

@@ -21,6 +21,7 @@ import java.util.Set;
  * <p>The address is the URL of a JDBC driver on the class path, such as {@code jdbc:h2:tcp://host/locks}. An
  * application that has a {@link javax.sql.DataSource} uses {@link JdbcOptions} instead.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class JdbcBackendProvider implements SqlStoreProvider {
 
     /** Creates the provider; called by the service loader. */

@@ -19,6 +19,7 @@ import java.util.Set;
  * {@code listen}, {@code store} and {@code connections}; all others are passed to the driver, pgjdbc. A program that
  * has a {@link javax.sql.DataSource} uses {@link PostgresOptions} instead.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class PostgresBackendProvider implements SqlStoreProvider {
     private static final Set<String> SCHEMES = Set.of("postgresql", "postgres");
 

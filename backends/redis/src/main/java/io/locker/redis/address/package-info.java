@@ -1,5 +1,6 @@
-/** Parses an address, and names the keys of its store. Not public API. */
+/** Parses an address, and names the keys of its store. */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.redis.address;
 
 import org.jspecify.annotations.NullMarked;

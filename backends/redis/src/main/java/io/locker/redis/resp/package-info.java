@@ -1,5 +1,6 @@
-/** Requests and replies in RESP, the Redis protocol. Not public API. */
+/** Requests and replies in RESP, the Redis protocol. */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.redis.resp;
 
 import org.jspecify.annotations.NullMarked;

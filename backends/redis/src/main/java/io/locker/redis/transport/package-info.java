@@ -1,5 +1,6 @@
-/** Streams of bytes to a server, over TCP or TLS. Not public API. */
+/** Streams of bytes to a server, over TCP or TLS. */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.redis.transport;
 
 import org.jspecify.annotations.NullMarked;

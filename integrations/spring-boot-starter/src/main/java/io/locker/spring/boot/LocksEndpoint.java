@@ -27,6 +27,7 @@ import org.springframework.util.ClassUtils;
  * Spring's own {@link Nullable}.
  */
 @Endpoint(id = "locks", defaultAccess = Access.READ_ONLY)
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class LocksEndpoint {
     private static final int PAGE = 100;
 

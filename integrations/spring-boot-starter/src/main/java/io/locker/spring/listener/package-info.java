@@ -1,5 +1,6 @@
-/** {@code @Locked} on the listeners of Kafka, RabbitMQ and JMS. Not public API. */
+/** {@code @Locked} on the listeners of Kafka, RabbitMQ and JMS. */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.spring.listener;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,6 @@
-/** Takes the lock of a Spring MVC handler before its arguments are bound. Not public API. */
+/** Takes the lock of a Spring MVC handler before its arguments are bound. */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.spring.mvc;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,6 @@
-/** Calls whose work starts with a subscription. Not public API. */
+/** Calls whose work starts with a subscription. */
 @NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.spring.reactive;
 
 import org.jspecify.annotations.NullMarked;
