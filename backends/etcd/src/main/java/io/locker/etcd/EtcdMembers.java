@@ -4,7 +4,6 @@ import io.locker.api.LockException;
 import io.locker.etcd.proto.Member;
 import io.locker.etcd.proto.MemberListRequest;
 import io.locker.etcd.proto.TxnRequest;
-import io.locker.etcd.proto.TxnResponse;
 import io.locker.internal.hosts.HostAddress;
 import io.locker.internal.hosts.Voters;
 import io.locker.spi.BackendProvider.OpenRequest;

@@ -9,7 +9,6 @@ import io.locker.etcd.proto.LeaseResponse;
 import io.locker.etcd.proto.Operation;
 import io.locker.etcd.proto.RangeResponse;
 import io.locker.etcd.proto.TxnRequest;
-import io.locker.etcd.proto.TxnResponse;
 import io.locker.internal.concurrent.BackgroundPool;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.StoreSessions;
@@ -69,8 +68,7 @@ final class EtcdSessions implements StoreSessions {
         long deadline = client.deadline();
         long seconds = session.timeToLive().minusNanos(1).toSeconds() + 1;
         Lease lease = grant(seconds, client.lastTerm(), deadline);
-        client.commit(
-                EtcdRequests.txn(List.of(EtcdRequests.putOnLease(key(session.id()), lease.id()))), deadline);
+        client.commit(EtcdRequests.txn(List.of(EtcdRequests.putOnLease(key(session.id()), lease.id()))), deadline);
         EtcdWatch watch = new EtcdWatch(client, key(session.id()), listener, watchThread, time);
         own.put(session.id(), new OwnSession(lease, watch));
         long now = time.nanos();

@@ -151,8 +151,9 @@ final class CredentialPlugin implements AutoCloseable {
         run = next;
         command = wanted;
         startedAt = time.nanos();
-        TimeSource.Timer limit =
-                time.at(startedAt + FetchLimit.nanos(timeout), () -> DaemonThreads.start("locker-kubernetes-plugin", next::abort));
+        TimeSource.Timer limit = time.at(
+                startedAt + FetchLimit.nanos(timeout),
+                () -> DaemonThreads.start("locker-kubernetes-plugin", next::abort));
         CompletableFuture<?> unused = next.result().whenComplete((result, failure) -> limit.cancel());
         DaemonThreads.start("locker-kubernetes-plugin", next::run);
         return next;

@@ -83,8 +83,8 @@ final class PluginRun {
 
     private String output(Process process) throws IOException {
         process.getOutputStream().close();
-        CompletableFuture<Void> errorsRead =
-                CompletableFuture.runAsync(() -> readErrors(process), task -> DaemonThreads.start("locker-kubernetes-plugin", task));
+        CompletableFuture<Void> errorsRead = CompletableFuture.runAsync(
+                () -> readErrors(process), task -> DaemonThreads.start("locker-kubernetes-plugin", task));
         byte[] output;
         try (InputStream stream = process.getInputStream()) {
             output = stream.readNBytes(MAX_OUTPUT_BYTES + 1);

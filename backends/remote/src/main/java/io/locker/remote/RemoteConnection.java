@@ -6,7 +6,6 @@ import io.grpc.Metadata;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.MetadataUtils;
-import io.grpc.stub.StreamObserver;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LimitReachedException;
 import io.locker.service.ServiceCall;

@@ -30,8 +30,8 @@ final class NodeSpaceTest {
                 .limit(4)
                 .mapToLong(cell -> Long.parseLong(String.valueOf(cell)))
                 .toArray();
-        NodeStatus status =
-                new NodeStatus("a", Optional.empty(), "", "", new Space(bytes[0], bytes[1], bytes[2], bytes[3], new Disk("", 0)));
+        NodeStatus status = new NodeStatus(
+                "a", Optional.empty(), "", "", new Space(bytes[0], bytes[1], bytes[2], bytes[3], new Disk("", 0)));
         Node node = new Node("a", status, Role.SERVES, true, OptionalLong.of(0));
         Checkup checkup = new Checkup(Clock.systemUTC());
         checkup.claim(Question.SPACE);

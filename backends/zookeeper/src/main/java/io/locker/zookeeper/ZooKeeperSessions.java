@@ -7,7 +7,6 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.spi.StoreSessions;
 import io.locker.zookeeper.LeaderClock.Reading;
-import io.locker.zookeeper.ZooKeeperTxnBatcher.Commit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -40,7 +40,8 @@ final class ZooKeeperHandOverTest {
     ZooKeeperHandOverTest() throws IOException {}
 
     private Locker open(int at) {
-        ZooKeeperAddress address = ZooKeeperAddress.of(BackendUri.parse("zookeeper://127.0.0.1:" + at + place.path()), null);
+        ZooKeeperAddress address =
+                ZooKeeperAddress.of(BackendUri.parse("zookeeper://127.0.0.1:" + at + place.path()), null);
         return Locker.using(
                 ZooKeeperBackend.open(address, Await.SOON, new VirtualTime(), true),
                 LockerOptions.defaults().withLease(Duration.ofMinutes(5)).withTime(new VirtualTime()));

@@ -28,8 +28,8 @@ class ZooKeeperReleasedDataTest {
         ReleasedData data = ReleasedData.named(release);
         String url = TestServers.shared(ZooKeeperLaunchConfig.PLAIN).url();
         String root = "/released-" + UUID.randomUUID();
-        try (ZooKeeperConnection console =
-                new ZooKeeperConnection(ZooKeeperAddress.of(BackendUri.parse(url), null), Await.SOON, TimeSource.system())) {
+        try (ZooKeeperConnection console = new ZooKeeperConnection(
+                ZooKeeperAddress.of(BackendUri.parse(url), null), Await.SOON, TimeSource.system())) {
             console.client(console.deadline())
                     .multi(data.values().stream()
                             .map(stored -> Op.create(

@@ -42,7 +42,8 @@ final class ZooKeeperTestStore implements StoreSubject {
 
     ZooKeeperTestStore(String url) {
         this.url = url;
-        console = new ZooKeeperConnection(ZooKeeperAddress.of(BackendUri.parse(url), null), Await.SOON, TimeSource.system());
+        console = new ZooKeeperConnection(
+                ZooKeeperAddress.of(BackendUri.parse(url), null), Await.SOON, TimeSource.system());
     }
 
     static ZooKeeperTestStore shared() {

@@ -18,9 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/**
- * Directs the acts: gives each person a task, and freezes and resumes processes. Only the events show the outcome.
- */
+/** Directs the acts: gives each person a task, and freezes and resumes processes. Only the events show the outcome. */
 final class ActDirector implements AutoCloseable {
     private static final Duration LEASE = Duration.ofSeconds(10);
     private static final int LONGEST_STEP = 60;

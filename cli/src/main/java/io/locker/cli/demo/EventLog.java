@@ -7,9 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The single stream of events. A person waits until an action is logged, so its effects follow it. Thread-safe.
- */
+/** The single stream of events. A person waits until an action is logged, so its effects follow it. Thread-safe. */
 final class EventLog {
     private final DemoEventDisplay audience;
 

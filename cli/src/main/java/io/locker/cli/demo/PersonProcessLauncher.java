@@ -26,9 +26,7 @@ final class PersonProcessLauncher {
         return builder.start();
     }
 
-    /**
-     * Returns this JVM's command, with its options for a fast start; a plain one if the system does not reveal it.
-     */
+    /** Returns this JVM's command, with its options for a fast start; a plain one if the system does not reveal it. */
     private static List<String> java() {
         ProcessHandle.Info self = ProcessHandle.current().info();
         List<String> arguments = List.of(self.arguments().orElse(new String[0]));

@@ -27,7 +27,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Acquires the lock. While it waits in the queue, it reports progress, joins again if it loses its place, and leaves on a signal.
+ * Acquires the lock. While it waits in the queue, it reports progress, joins again if it loses its place, and leaves on
+ * a signal.
  */
 final class LockAcquirer {
     private static final int LONGEST_PURPOSE = 200;

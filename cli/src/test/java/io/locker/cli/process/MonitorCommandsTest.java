@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
-import io.locker.api.Hold;
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
 import java.io.IOException;

@@ -36,8 +36,7 @@ final class BeanCaller implements ScheduledJobs.Caller {
     @Override
     public void callAfter(Duration delay, Method method, Object execution) {
         TimeSource time = TimeSource.system();
-        time.at(
-                time.nanos() + delay.toNanos(), () -> DaemonThreads.start("locker-job", () -> call(method, execution)));
+        time.at(time.nanos() + delay.toNanos(), () -> DaemonThreads.start("locker-job", () -> call(method, execution)));
     }
 
     private void call(Method method, Object execution) {

@@ -216,7 +216,12 @@ class OneNodeTest {
             nodes.stop(0);
             ServerLimits usual = ServerLimits.defaults();
             ServerLimits.ConnectionLimits of = usual.ofConnection();
-            nodes.limit(new ServerLimits(new ServerLimits.ConnectionLimits(10, of.unsentBytes(), of.unsentWords(), of.names()), usual.ofEntry(), usual.calls(), usual.snapshotBytes(), usual.tableBytes()));
+            nodes.limit(new ServerLimits(
+                    new ServerLimits.ConnectionLimits(10, of.unsentBytes(), of.unsentWords(), of.names()),
+                    usual.ofEntry(),
+                    usual.calls(),
+                    usual.snapshotBytes(),
+                    usual.tableBytes()));
             nodes.start(0);
             NodeTestClient line = line();
             line.open("s", LONG);

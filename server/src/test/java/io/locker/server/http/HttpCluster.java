@@ -38,8 +38,12 @@ final class HttpCluster implements AutoCloseable {
         for (int i = 0; i < count; i++) {
             HttpSettings settings = new HttpSettings(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.get(i)),
-                    new HttpSettings.Peers(urls::get, Optional.empty()), Optional.empty(), limits, AllowedHosts.any());
-            fronts.add(HttpEndpoint.start(settings, node(nodes.get(i)), new UiSettings(UiSettings.Mode.OFF, "", false)));
+                    new HttpSettings.Peers(urls::get, Optional.empty()),
+                    Optional.empty(),
+                    limits,
+                    AllowedHosts.any());
+            fronts.add(
+                    HttpEndpoint.start(settings, node(nodes.get(i)), new UiSettings(UiSettings.Mode.OFF, "", false)));
         }
         nodes.awaitAllReady();
         nodes.leader();

@@ -57,7 +57,11 @@ class HttpLimitsTest {
 
     private void start(Duration requestTimeout, Duration idleTimeout) {
         HttpLimits usual = HttpLimits.defaults();
-        HttpLimits limits = new HttpLimits(usual.sizes(), new HttpLimits.Counts(20, 4, 2, 10), new HttpLimits.Patience(requestTimeout, idleTimeout, Duration.ofMillis(500), 64 << 10), usual.serving());
+        HttpLimits limits = new HttpLimits(
+                usual.sizes(),
+                new HttpLimits.Counts(20, 4, 2, 10),
+                new HttpLimits.Patience(requestTimeout, idleTimeout, Duration.ofMillis(500), 64 << 10),
+                usual.serving());
         scene = new HttpCluster(root, 1, limits);
     }
 

@@ -39,8 +39,10 @@ final class JoinedNodeTest {
     @Test
     void clientsThatKnowOnlyTheFirstNodeFindTheAddedOne() throws Exception {
         LockerOptions patient = LockerOptions.defaults().withLease(Duration.ofSeconds(30));
-        ServerConfig.Cluster cluster = new ServerConfig.Cluster(List.of(first, joined), false, Duration.ofMillis(500), "");
-        ServerConfig joining = new ServerConfig(root.resolve("joined"), joined, joined.host(), cluster, ServerLimits.defaults());
+        ServerConfig.Cluster cluster =
+                new ServerConfig.Cluster(List.of(first, joined), false, Duration.ofMillis(500), "");
+        ServerConfig joining =
+                new ServerConfig(root.resolve("joined"), joined, joined.host(), cluster, ServerLimits.defaults());
         try (LockerServer old = LockerServer.start(ServerConfig.alone(root.resolve("first"), first))) {
             Await.get(old.ready(), SOON);
             try (LockerServer fresh = LockerServer.start(joining);

@@ -159,7 +159,10 @@ public final class ScriptedServer implements ConnectionAcceptor {
 
     public GrpcEndpoint serve(int port, EndpointLimits limits) {
         return GrpcEndpoint.start(
-                new GrpcEndpoint.ServedNode(ClientAuthenticator.open(this, AUDIT), node, () -> new GrpcEndpoint.Space(0, 0, 0, 0, new GrpcEndpoint.Disk("", 0))),
+                new GrpcEndpoint.ServedNode(
+                        ClientAuthenticator.open(this, AUDIT),
+                        node,
+                        () -> new GrpcEndpoint.Space(0, 0, 0, 0, new GrpcEndpoint.Disk("", 0))),
                 new GrpcEndpoint.Settings(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
                         new GrpcEndpoint.NodeDirectory("scripted", name -> name),

@@ -7,7 +7,6 @@ import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.api.LimitReachedException;
 import io.locker.api.LockMode;
-import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
 import io.locker.api.MergeBatch;
 import io.locker.api.MergeOptions;

@@ -4,7 +4,6 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
-import io.locker.api.LockInfo;
 import io.locker.api.Ticket;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.FaultProxy;

@@ -12,7 +12,6 @@ import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
-import io.locker.api.Loss;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.spi.LockRecord;
 import io.locker.spi.StoreBackend;

@@ -66,7 +66,8 @@ final class SqlFailureTest {
     @ParameterizedTest
     @CsvSource({"cannot update erased record, CONFLICT", "another text, OTHER"})
     void firebirdReportsAConcurrentDeletionOnlyByItsText(String text, SqlFailure kind) {
-        assertThat(SqlErrorCode.kindOf(new SQLException(text, "HY000", 335544382))).isEqualTo(kind);
+        assertThat(SqlErrorCode.kindOf(new SQLException(text, "HY000", 335544382)))
+                .isEqualTo(kind);
     }
 
     @ParameterizedTest

@@ -33,8 +33,8 @@ final class PostgresBatchTest {
     private final PostgresTestSchema testSchema = PostgresTestSchema.shared();
     private final StoreBackend other = testSchema.open();
     private final PostgresRequestSender calls = new PostgresRequestSender(
-            PostgresTestSchema.pool(
-                    PostgresAddress.of(BackendUri.parse(testSchema.address("options=-c%20synchronous_commit%3Doff")), null)),
+            PostgresTestSchema.pool(PostgresAddress.of(
+                    BackendUri.parse(testSchema.address("options=-c%20synchronous_commit%3Doff")), null)),
             new PostgresErrors("test"),
             LONG);
     private final PostgresRecordStore store =

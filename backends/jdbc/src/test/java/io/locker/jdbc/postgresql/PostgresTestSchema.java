@@ -106,11 +106,7 @@ final class PostgresTestSchema implements AutoCloseable {
     StoreBackend openWithQuietPeriod(Duration quietPeriod) {
         PostgresAddress address = PostgresAddress.of(BackendUri.parse(address()), null);
         return PostgresBackend.open(
-                pool(address),
-                address.options(),
-                "test",
-                PATIENT.requestTimeout(),
-                new Policy(true, quietPeriod));
+                pool(address), address.options(), "test", PATIENT.requestTimeout(), new Policy(true, quietPeriod));
     }
 
     static StoreBackend open(String address, Duration requestTimeout) {

@@ -29,7 +29,6 @@ import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
 import io.locker.spi.HostPort;
-import io.locker.spi.LockRecord;
 import io.locker.spi.Question;
 import java.time.Duration;
 import java.time.Instant;

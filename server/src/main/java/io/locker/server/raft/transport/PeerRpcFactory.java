@@ -25,9 +25,10 @@ public final class PeerRpcFactory extends BoltRaftRpcFactory {
     private record NodeConfig(PeerNodeOptions options) implements ConfigHelper<RpcClient> {
         @Override
         public void config(RpcClient client) {
-            options.tls().ifPresent(tls -> ((BoltRpcClient) client)
-                        .getRpcClient()
-                        .option(BoltClientOption.EXTENDED_NETTY_CHANNEL_HANDLER, PeerTls.out(tls)));
+            options.tls()
+                    .ifPresent(tls -> ((BoltRpcClient) client)
+                            .getRpcClient()
+                            .option(BoltClientOption.EXTENDED_NETTY_CHANNEL_HANDLER, PeerTls.out(tls)));
         }
     }
 

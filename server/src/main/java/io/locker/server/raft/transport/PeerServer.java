@@ -52,7 +52,9 @@ public final class PeerServer extends BoltRpcServer {
             // A server from SOFAJRaft's factory would listen on all addresses of the machine.
             PeerServer server =
                     new PeerServer(new com.alipay.remoting.rpc.RpcServer(at, self.getPort(), true), self, checks);
-            options.tls().ifPresent(tls -> server.getServer().option(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, PeerTls.in(tls)));
+            options.tls()
+                    .ifPresent(tls -> server.getServer()
+                            .option(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, PeerTls.in(tls)));
             RaftRpcServerFactory.addRaftRequestProcessors(server);
             server.registerProcessor(responder);
             try {
