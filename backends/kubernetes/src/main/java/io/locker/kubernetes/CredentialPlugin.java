@@ -2,7 +2,6 @@ package io.locker.kubernetes;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.credentials.CredentialsDelayed;
 import io.locker.internal.credentials.FetchLimit;
 import io.locker.internal.credentials.SpareCredentials;
@@ -151,11 +150,10 @@ final class CredentialPlugin implements AutoCloseable {
         run = next;
         command = wanted;
         startedAt = time.nanos();
-        TimeSource.Timer limit = time.at(
-                startedAt + FetchLimit.nanos(timeout),
-                () -> DaemonThreads.start("locker-kubernetes-plugin", next::abort));
+        TimeSource.Timer limit =
+                time.at(startedAt + FetchLimit.nanos(timeout), () -> Daemons.start("plugin", next::abort));
         CompletableFuture<?> unused = next.result().whenComplete((result, failure) -> limit.cancel());
-        DaemonThreads.start("locker-kubernetes-plugin", next::run);
+        Daemons.start("plugin", next::run);
         return next;
     }
 

@@ -3,7 +3,6 @@ package io.locker.kubernetes;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.ChangeFeed;
 import io.locker.spi.TimeSource;
 import java.io.BufferedReader;
@@ -55,7 +54,7 @@ final class LeaseFeed implements ChangeFeed {
         Watch watch = new Watch(layout.watch(subscriber, WATCH_LIFE.toSeconds()), listener);
         watches.add(watch);
         if (!isClosed) {
-            DaemonThreads.start("locker-kubernetes-watch", watch::run);
+            Daemons.start("watch", watch::run);
         }
         return watch;
     }

@@ -3,7 +3,6 @@ package io.locker.kubernetes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.credentials.CredentialsDelayed;
 import io.locker.kubernetes.LoginSource.Identity;
 import java.io.ByteArrayOutputStream;
@@ -83,8 +82,8 @@ final class PluginRun {
 
     private String output(Process process) throws IOException {
         process.getOutputStream().close();
-        CompletableFuture<Void> errorsRead = CompletableFuture.runAsync(
-                () -> readErrors(process), task -> DaemonThreads.start("locker-kubernetes-plugin", task));
+        CompletableFuture<Void> errorsRead =
+                CompletableFuture.runAsync(() -> readErrors(process), task -> Daemons.start("plugin", task));
         byte[] output;
         try (InputStream stream = process.getInputStream()) {
             output = stream.readNBytes(MAX_OUTPUT_BYTES + 1);
