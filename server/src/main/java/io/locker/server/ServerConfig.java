@@ -13,8 +13,6 @@ import java.util.regex.Pattern;
  * @param data the directory for this node's copy of the log; must not be shared with another node
  * @param self the node's addresses. The peer address identifies the node and must not change while its data is kept
  * @param listen the host name or IP address on which to listen for clients
- * @param cluster the nodes
- * @param limits the node's resource limits
  */
 public record ServerConfig(Path data, NodeAddress self, String listen, Cluster cluster, ServerLimits limits) {
     /** Longer than the pauses of a healthy node under load, yet two election rounds still fit into two seconds. */
@@ -42,11 +40,6 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
         /**
          * Copies the list of nodes and validates the cluster name.
          *
-         * @param nodes the nodes
-         * @param founded whether a new cluster begins with them
-         * @param electionTimeout how long the leader may be silent before an election starts
-         * @param name the name of a cluster that was restored
-         * @param unqualified the renamed nodes, without the domain
          * @throws IllegalArgumentException if the name is invalid
          */
         public Cluster {
@@ -59,14 +52,7 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
             }
         }
 
-        /**
-         * Creates the settings of a cluster whose nodes have only the given names.
-         *
-         * @param nodes all nodes
-         * @param founded whether these nodes found the cluster
-         * @param electionTimeout how long the leader may be silent
-         * @param name the name of a restored cluster; otherwise empty
-         */
+        /** Creates a cluster whose nodes have only the given names. Its own name is empty unless it was restored. */
         public Cluster(List<NodeAddress> nodes, boolean founded, Duration electionTimeout, String name) {
             this(nodes, founded, electionTimeout, name, List.of());
         }
@@ -77,39 +63,14 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
         }
     }
 
-    /**
-     * Returns the configuration of a standalone node.
-     *
-     * @param data the directory for the node's log
-     * @param self the node's addresses
-     * @return the settings
-     */
+    /** Returns the configuration of a standalone node. */
     public static ServerConfig alone(Path data, NodeAddress self) {
         return member(data, self, List.of(self));
     }
 
-    /**
-     * Returns the configuration of an initial member of a new cluster.
-     *
-     * @param data the directory for the node's copy of the log
-     * @param self the node's addresses
-     * @param nodes all nodes
-     * @return the settings
-     */
+    /** Returns the configuration of an initial member of a new cluster. */
     public static ServerConfig member(Path data, NodeAddress self, List<NodeAddress> nodes) {
         return of(data, self, new Cluster(nodes, true, ELECTION_TIMEOUT, ""));
-    }
-
-    /**
-     * Returns the configuration of a node that waits to be added to an existing cluster.
-     *
-     * @param data the directory for the node's copy of the log
-     * @param self the node's addresses
-     * @param nodes all nodes
-     * @return the settings
-     */
-    public static ServerConfig joining(Path data, NodeAddress self, List<NodeAddress> nodes) {
-        return of(data, self, new Cluster(nodes, false, ELECTION_TIMEOUT, ""));
     }
 
     private static ServerConfig of(Path data, NodeAddress self, Cluster cluster) {
@@ -117,21 +78,10 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
     }
 
     /**
-     * Returns a copy of this configuration with the given limits.
-     *
-     * @param changed the node's resource limits
-     * @return the settings
-     */
-    public ServerConfig with(ServerLimits changed) {
-        return new ServerConfig(data, self, listen, cluster, changed);
-    }
-
-    /**
      * Appends a DNS domain to the host names of all nodes. A member cannot be renamed, so this method reads the data
      * directory, and changes nothing if that belongs to the node without the domain.
      *
      * @param domain the domain, without a dot at either end
-     * @return the settings with which to start the node
      */
     public ServerConfig qualified(String domain) {
         NodeAddress renamed = self.qualified(domain);

@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * A parsed {@code rabbitmq:} address.
  *
  * @param nodes the nodes of the cluster, tried in this order
- * @param login the credentials
- * @param vhost the virtual host
- * @param stream the name of the stream
  * @param maxBytes the retention limit for a stream that this client creates
  * @param tls the files for TLS; null without TLS
  */
@@ -37,11 +34,6 @@ record RabbitAddress(
     private static final int TLS_PORT = 5671;
     private static final Set<String> PARAMETERS =
             Set.of("stream", "maxBytes", "ca", "cert", "key", PasswordSource.PARAMETER);
-
-    /** Reads an address. */
-    static RabbitAddress of(BackendUri uri) {
-        return of(uri, PasswordSource.of(uri));
-    }
 
     /** Reads an address whose password comes from the given source, unless that is null. */
     static RabbitAddress of(BackendUri uri, @Nullable PasswordSource password) {

@@ -6,7 +6,6 @@ import io.grpc.Metadata;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.MetadataUtils;
-import io.grpc.stub.StreamObserver;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LimitReachedException;
 import io.locker.service.ServiceCall;
@@ -74,14 +73,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
 
     private volatile int maxFrame = Integer.MAX_VALUE;
 
-    /**
-     * The parts of the backend that a connection uses.
-     *
-     * @param network the channel factory
-     * @param time the clock
-     * @param keepAlive the keep-alive timeouts
-     * @param token the client's access token
-     */
+    /** The parts of the backend that a connection uses. */
     record ConnectionContext(
             RemoteChannelFactory network, TimeSource time, KeepAliveTimeouts keepAlive, AccessToken token) {}
 
@@ -107,7 +99,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         if (token != null) {
             headers.put(GrpcMetadataKeys.AUTHORIZATION, "Bearer " + token);
         }
-        StreamObserver<Proto.Calls> unused = LocksGrpc.newStub(channel)
+        LocksGrpc.newStub(channel)
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
                 .session(this);
         return welcome;
@@ -224,7 +216,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         if (said.getMaxFrameBytes() > 0) {
             maxFrame = said.getMaxFrameBytes();
         }
-        boolean unused = welcome.complete(said);
+        welcome.complete(said);
     }
 
     private void tell(List<ServiceMessage> messages) {
@@ -248,7 +240,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     @Override
     public void onCompleted() {
         BackendUnavailableException why = RemoteErrors.ended(node, null);
-        boolean unused = welcome.completeExceptionally(why);
+        welcome.completeExceptionally(why);
         end(why);
     }
 
@@ -289,7 +281,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         } finally {
             mutex.unlock();
         }
-        ManagedChannel unused = channel.shutdownNow();
+        channel.shutdownNow();
         return true;
     }
 
@@ -301,7 +293,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     public void close() {
         closed = true;
         flush();
-        boolean unused = stopStream();
+        stopStream();
         // Wait for a listener call that is in progress.
         listenerMutex.lock();
         try {

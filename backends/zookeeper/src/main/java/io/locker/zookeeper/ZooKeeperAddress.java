@@ -18,9 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A parsed {@code zookeeper:} address.
  *
- * @param servers the servers of the ensemble
  * @param root the znode below which everything is kept
- * @param login how the client authenticates
  * @param tls the files for TLS; null without TLS
  * @param sessionTimeoutMillis the session timeout to ask ZooKeeper for
  */
@@ -59,10 +57,6 @@ record ZooKeeperAddress(
             @Nullable Path ca,
             @Nullable Path keyStore,
             @Nullable TlsOptions identity) {}
-
-    static ZooKeeperAddress of(BackendUri uri) {
-        return of(uri, PasswordSource.of(uri));
-    }
 
     /** Reads an address whose password comes from the given source, unless that is null. */
     static ZooKeeperAddress of(BackendUri uri, @Nullable PasswordSource password) {

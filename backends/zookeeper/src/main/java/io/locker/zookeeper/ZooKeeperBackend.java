@@ -68,10 +68,6 @@ final class ZooKeeperBackend implements StoreBackend {
     }
 
     /** Connects and creates the root, so that a wrong address or login is reported immediately. */
-    static StoreBackend open(ZooKeeperAddress address, Duration timeout, TimeSource time) {
-        return open(address, timeout, time, true);
-    }
-
     static StoreBackend open(ZooKeeperAddress address, Duration timeout, TimeSource time, boolean mayCreate) {
         ZooKeeperBackend backend = new ZooKeeperBackend(address, timeout, time, mayCreate);
         try {
@@ -144,7 +140,7 @@ final class ZooKeeperBackend implements StoreBackend {
     @Override
     public List<LockName> names(String prefix, String after, int limit) {
         List<String> znodes = root.call(deadline -> {
-            ZooKeeperTxnBatcher.Commit unused = transactions.barrier(deadline);
+            transactions.barrier(deadline);
             return connection.children(layout.locks(), deadline);
         });
         Comparator<String> byCodePoints = Comparator.comparing(text -> text.getBytes(UTF_8), Arrays::compareUnsigned);

@@ -18,10 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/**
- * Brings about the acts: says who wants what, who is frozen and when he goes on. What comes of it, only the events
- * tell.
- */
+/** Directs the acts: gives each person a task, and freezes and resumes processes. Only the events show the outcome. */
 final class ActDirector implements AutoCloseable {
     private static final Duration LEASE = Duration.ofSeconds(10);
     private static final int LONGEST_STEP = 60;
@@ -78,7 +75,7 @@ final class ActDirector implements AutoCloseable {
         await(alice);
     }
 
-    /** The one who sleeps is frozen before anybody else comes, so she holds up nobody in the backend. */
+    /** Freezes the sleeper before the others start, so that it cannot block them within the backend. */
     private void withSleep(Act act) throws InterruptedException {
         PersonProcessHandle sleeper = people.get(0);
         CompletableFuture<Void> asleep = sleeper.fallAsleep();
@@ -112,7 +109,7 @@ final class ActDirector implements AutoCloseable {
         CompletableFuture<Release> probe =
                 locks.lock(prefix + "probe").acquireAsync().thenCompose(Hold::releaseAsync);
         try {
-            Release unused = probe.get(1, TimeUnit.SECONDS);
+            probe.get(1, TimeUnit.SECONDS);
             return true;
         } catch (TimeoutException | ExecutionException e) {
             return false;
@@ -131,7 +128,7 @@ final class ActDirector implements AutoCloseable {
 
     private static void await(CompletableFuture<Void> done) throws InterruptedException {
         try {
-            Void unused = done.get(LONGEST_STEP, TimeUnit.SECONDS);
+            done.get(LONGEST_STEP, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw tooLate();
         } catch (ExecutionException e) {

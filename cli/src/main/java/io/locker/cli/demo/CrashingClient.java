@@ -65,15 +65,10 @@ final class CrashingClient {
         }
     }
 
-    /**
-     * Takes the lock, and ends the process without releasing it.
-     *
-     * @param arguments the address of the locks
-     * @throws InterruptedException never in practice
-     */
+    /** Takes the lock at the address in the arguments, and ends the process without releasing it. */
     public static void main(String[] arguments) throws InterruptedException {
         Locker client = Locker.open(arguments[0], LockerOptions.defaults().withHolder("media-1:5216"));
-        var unused = client.lock(LOCK).acquire(AcquireOptions.defaults().purpose("resize uploads"));
+        client.lock(LOCK).acquire(AcquireOptions.defaults().purpose("resize uploads"));
         Runtime.getRuntime().halt(0);
     }
 }

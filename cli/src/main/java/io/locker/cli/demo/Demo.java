@@ -46,7 +46,6 @@ public final class Demo {
      *
      * @param at the address of the backend; null for a temporary directory, which is removed afterwards
      * @param act the number of the only act, or {@link #ALL_ACTS}
-     * @param json whether the output is JSON
      * @param svg the file for the picture; null for none
      * @param replay a file with the events of an earlier demo, which are shown in place of a new one; null for none
      */
@@ -58,11 +57,8 @@ public final class Demo {
             @Nullable Path replay) {}
 
     /**
-     * Runs the demo with the given options.
+     * Runs the demo, and returns the exit code.
      *
-     * @param options the options
-     * @return the exit code
-     * @throws InterruptedException if interrupted
      * @throws IOException if a file cannot be written
      */
     public static int run(Options options) throws InterruptedException, IOException {
@@ -94,7 +90,7 @@ public final class Demo {
         }
     }
 
-    /** Who wants a picture is told before the demo, not after it, that there will be none. */
+    /** Fails before the demo runs, and not after it, if the picture cannot be written. */
     private static void checkWritable(Path svg) {
         Path there = Files.exists(svg) ? svg : svg.toAbsolutePath().getParent();
         if (there == null || !Files.isWritable(there) || Files.isDirectory(svg)) {

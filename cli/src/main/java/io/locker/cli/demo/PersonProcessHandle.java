@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PersonProcessHandle implements AutoCloseable {
     private static final Duration LEASE = Duration.ofSeconds(10);
-    /** Of one who is frozen as soon as he has the lock: the others wait for its end. */
+    /** The lease of a person who is frozen as soon as he has the lock. The others wait for it to end. */
     private static final Duration OF_SLEEPER = Duration.ofSeconds(1);
-    /** Of one who is killed later: where nobody sees him die, the others wait for its end. */
+    /** The lease of a person who is killed. Unless the backend notices that, the others wait for it to end. */
     private static final Duration OF_VICTIM = Duration.ofSeconds(5);
 
     private static final int INTERRUPTED = ExitCode.ofSignal(2);
@@ -103,7 +103,9 @@ final class PersonProcessHandle implements AutoCloseable {
         PersonProcessLauncher.signal(process, "CONT");
         Nap now = nap;
         nap = null;
-        boolean unused = now != null && now.over.complete(null);
+        if (now != null) {
+            now.over.complete(null);
+        }
     }
 
     private CompletableFuture<Void> either(CompletableFuture<Void> wanted) {
@@ -127,15 +129,17 @@ final class PersonProcessHandle implements AutoCloseable {
         }
     }
 
-    /** An end that was wanted is no failure. */
+    /** Reports a failure, unless the process was ended on purpose. */
     private void fail(Exception why) {
-        boolean unused = !closed && ended.completeExceptionally(why);
+        if (!closed) {
+            ended.completeExceptionally(why);
+        }
     }
 
     private String answer(String... words) throws InterruptedException {
         switch (words[0]) {
             case PersonProgram.NEXT -> {
-                boolean unused = current.done.complete(null);
+                current.done.complete(null);
                 current = tasks.take();
                 return current.words;
             }
@@ -166,14 +170,14 @@ final class PersonProcessHandle implements AutoCloseable {
                 freeze();
                 station.log.add(name, Kind.ASLEEP, Facts.NONE);
             }
-            boolean unused = now.begun.complete(null);
+            now.begun.complete(null);
             now.over.join();
             station.pace.whileOpen();
         }
         return there;
     }
 
-    /** A process that was frozen while it wrote to the backend would hold up all, so it is let end that. */
+    /** A process that is frozen during a write to the backend would block all others, so it may finish that write. */
     private void freeze() throws InterruptedException {
         PersonProcessLauncher.signal(process, "STOP");
         while (!station.probe.succeeds()) {

@@ -14,10 +14,9 @@ final class PersonProcessLauncher {
     private PersonProcessLauncher() {}
 
     /**
-     * Starts one.
+     * Starts a person's program with the given command line.
      *
      * @param at where the locks live; not in the command line, which everybody can read
-     * @param words the command line of the program
      */
     static Process start(String at, List<String> words) throws IOException {
         List<String> command = new ArrayList<>(java());
@@ -27,9 +26,7 @@ final class PersonProcessLauncher {
         return builder.start();
     }
 
-    /**
-     * As this process was started, with all that makes a start fast; or plainly, where the system does not tell how.
-     */
+    /** Returns this JVM's command, with its options for a fast start; a plain one if the system does not reveal it. */
     private static List<String> java() {
         ProcessHandle.Info self = ProcessHandle.current().info();
         List<String> arguments = List.of(self.arguments().orElse(new String[0]));

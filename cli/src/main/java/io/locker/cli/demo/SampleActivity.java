@@ -46,9 +46,8 @@ public final class SampleActivity {
     }
 
     /**
-     * Starts the activity. A shutdown hook ends it and removes its directory.
+     * Starts the activity, and returns the address of its locks. A shutdown hook ends it and removes its directory.
      *
-     * @return the address of its locks
      * @throws InterruptedException if interrupted while the clients take their first locks
      */
     public static String start() throws InterruptedException {
@@ -97,11 +96,11 @@ public final class SampleActivity {
     /** Readers keep a writer waiting, and two clients share a semaphore. */
     private void share() throws InterruptedException {
         for (String name : WEB) {
-            var unused = client(name).lock("catalog").shared().acquire(purpose("browse"));
+            client(name).lock("catalog").shared().acquire(purpose("browse"));
         }
         var unusedWriter = client(BATCH).lock("catalog").acquireAsync(purpose("reindex"));
         for (String name : WORKERS) {
-            var unused = client(name).semaphore("exports", 4).acquire(1, purpose("CSV export"));
+            client(name).semaphore("exports", 4).acquire(1, purpose("CSV export"));
         }
     }
 
@@ -111,7 +110,7 @@ public final class SampleActivity {
             repeat(() -> {
                 Hold hold = stock.acquire(purpose("checkout"));
                 pause(Duration.ofSeconds(4));
-                var unused = hold.release();
+                hold.release();
                 pause(Duration.ofSeconds(1));
             });
         }
@@ -120,11 +119,11 @@ public final class SampleActivity {
     private void electAndShard() {
         for (String name : WORKERS) {
             String member = name.substring(0, name.indexOf(':'));
-            var unusedCandidate = client(name).election("scheduler").join(member, leadership -> {
+            client(name).election("scheduler").join(member, leadership -> {
                 leadership.publish("http://" + member + ":8080");
-                var unused = leadership.awaitEnd();
+                leadership.awaitEnd();
             });
-            var unusedMember = client(name).shards("tenants", 6).join(member, new ShardListener() {
+            client(name).shards("tenants", 6).join(member, new ShardListener() {
                 @Override
                 public void gained(OwnedShard shard) {}
 
@@ -162,7 +161,7 @@ public final class SampleActivity {
 
     private void pause(Duration time) {
         TimeSource clock = TimeSource.system();
-        boolean unused = clock.await(clock.nanos() + time.toNanos(), stopped);
+        clock.await(clock.nanos() + time.toNanos(), stopped);
     }
 
     private void stop() {

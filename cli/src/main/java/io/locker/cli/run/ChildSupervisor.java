@@ -38,7 +38,7 @@ final class ChildSupervisor {
 
     private static final int SIGNALLED = 128;
     private static final int LAST_SIGNAL = 64;
-    /** What ends a command that does not care, by its number. */
+    /** The signals that end a command without a handler, by number. */
     private static final Map<Integer, String> ENDING = Map.of(1, "HUP", 2, "INT", 3, "QUIT", 15, "TERM");
 
     private final Hold hold;
@@ -59,11 +59,8 @@ final class ChildSupervisor {
     }
 
     /**
-     * Runs the command to its end.
+     * Runs the command to its end, and returns its exit code, or the code for a lost lock.
      *
-     * @param command the words to start
-     * @param mark what it is told of the lock
-     * @return its exit code, or that the lock was lost
      * @throws CommandException if the command was not started
      * @throws InterruptedException if interrupted; the command was ended
      */
@@ -145,7 +142,7 @@ final class ChildSupervisor {
         }
     }
 
-    /** A renewal may have come after all; and once the lease is over, the loss is told by itself. */
+    /** False if a renewal has arrived after all, or if the lease is over, whose loss is an event of its own. */
     private boolean isInDanger() {
         return hold.isValid() && hold.remaining().compareTo(times.danger()) <= 0;
     }
@@ -188,12 +185,7 @@ final class ChildSupervisor {
         return ExitCode.LOCK_LOST;
     }
 
-    /**
-     * Releases the lock.
-     *
-     * @param code how the command ended
-     * @return the same; or that the lock was lost, if the command ended by itself
-     */
+    /** Releases the lock. Returns the given code, or that for a lost lock if the command ended by itself. */
     int release(int code) {
         try {
             if (hold.release() == Release.ALREADY_LOST && code != ExitCode.LOCK_LOST) {

@@ -63,10 +63,8 @@ final class RunParser {
     private RunParser() {}
 
     /**
-     * Reads the words.
+     * Parses the words that follow {@code run}.
      *
-     * @param words what follows {@code run}
-     * @return what they ask for
      * @throws CommandException if they make no sense; says in one sentence why
      */
     static RunOptions parse(List<String> words) {
@@ -78,8 +76,8 @@ final class RunParser {
             end += 2;
         }
         if (parser.name == null) {
-            // If --wait has taken the name for its time, that is the mistake to tell.
-            Duration unused = parser.longestWait();
+            // If --wait has consumed the name as its value, this reports that mistake instead.
+            parser.longestWait();
             throw CommandException.usage("locker run requires a lock name. usage: locker run NAME -- command");
         }
         if (end < 0 || end == words.size() - 1) {

@@ -18,12 +18,7 @@ final class WaitProgress {
     private boolean isShown;
     private boolean hasSpoken;
 
-    /**
-     * Makes a line that is not shown yet.
-     *
-     * @param holder how this process named itself
-     * @param isQuiet whether to show nothing at all
-     */
+    /** Creates a line that is not shown yet, for the process that has named itself {@code holder}. */
     WaitProgress(String holder, boolean isQuiet) {
         this.holder = holder;
         this.isQuiet = isQuiet;
@@ -53,14 +48,6 @@ final class WaitProgress {
         return LinuxProcessInfo.isInBackground(ProcessHandle.current().pid());
     }
 
-    /** Says something about the wait, on a line of its own. */
-    void say(String sentence) {
-        if (!isQuiet) {
-            clear();
-            Terminal.say(sentence);
-        }
-    }
-
     /** Leaves the terminal as it was. */
     void clear() {
         if (isShown && !isInBackground()) {
@@ -73,7 +60,7 @@ final class WaitProgress {
         return HolderText.ordinal(place(seen.waiters())) + " in line, " + HolderText.heldBy(seen.holders());
     }
 
-    /** Who has not been seen in the queue yet stands behind all that have. */
+    /** Returns the place in the queue, which is the last one until this process appears there. */
     private int place(List<LockInfo.Waiter> waiters) {
         for (int i = 0; i < waiters.size(); i++) {
             if (waiters.get(i).holder().equals(holder)) {

@@ -44,12 +44,7 @@ public final class WaitAndRetryPolicy {
     private final LongSupplier processorWait;
     private long quietUntil = start;
 
-    /**
-     * Creates a policy whose wait starts now.
-     *
-     * @param longest how long to wait; null to wait indefinitely
-     * @param isQuiet whether to suppress progress messages
-     */
+    /** Creates a policy whose wait starts now, and has no limit if that is null. A quiet one reports no progress. */
     public WaitAndRetryPolicy(@Nullable Duration longest, boolean isQuiet) {
         this(longest, isQuiet, ProcessorWait::nanos);
     }
@@ -63,32 +58,17 @@ public final class WaitAndRetryPolicy {
     /** A pause between two attempts. */
     @FunctionalInterface
     public interface Pause {
-        /**
-         * Returns when the time is over.
-         *
-         * @param end until when, on the clock of {@link System#nanoTime()}
-         * @throws InterruptedException if interrupted
-         */
+        /** Returns at {@code end}, on the clock of {@link System#nanoTime()}. */
         void until(long end) throws InterruptedException;
     }
 
-    /**
-     * Returns the deadline of the wait.
-     *
-     * @return the time on the clock of {@link System#nanoTime()}; null if it has no end
-     */
+    /** Returns the deadline of the wait, on the clock of {@link System#nanoTime()}; null if it has none. */
     public @Nullable Long end() {
         return longest == null ? null : start + longest.toNanos();
     }
 
     /**
      * Opens a client as {@link #retryUntilDeadline} would, and also stops waiting for its credentials at the deadline.
-     *
-     * @param open opens the client
-     * @param pause the pause between two attempts
-     * @param <T> the type of the result
-     * @return the result of the call
-     * @throws InterruptedException if interrupted
      */
     public <T> T openUntilDeadline(Supplier<T> open, Pause pause) throws InterruptedException {
         if (longest != null) {
@@ -101,12 +81,7 @@ public final class WaitAndRetryPolicy {
         }
     }
 
-    /**
-     * Returns the sentence that announces a retry.
-     *
-     * @param failure the failure of the last attempt
-     * @return the sentence, followed by a space
-     */
+    /** Returns the sentence that announces a retry after a failure, followed by a space. */
     public static String retryNotice(Throwable failure) {
         return CredentialsDelayed.caused(failure)
                 ? "The credentials have not arrived; retrying. "
@@ -117,12 +92,8 @@ public final class WaitAndRetryPolicy {
      * Calls the backend until it responds or the deadline passes.
      *
      * @param call the call to make; must leave nothing behind if it fails
-     * @param pause the pause between two attempts
-     * @param <T> the type of the result
-     * @return the result of the call
      * @throws LockException if the deadline has passed or the failure is not transient; this is the exception from the
      *     last attempt
-     * @throws InterruptedException if interrupted
      */
     public <T> T retryUntilDeadline(Supplier<T> call, Pause pause) throws InterruptedException {
         Long over = end();
@@ -157,7 +128,6 @@ public final class WaitAndRetryPolicy {
      * together. Such an attempt says nothing about the backend, so it is repeated regardless of the wait limit.
      *
      * @param attemptStart the {@link System#nanoTime()} at which the failed attempt started
-     * @return whether to repeat the attempt
      */
     public boolean isExplainedByOverload(long attemptStart) {
         long now = System.nanoTime();
@@ -166,12 +136,7 @@ public final class WaitAndRetryPolicy {
                         < Math.min(OVERLOAD_FACTOR * processorWait.getAsLong(), MAX_OVERLOAD_ALLOWANCE.toNanos());
     }
 
-    /**
-     * Returns whether a failure may be transient, so that a retry can succeed without intervention.
-     *
-     * @param failure the failure of the backend or of the connection to it
-     * @return true if the command should keep waiting
-     */
+    /** Returns whether a failure may be transient, so that a retry can succeed without intervention. */
     public static boolean mayPass(LockException failure) {
         if (failure instanceof OutcomeUnknownException) {
             return !(failure.getCause() instanceof LockException cause) || mayPass(cause);
@@ -179,11 +144,7 @@ public final class WaitAndRetryPolicy {
         return failure instanceof BackendUnavailableException away && away.mayPass();
     }
 
-    /**
-     * Reports the reason for the delay to the user, at a limited rate.
-     *
-     * @param sentence the reason for the delay
-     */
+    /** Reports the reason for the delay to the user, at a limited rate. */
     public void tell(String sentence) {
         if (!isQuiet && System.nanoTime() - quietUntil >= 0) {
             Terminal.say(sentence);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
-import io.locker.api.Hold;
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
 import java.io.IOException;
@@ -59,7 +58,7 @@ final class MonitorCommandsTest extends CommandTest {
     @Test
     void thePageIsServedReadOnlyOnLoopback() throws Exception {
         try (Locker client = Locker.open(at(), LockerOptions.defaults().withRequestTimeout(Await.SOON))) {
-            Hold unused = client.lock("orders/42").acquire();
+            client.lock("orders/42").acquire();
 
             String url = locker("ui", "--listen", "0").awaitOut("/\n").out().strip();
 

@@ -5,6 +5,7 @@ import io.locker.api.Hold;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import io.locker.internal.holding.HoldOrigin;
+import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * write or under a row lock, with a locking read on PostgreSQL and MySQL. Any read may show that a token is stale,
  * because tokens only rise. If reads and writes keep disagreeing, a locking read decides on PostgreSQL.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class GuardTable {
     /**
      * Other transactions can add or remove the row between two attempts, but each such change takes a whole
@@ -86,7 +88,7 @@ public final class GuardTable {
         try {
             statements.execute(sql);
         } catch (SQLException e) {
-            if (!SqlFailure.isExistingTable(e)) {
+            if (!SqlErrorCode.isExistingTable(e)) {
                 throw e;
             }
         }
@@ -101,7 +103,7 @@ public final class GuardTable {
                 admitByRaising(offer);
             }
         } catch (SQLException e) {
-            throw SqlFailure.isSnapshotConflict(e)
+            throw SqlErrorCode.isSnapshotConflict(e)
                     ? new SQLTransactionRollbackException(e.getMessage(), "40001", e.getErrorCode(), e)
                     : e;
         }
@@ -182,7 +184,7 @@ public final class GuardTable {
             } catch (SQLException e) {
                 boolean snapshotConflict = dialect.product() == SqlProduct.POSTGRESQL
                         ? "40001".equals(e.getSQLState())
-                        : SqlFailure.isSnapshotConflict(e);
+                        : SqlErrorCode.isSnapshotConflict(e);
                 throw snapshotConflict ? new StaleSnapshotException(offer.resource(), e) : e;
             }
         }
@@ -250,7 +252,7 @@ public final class GuardTable {
         try {
             return change(dialect.add(table), rowOf(offer), offer.token().value());
         } catch (SQLException e) {
-            boolean isThere = !dialect.ignoresDuplicates() && SqlFailure.of(e) == SqlFailure.DUPLICATE_KEY;
+            boolean isThere = !dialect.ignoresDuplicates() && SqlErrorCode.kindOf(e) == SqlFailure.DUPLICATE_KEY;
             if (!isThere) {
                 throw e;
             }

@@ -36,6 +36,7 @@ import java.util.TreeSet;
  * Runs while the application is built: validates {@link Locked} and {@link LockedJob} methods, and adds the
  * {@link Locker} bean unless the application has its own. Public only for the container.
  */
+@org.jetbrains.annotations.ApiStatus.Internal
 public final class LockerExtension implements BuildCompatibleExtension {
     private static final Set<String> INTERCEPTORS =
             Set.of(LockedInterceptor.class.getName(), LockedJobInterceptor.class.getName());
@@ -79,7 +80,7 @@ public final class LockerExtension implements BuildCompatibleExtension {
             Locked locked = method.getAnnotation(Locked.class);
             if (locked != null && !method.isSynthetic()) {
                 try {
-                    LockedMethod unused = new LockedMethod(method, locked, Optional.empty());
+                    new LockedMethod(method, locked, Optional.empty());
                 } catch (IllegalArgumentException e) {
                     problems.add(String.valueOf(e.getMessage()));
                 }
@@ -104,7 +105,7 @@ public final class LockerExtension implements BuildCompatibleExtension {
                 problems.add("Two methods have the same job name. method=" + method + " other=" + first);
             }
             try {
-                JobMethod unused = new JobMethod(method, job, Optional.empty());
+                new JobMethod(method, job, Optional.empty());
             } catch (IllegalArgumentException e) {
                 problems.add(String.valueOf(e.getMessage()));
             }
@@ -199,7 +200,7 @@ public final class LockerExtension implements BuildCompatibleExtension {
 
         @Override
         public void observe(EventContext<Startup> event, Parameters parameters) {
-            Locker unused = CDI.current().select(Locker.class).get();
+            CDI.current().select(Locker.class).get();
         }
     }
 }

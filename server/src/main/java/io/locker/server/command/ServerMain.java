@@ -33,11 +33,7 @@ public final class ServerMain {
 
     private ServerMain() {}
 
-    /**
-     * Runs a node.
-     *
-     * @param args the command-line arguments
-     */
+    /** Runs a node. */
     public static void main(String[] args) {
         DnsCachePolicy.apply();
         int code = FAILED;
@@ -69,7 +65,7 @@ public final class ServerMain {
             ServerConfigReader reader = new ServerConfigReader(settings, environment);
             config = reader.config();
             unqualified = reader.unqualifiedConfig();
-            boolean unused = settings.isOn(Setting.WARM_UP); // refuses a value that is neither true nor false
+            settings.isOn(Setting.WARM_UP); // refuses a value that is neither true nor false
             launch = new Launch(
                     reader.httpLimits(),
                     new SecurityConfigReader(settings).security(),

@@ -62,13 +62,7 @@ final class ServerCore {
     private @Nullable LeaderTermState leadership;
     private Optional<String> leader = Optional.empty();
 
-    /**
-     * Creates the core of a node that has applied no entries.
-     *
-     * @param node this node's name
-     * @param signature the text that identifies this node's entries
-     * @param limits the node's resource limits
-     */
+    /** Creates the core of a node that has applied no entries. The signature identifies the entries that it writes. */
     ServerCore(String node, String signature, ServerLimits limits) {
         this.node = node;
         this.signature = signature;
@@ -85,10 +79,6 @@ final class ServerCore {
     boolean serves() {
         LeaderTermState now = leadership;
         return now != null && now.serves();
-    }
-
-    boolean leads() {
-        return leadership != null;
     }
 
     /** Returns the name of the node that leads, if it is another one and that is known. */

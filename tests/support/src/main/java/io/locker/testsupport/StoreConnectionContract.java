@@ -12,7 +12,6 @@ import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
-import io.locker.api.Loss;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.spi.LockRecord;
 import io.locker.spi.StoreBackend;
@@ -153,7 +152,7 @@ public abstract class StoreConnectionContract {
         DistributedLock lock = lock(through(proxy), SHORT_LEASE);
         Hold old = lock.acquire(within(Await.SOON));
         proxy.freeze();
-        Loss unused = Await.get(old.lost());
+        Await.get(old.lost());
 
         proxy.cut();
         proxy.thaw();

@@ -111,11 +111,7 @@ public final class Monitor implements AutoCloseable {
         return snapshot;
     }
 
-    /**
-     * Returns the current view and keeps the background reader running. No I/O.
-     *
-     * @param visible the locks that the viewer may see, or null for all
-     */
+    /** Returns the view of the visible locks, or of all for null, and keeps the background reader running. No I/O. */
     public View look(@Nullable Predicate<LockName> visible) {
         Overview shared;
         OptionalLong busySince;
@@ -206,7 +202,7 @@ public final class Monitor implements AutoCloseable {
                 publish(latest);
                 long period = interval.toNanos() * (isViewed ? 1 : 2);
                 long pause = Math.max(period / 2, start + period - time.nanos());
-                boolean unused = time.await(time.nanos() + pause, closed);
+                time.await(time.nanos() + pause, closed);
             }
             publish(new Overview(Snapshot.empty(), null));
             source.close();

@@ -13,7 +13,6 @@ public final class LoginHints {
     /**
      * Returns a failure with the hint in its message.
      *
-     * @param failure the failure to connect
      * @param password the source of the password; null for none
      * @return the failure itself if it is not a refused login, or if there is no hint
      */
@@ -21,13 +20,7 @@ public final class LoginHints {
         return append(failure, password == null ? "" : password.hint());
     }
 
-    /**
-     * Returns a failure with the given hint in its message.
-     *
-     * @param failure the failure to connect
-     * @param hint the text to append
-     * @return the failure itself if it is not a refused login, or if the hint is empty
-     */
+    /** Returns a refused login with a hint in its message; any other failure, or any with an empty hint, as it is. */
     public static SQLException append(SQLException failure, String hint) {
         return hint.isEmpty() || !String.valueOf(failure.getSQLState()).startsWith(INVALID_AUTHORIZATION)
                 ? failure

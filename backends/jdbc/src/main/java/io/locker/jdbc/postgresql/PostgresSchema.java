@@ -160,7 +160,7 @@ final class PostgresSchema implements UpgradableSchema {
 
     /** Does what the first client would do, throws what it would throw, and rolls everything back. */
     void rehearse() {
-        ExistingSchema unused = find();
+        find();
         // The empty commit would otherwise wait for a synchronous standby.
         String trial = in(schema, """
                 do $locker$ begin
@@ -208,11 +208,7 @@ final class PostgresSchema implements UpgradableSchema {
         return ResourceText.read(name, PostgresSchema.class.getResourceAsStream(name));
     }
 
-    /**
-     * Prepares the schema for a new client.
-     *
-     * @return false if the schema was left alone because a restore may be running
-     */
+    /** Prepares the schema for a new client. Returns false, and leaves it alone, if a restore may be running. */
     boolean prepareUnlessRestoring() {
         ExistingSchema found = find();
         if (!found.restoring) {
@@ -235,7 +231,7 @@ final class PostgresSchema implements UpgradableSchema {
             }
             throw NotSetUp.error("server=" + calls.errors().server() + " schema=" + schema);
         }
-        boolean unused = hasFixedRows();
+        hasFixedRows();
     }
 
     /** Creates the tables if there are none; of concurrent clients, only one does. */
@@ -295,8 +291,8 @@ final class PostgresSchema implements UpgradableSchema {
     boolean prepareOptionalFunctions() {
         boolean hasFunctions = ensure(HAS_OPTIONAL, "optional.sql");
         if (hasFunctions) {
-            boolean unused = ensure(HAS_PLANNER_SETTINGS, "planner.sql");
-            boolean unusedToo = ensure(HAS_SIGNED_WAKE_UPS, "signed.sql");
+            ensure(HAS_PLANNER_SETTINGS, "planner.sql");
+            ensure(HAS_SIGNED_WAKE_UPS, "signed.sql");
         }
         return hasFunctions;
     }
@@ -319,7 +315,7 @@ final class PostgresSchema implements UpgradableSchema {
                     "A restore may be running, so nothing was installed; try again when it has ended. schema=" + schema,
                     null);
         }
-        boolean unused = prepareOptionalFunctions();
+        prepareOptionalFunctions();
     }
 
     boolean hasOptionalFunctions() {

@@ -40,13 +40,7 @@ public final class RedisSubscription implements AutoCloseable {
         ENDED
     }
 
-    /**
-     * A received message.
-     *
-     * @param kind its kind
-     * @param channel its channel
-     * @param text its payload, or the server's error message
-     */
+    /** A received message. Its text is the payload, or the server's error message. */
     public record PublishedMessage(Kind kind, String channel, String text) {}
 
     /** A request to subscribe or to unsubscribe, with the kind of message that confirms it. */
@@ -76,11 +70,7 @@ public final class RedisSubscription implements AutoCloseable {
         stream.wakeUp();
     }
 
-    /**
-     * Takes the next message. An interrupt does not end the wait.
-     *
-     * @return null if none arrived in time
-     */
+    /** Takes the next message, or returns null if none arrives in time. An interrupt does not end the wait. */
     public @Nullable PublishedMessage next(long millis) {
         TimeSource time = TimeSource.system();
         long left = TimeUnit.MILLISECONDS.toNanos(millis);
@@ -89,7 +79,7 @@ public final class RedisSubscription implements AutoCloseable {
             PublishedMessage message = nextReceived();
             for (; message == null && left > 0; left = deadline - time.nanos()) {
                 transmit();
-                boolean unused = stream.receive(left);
+                stream.receive(left);
                 message = nextReceived();
             }
             return message;

@@ -34,12 +34,7 @@ public enum Route {
     private final String method;
     private final String path;
 
-    /**
-     * The result of matching a request to a route.
-     *
-     * @param route the matching route
-     * @param variable the lock name or session id in the path, still percent-encoded; empty if there is none
-     */
+    /** A matching route, and the lock name or session id in the path: still percent-encoded, and empty for none. */
     public record Found(Route route, String variable) {}
 
     Route(String method, String path) {
@@ -76,7 +71,6 @@ public enum Route {
      * Returns the route that matches a request. A name may contain slashes; a last segment that is a verb is treated as
      * the verb, unless nothing precedes it. HEAD is accepted wherever GET is, because health checks use it.
      *
-     * @param method the method
      * @param rawPath the path, with its escapes
      */
     public static Found find(String method, String rawPath) {
