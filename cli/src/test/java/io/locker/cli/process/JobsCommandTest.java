@@ -74,6 +74,7 @@ final class JobsCommandTest extends CommandTest {
             assertThat(output(0, "ls")).isEmpty();
             assertThat(output(0, "run", "--once-per", "1h", "job", "--", "echo", "ran"))
                     .isEqualTo("ran\n");
+            assertThat(output(0, "jobs", "job")).contains("  exit code 0 after ");
 
             assertThat(job.runOncePer(Duration.ofHours(1), Hold::check)).isFalse();
             assertThat(job.inspect().runs())
