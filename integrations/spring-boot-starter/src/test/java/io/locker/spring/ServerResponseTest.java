@@ -9,6 +9,7 @@ import io.locker.test.TestLocker;
 import io.locker.testkit.Await;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -24,6 +25,7 @@ import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
 import org.springframework.mock.web.server.MockServerWebExchange;
 import org.springframework.web.reactive.function.BodyInserters;
 import org.springframework.web.reactive.function.server.EntityResponse;
+import org.springframework.web.reactive.function.server.RenderingResponse;
 import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import org.springframework.web.server.ServerWebExchange;
@@ -52,6 +54,11 @@ class ServerResponseTest {
     static class Routes {
         @Locked("a")
         public Mono<ServerResponse> handle(Mono<ServerResponse> response) {
+            return response;
+        }
+
+        @Locked("b")
+        public Mono<ServerResponse> handleOther(Mono<ServerResponse> response) {
             return response;
         }
 
@@ -97,7 +104,7 @@ class ServerResponseTest {
         return served;
     }
 
-    /** Starts a request whose filter reads the entity, so that only the end of the request can release. */
+    /** Starts a request whose filter has read the entity, and waits for {@link #filterGoesOn}. */
     private CompletableFuture<Void> startCopying() {
         CompletableFuture<Void> served = serve(withBody("publisher")
                         .doOnNext(response -> ((EntityResponse<?>) response).entity())
@@ -265,10 +272,84 @@ class ServerResponseTest {
     @Tag("ci")
     void aFiltersBlockingCallGetsTheLockOfAnUnwrittenResponse() {
         body.tryEmitValue("done");
-        serve(withBody("publisher")
-                        .delayUntil(any -> Mono.fromCallable(handler::count).subscribeOn(Schedulers.boundedElastic())))
-                .block(Await.SOON);
+        serve(withBody("publisher").delayUntil(any -> blockingCall())).block(Await.SOON);
         assertThat(exchange.getResponse().getBodyAsString().block()).isEqualTo("done");
+    }
+
+    /** Returns a response with the lazy body of another, as a filter builds it. */
+    private static Mono<ServerResponse> copyOf(ServerResponse response, String getter) {
+        return switch (getter) {
+            case "inserter" -> ServerResponse.ok().body(((EntityResponse<?>) response).inserter());
+            case "entity" -> ServerResponse.ok().body((Mono<?>) ((EntityResponse<?>) response).entity(), String.class);
+            default ->
+                ServerResponse.ok()
+                        .body(
+                                Objects.requireNonNull(
+                                        ((RenderingResponse) response).model().get("text")),
+                                String.class);
+        };
+    }
+
+    private Mono<ServerResponse> with(String getter, Mono<String> work) {
+        return handler.handle(
+                getter.equals("model")
+                        ? ServerResponse.ok().render("page", Map.of("text", work))
+                        : ServerResponse.ok().body(work, String.class));
+    }
+
+    private Mono<String> blockingCall() {
+        return Mono.fromCallable(handler::count).subscribeOn(Schedulers.boundedElastic());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"entity", "inserter", "model"})
+    @Tag("ci")
+    void aFiltersBlockingCallGetsTheLockOfACopyThatIsNotYetWritten(String getter) {
+        serve(with(getter, Mono.fromCallable(() -> "locked: " + locks.isLocked("a")))
+                        .flatMap(response -> copyOf(response, getter))
+                        .delayUntil(any -> blockingCall()))
+                .block(Await.SOON);
+        assertThat(exchange.getResponse().getBodyAsString().block()).isEqualTo("locked: true");
+        assertThat(warnings.all()).singleElement().asString().contains("written late");
+    }
+
+    @Test
+    @Tag("ci")
+    void aFiltersBlockingCallGetsTheLockOfABodyThatItHasConsumed() {
+        body.tryEmitValue("done");
+        serve(withBody("publisher")
+                        .flatMap(response -> (Mono<?>) ((EntityResponse<?>) response).entity())
+                        .flatMap(text -> blockingCall())
+                        .flatMap(ServerResponse.ok()::bodyValue))
+                .block(Await.SOON);
+        assertThat(exchange.getResponse().getBodyAsString().block()).isEqualTo("counted");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"entity", "inserter", "model"})
+    @Tag("ci")
+    void aCopyThatIsBeingWrittenKeepsTheLockForLongerThanAnUnwrittenResponse(String getter) throws Exception {
+        CompletableFuture<Void> served = serve(
+                        with(getter, body.asMono()).flatMap(response -> copyOf(response, getter)))
+                .toFuture();
+        Await.until("the body has begun", () -> body.currentSubscriberCount() > 0);
+        handler.handleOther(ServerResponse.ok().body(Mono.just("unwritten"), String.class))
+                .block(Await.SOON);
+        Await.until("the release of a later response", () -> !locks.isLocked("b"));
+
+        assertThat(locks.isLocked("a")).isTrue();
+        body.tryEmitValue("done");
+        Await.get(served);
+        awaitRelease();
+        assertThat(warnings.all()).isEmpty();
+    }
+
+    @Test
+    void aCallInACopiedBodySharesTheHold() {
+        Mono<String> tokens = handler.token(null).repeat(1).distinct().single();
+        serve(with("entity", tokens).flatMap(response -> copyOf(response, "entity")))
+                .block(Await.SOON);
+        assertThat(exchange.getResponse().getBodyAsString().block()).matches("\\d+");
     }
 
     @Test

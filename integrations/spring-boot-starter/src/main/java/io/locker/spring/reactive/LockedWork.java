@@ -40,10 +40,15 @@ final class LockedWork {
             begun = true;
             return work;
         });
-        return RunningTasks.track(scope, checked.contextWrite(context -> context.put(HoldScope.class, scope)))
+        return RunningTasks.track(scope, inScope(checked))
                 .takeUntilOther(Flux.fromStream(scope::holds)
                         .flatMap(hold -> hold.lost().thenReturn(true), Integer.MAX_VALUE)
                         .concatWith(Flux.never())); // a call may have no locks at all
+    }
+
+    /** Lets the calls and transactions of some work find the scope. */
+    Flux<Object> inScope(Flux<Object> work) {
+        return work.contextWrite(context -> context.put(HoldScope.class, scope));
     }
 
     /**

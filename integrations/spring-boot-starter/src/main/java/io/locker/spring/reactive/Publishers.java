@@ -3,6 +3,7 @@ package io.locker.spring.reactive;
 import io.locker.spring.hold.Body;
 import io.locker.spring.method.LockedMethod;
 import io.locker.spring.method.ReturnKind;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.core.ReactiveAdapter;
@@ -32,13 +33,31 @@ final class Publishers {
         if (result == null) {
             return Flux.empty();
         }
-        ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.getClass());
+        ReactiveAdapter adapter = adapterOf(result);
         if (adapter == null) {
             return Flux.just(result);
         }
-        return adapter.getReactiveType().getName().equals(ReturnKind.KOTLIN_FLOW)
-                ? Flows.toFlux(result)
-                : Flux.from(adapter.toPublisher(result));
+        return isFlow(adapter) ? Flows.toFlux(result) : Flux.from(adapter.toPublisher(result));
+    }
+
+    /** Applies an operator to a value of any reactive type, and keeps that type. Returns other values as they are. */
+    static @Nullable Object transformed(@Nullable Object value, UnaryOperator<Flux<Object>> operator) {
+        ReactiveAdapter adapter = adapterOf(value);
+        if (adapter == null) {
+            return value;
+        }
+        Flux<Object> work = operator.apply(toFlux(value));
+        return isFlow(adapter)
+                ? Flows.fromFlux(work)
+                : adapter.fromPublisher(adapter.isMultiValue() ? work : work.singleOrEmpty());
+    }
+
+    static @Nullable ReactiveAdapter adapterOf(@Nullable Object value) {
+        return value == null ? null : ReactiveAdapterRegistry.getSharedInstance().getAdapter(value.getClass());
+    }
+
+    private static boolean isFlow(ReactiveAdapter adapter) {
+        return adapter.getReactiveType().getName().equals(ReturnKind.KOTLIN_FLOW);
     }
 
     static Object toResult(LockedMethod method, Flux<Object> work) {

@@ -2,20 +2,25 @@ package io.locker.spring.reactive;
 
 import io.locker.spring.hold.LockRequest;
 import io.locker.spring.reflect.PrivateField;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.util.ClassUtils;
+import org.springframework.web.reactive.function.BodyInserter;
 import org.springframework.web.reactive.function.server.EntityResponse;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import org.springframework.web.server.ServerWebExchange;
@@ -38,6 +43,10 @@ final class ResponseBody {
     private final LockedWork work;
     private final UnaryOperator<Flux<Object>> lockAgain;
     private final AtomicBoolean taken = new AtomicBoolean();
+
+    /** Counts the grace period and the running copies of the body. The last of them to end gives the locks up. */
+    private final AtomicInteger keepers = new AtomicInteger(1);
+
     private volatile boolean mayBeCopied;
 
     /** Whether the cookies have been read, as {@code ServerResponse.from} does. */
@@ -79,7 +88,9 @@ final class ResponseBody {
             String name = invocation.getMethod().getName();
             if (BODY_GETTERS.contains(name)) {
                 mayBeCopied = true;
-            } else if (name.equals("cookies")) {
+                return covered(invocation.proceed());
+            }
+            if (name.equals("cookies")) {
                 mayBeReplaced = true;
             }
             if (!name.equals("writeTo")) {
@@ -97,6 +108,37 @@ final class ResponseBody {
         return factory.getProxy(response.getClass().getClassLoader());
     }
 
+    /** Returns an entity, an inserter or a model like the given one, whose work runs under the locks. */
+    @SuppressWarnings("unchecked") // the inserter gets only what its caller would have given it
+    private @Nullable Object covered(@Nullable Object part) {
+        if (part instanceof BodyInserter<?, ?>) {
+            var inserter = (BodyInserter<?, ServerHttpResponse>) part;
+            return (BodyInserter<?, ServerHttpResponse>)
+                    (answer, context) -> asCopy(Publishers.deferred(() -> inserter.insert(answer, context)))
+                            .then();
+        }
+        if (part instanceof Map<?, ?> model) {
+            Map<Object, @Nullable Object> copy = new LinkedHashMap<>();
+            model.forEach((name, value) -> copy.put(name, Publishers.transformed(value, this::asCopy)));
+            return Collections.unmodifiableMap(copy);
+        }
+        return Publishers.transformed(part, this::asCopy);
+    }
+
+    /** A call in the copy shares the holds, so it must not make this response give them up. */
+    private Flux<Object> asCopy(Flux<Object> body) {
+        Flux<Object> sharing = work.inScope(body).contextWrite(context -> context.delete(UnwrittenResponses.class));
+        return Flux.defer(() -> taken.get() || keepers.getAndUpdate(count -> count == 0 ? 0 : count + 1) == 0
+                ? lockAgain.apply(body)
+                : Flux.using(() -> this, same -> sharing, ResponseBody::removeKeeper));
+    }
+
+    private void removeKeeper() {
+        if (keepers.decrementAndGet() == 0) {
+            abandon();
+        }
+    }
+
     /** Follows the delivery of the response. A handler that was built without the filter beans has no request here. */
     void expectWrite(ContextView context) {
         if (taken.get()) {
@@ -109,12 +151,7 @@ final class ResponseBody {
             abandon();
         }
         Executor later = CompletableFuture.delayedExecutor(GRACE_SECONDS, TimeUnit.SECONDS, call.stages());
-        call.stages()
-                .execute(() -> later.execute(() -> {
-                    if (request.isEmpty() || !mayBeCopied) { // a copy may be running until the request ends
-                        abandon();
-                    }
-                }));
+        call.stages().execute(() -> later.execute(this::removeKeeper));
     }
 
     /** Gives the locks up, unless the answer is this body or may be a copy of it. */
@@ -164,9 +201,7 @@ final class ResponseBody {
 
         static boolean hasPublisher(Object value) {
             return value instanceof EntityResponse<?> response
-                    && ReactiveAdapterRegistry.getSharedInstance()
-                                    .getAdapter(response.entity().getClass())
-                            != null;
+                    && Publishers.adapterOf(response.entity()) != null;
         }
     }
 }
