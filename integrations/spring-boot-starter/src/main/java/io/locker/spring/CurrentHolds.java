@@ -32,7 +32,7 @@ public final class CurrentHolds {
      */
     public Hold get(String name) {
         LockName lock = LockName.encode(name);
-        return Optional.ofNullable(threads.find(lock))
+        return Optional.ofNullable(threads.find(Thread.currentThread(), lock))
                 .map(ReentrantHold::hold)
                 .or(() -> HAS_REACTOR ? RunningTasks.holdOfThisThread(lock) : Optional.empty())
                 .orElseThrow(() -> new IllegalStateException(

@@ -72,7 +72,6 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
 
     private final transient Map<MethodClassKey, AdvisedMethod> methods = new ConcurrentHashMap<>();
     private final transient Map<MethodClassKey, AdvisedMethod> implementations = new ConcurrentHashMap<>();
-    private final transient EarlyHolds earlyHolds = new EarlyHolds();
     private final transient ScheduledJobs jobs = new ScheduledJobs();
     private final transient Map<String, Object> earlyProxies = new ConcurrentHashMap<>();
     private final transient Advisor locking = advisorOf(call -> invoke(call, false));
@@ -88,6 +87,13 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     private final transient GracefulShutdown shutdown;
     private final transient Environment environment;
     private final transient CallContext calls;
+
+    /** An annotated method with the parts that its signature selects. */
+    record AdvisedMethod(
+            LockedMethod locked,
+            CallStyle style,
+            HandlerSignature handler,
+            @Nullable JobMethod job) {}
 
     /**
      * Creates the post-processor.
@@ -163,9 +169,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         return bean;
     }
 
-    /**
-     * Creates the guard's table if a method needs it, and prepares the jobs. The database migrations have run by now.
-     */
+    /** Creates the guard's table if a method needs it, and prepares the jobs. The migrations have run by now. */
     @Override
     public void afterSingletonsInstantiated() {
         beans.getBeanProvider(CurrentHolds.class)
@@ -203,12 +207,11 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
             Class<?> beanClass = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
             Set<JobMethod> jobMethods = new LinkedHashSet<>();
             forEachLockedMethod(beanClass, method -> {
-                Optional.ofNullable(parsed(method, beanClass).job()).ifPresent(jobMethods::add);
-                if (parsed(method, beanClass).locked().annotation().guard()) {
+                AdvisedMethod advised = parsed(method, beanClass);
+                Optional.ofNullable(advised.job()).ifPresent(jobMethods::add);
+                if (advised.locked().annotation().guard()) {
                     guardTables.add(
-                            method,
-                            beanClass,
-                            parsed(method, beanClass).locked().returnKind().isReactive());
+                            method, beanClass, advised.locked().returnKind().isReactive());
                 }
             });
             Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(result), bean);
@@ -283,7 +286,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
             }
             JobMethod.hintIfScheduled(method);
             Function<ProxyMethodInvocation, CallHolds> locks =
-                    call -> earlyHolds.takeOr(calls.holdsFor(method, call.getArguments()), handler);
+                    call -> EarlyHolds.takeOr(calls.holdsFor(method, call.getArguments()), handler);
             CallStyle style = switch (method.returnKind()) {
                 case VALUE -> CallStyle.blocking(method, locks);
                 case FUTURE -> CallStyle.future(method, locks);
@@ -312,10 +315,6 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
 
     CallContext calls() {
         return calls;
-    }
-
-    EarlyHolds earlyHolds() {
-        return earlyHolds;
     }
 
     GracefulShutdown shutdown() {

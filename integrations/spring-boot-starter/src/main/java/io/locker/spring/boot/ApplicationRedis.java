@@ -7,8 +7,11 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.function.Supplier;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.util.ClassUtils;
 
 /** Opens the backend for {@code locker.use=redis}, with the TLS settings and credentials of the application. */
@@ -45,10 +48,10 @@ final class ApplicationRedis {
         // Until a bean exists, Spring knows only the type that its method declares.
         Collection<?> factories =
                 beans.getBeansOfType(RedisConnectionFactory.class).values();
-        if (ClassUtils.isPresent("io.lettuce.core.RedisClient", loader) && LettuceFactoryReader.hasFactory(beans)) {
-            return LettuceFactoryReader.read(beans);
+        if (ClassUtils.isPresent("io.lettuce.core.RedisClient", loader) && has(beans, LettuceConnectionFactory.class)) {
+            return LettuceFactoryReader.read(beans.getBean(LettuceConnectionFactory.class));
         }
-        if (ClassUtils.isPresent("redis.clients.jedis.Jedis", loader) && JedisFactoryReader.hasFactory(beans)) {
+        if (ClassUtils.isPresent("redis.clients.jedis.Jedis", loader) && has(beans, JedisConnectionFactory.class)) {
             return JedisFactoryReader.read(beans);
         }
         throw new IllegalStateException("locker.use=redis needs a LettuceConnectionFactory or a JedisConnectionFactory;"
@@ -56,6 +59,10 @@ final class ApplicationRedis {
                 + factories.stream()
                         .map(each -> each.getClass().getSimpleName())
                         .toList());
+    }
+
+    private static boolean has(ConfigurableListableBeanFactory beans, Class<?> type) {
+        return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type).length > 0;
     }
 
     /** The backend's advice refers to an address, which this application does not have. */

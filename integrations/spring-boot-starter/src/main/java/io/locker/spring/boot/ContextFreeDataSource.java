@@ -2,7 +2,6 @@ package io.locker.spring.boot;
 
 import io.locker.internal.concurrent.DaemonThreads;
 import java.sql.Connection;
-import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -63,7 +62,7 @@ final class ContextFreeDataSource extends DelegatingDataSource {
     /** A router passes this question on to its target, without a connection. */
     private static boolean findsTarget(AbstractRoutingDataSource router) {
         try {
-            boolean unused = router.isWrapperFor(Void.class);
+            router.isWrapperFor(Void.class);
             return true;
         } catch (SQLException | UnsupportedOperationException fromTheTarget) {
             return true;
@@ -96,7 +95,7 @@ final class ContextFreeDataSource extends DelegatingDataSource {
             Connection connection = obtainTargetDataSource().getConnection();
             try {
                 // A lazy connection is routed at the first call that it cannot answer itself.
-                DatabaseMetaData unused = connection.getMetaData();
+                connection.getMetaData();
                 return connection;
             } catch (SQLException | RuntimeException e) {
                 connection.close();

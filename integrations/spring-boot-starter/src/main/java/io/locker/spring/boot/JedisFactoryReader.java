@@ -6,7 +6,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
-import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
@@ -20,10 +19,6 @@ import org.springframework.util.StringUtils;
 /** Reads the settings of a {@link JedisConnectionFactory}. Loaded only if the application has Jedis. */
 final class JedisFactoryReader {
     private JedisFactoryReader() {}
-
-    static boolean hasFactory(ListableBeanFactory beans) {
-        return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, JedisConnectionFactory.class).length > 0;
-    }
 
     static RedisFactorySettings read(ListableBeanFactory beans) {
         JedisConnectionFactory factory = beans.getBean(JedisConnectionFactory.class);

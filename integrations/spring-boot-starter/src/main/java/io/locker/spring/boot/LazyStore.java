@@ -157,12 +157,10 @@ final class LazyStore implements StoreBackend {
     /** Not every store closes all its connections when it is suspended, so a stopped context closes the store. */
     @Override
     public void suspend() {
-        boolean close = contextStopped.getAsBoolean();
-        CompletableFuture<StoreBackend> last = lastAttempt(close);
-        if (close) {
-            CompletableFuture<?> unused = last.thenAccept(StoreBackend::close);
-        } else if (last.isDone() && !last.isCompletedExceptionally()) {
-            last.join().suspend();
+        if (contextStopped.getAsBoolean()) {
+            CompletableFuture<?> unused = lastAttempt(true).thenAccept(StoreBackend::close);
+        } else {
+            ifOpen().ifPresent(StoreBackend::suspend);
         }
     }
 

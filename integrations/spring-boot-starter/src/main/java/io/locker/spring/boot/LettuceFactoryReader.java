@@ -5,8 +5,6 @@ import io.locker.redis.RedisOptions;
 import java.util.Objects;
 import java.util.Optional;
 import org.springframework.beans.DirectFieldAccessor;
-import org.springframework.beans.factory.BeanFactoryUtils;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.data.redis.connection.RedisConfiguration;
 import org.springframework.data.redis.connection.RedisSentinelConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
@@ -16,14 +14,6 @@ import org.springframework.data.redis.connection.lettuce.RedisCredentialsProvide
 /** Reads the settings of a {@link LettuceConnectionFactory}. Loaded only if the application has Lettuce. */
 final class LettuceFactoryReader {
     private LettuceFactoryReader() {}
-
-    static boolean hasFactory(ListableBeanFactory beans) {
-        return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, LettuceConnectionFactory.class).length > 0;
-    }
-
-    static RedisFactorySettings read(ListableBeanFactory beans) {
-        return read(beans.getBean(LettuceConnectionFactory.class));
-    }
 
     static RedisFactorySettings read(LettuceConnectionFactory factory) {
         // No getter tells a list of replicas from a single server: getStandaloneConfiguration() would say localhost.

@@ -14,7 +14,6 @@ import io.locker.spring.method.ReturnKind;
 import io.locker.spring.transaction.CallersTransaction;
 import io.locker.spring.transaction.TransactionGuard;
 import io.locker.spring.transaction.TransactionHoldBinder;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -80,15 +79,9 @@ public final class BlockingCall {
         BlockingCall outer = of(inner);
         if (outer != null) {
             outer.locks.stopConnecting();
-            outer.enterAgainIfReleased();
+            outer.locks.enterAgainIfReleased();
         }
         return inner.proceed();
-    }
-
-    private void enterAgainIfReleased() throws InterruptedException {
-        if (!locks.isComplete()) {
-            locks.enterAll();
-        }
     }
 
     /** The innermost advice: it runs inside the transaction that the method's own annotation has begun. */
@@ -100,8 +93,8 @@ public final class BlockingCall {
     private @Nullable Object runInTransaction(MethodInvocation inner, TransactionGuard guard) throws Throwable {
         if (!started) {
             locks.connectIfContended();
-            enterAgainIfReleased();
-            method.passHolds(inner.getArguments(), holds());
+            locks.enterAgainIfReleased();
+            method.passHolds(inner.getArguments(), locks.holds());
             started = true;
         }
         locks.entered().forEach(TransactionHoldBinder::join);
@@ -110,7 +103,7 @@ public final class BlockingCall {
         }
         // The guard waits for an earlier holder's commit, so it must precede the refresh.
         if (method.annotation().guard()) {
-            guard.check(holds());
+            guard.check(locks.holds());
         } else if (olderTransaction && locks.acquiredAny()) {
             method.callersTransaction().warnOfSnapshot();
         }
@@ -127,7 +120,9 @@ public final class BlockingCall {
         }
         ReturnKind.checkValue(result);
         method.lazyResults().check(result);
-        return TransactionHoldBinder.commitsUnseen() ? outcome(LossCheck.atEndOfWork(holds()), result, null) : result;
+        return TransactionHoldBinder.commitsUnseen()
+                ? outcome(LossCheck.atEndOfWork(locks.holds()), result, null)
+                : result;
     }
 
     private @Nullable Object proceedWithCurrentEntities(MethodInvocation inner) throws Throwable {
@@ -141,13 +136,9 @@ public final class BlockingCall {
 
     private @Nullable Object proceedInterruptibly(MethodInvocation inner) throws Throwable {
         try (InterruptScope scope = new InterruptScope()) {
-            holds().forEach(hold -> hold.lost().thenRun(scope::interrupt));
+            locks.holds().forEach(hold -> hold.lost().thenRun(scope::interrupt));
             return inner.proceed();
         }
-    }
-
-    private List<Hold> holds() {
-        return locks.holds();
     }
 
     /** As {@link #run()}, with the failures of the lock in the future. */
@@ -202,8 +193,8 @@ public final class BlockingCall {
             }
             call.setUserAttribute(ATTRIBUTE, this);
             result = locks.acquiredAny()
-                    ? recorder.runUnder(holds().get(0), () -> method.proceed(call, holds()))
-                    : method.proceed(call, holds());
+                    ? recorder.runUnder(locks.holds().get(0), () -> method.proceed(call, locks.holds()))
+                    : method.proceed(call, locks.holds());
             if (result instanceof CompletionStage<?> work
                     && !work.toCompletableFuture().isDone()) {
                 return holdUntilDone(work.toCompletableFuture());
@@ -218,7 +209,7 @@ public final class BlockingCall {
                 locks.dropMinimumHoldTimes();
             }
         } finally {
-            check = LossCheck.atEndOfWork(holds());
+            check = LossCheck.atEndOfWork(locks.holds());
             locks.entered().forEach(ReentrantHold::leave);
         }
         locks.methodEnded();
@@ -234,9 +225,7 @@ public final class BlockingCall {
         return result;
     }
 
-    /**
-     * A plain future tells nobody of its end. It comes from an {@code @Async} method, whose thread would wait anyway.
-     */
+    /** A plain future tells nobody of its end. It comes from {@code @Async}, whose thread would wait anyway. */
     private static Future<?> awaited(Future<?> work) throws InterruptedException {
         try {
             return CompletableFuture.completedFuture(work.get());
@@ -250,9 +239,9 @@ public final class BlockingCall {
         CompletableFuture<@Nullable Object> outcome = new CompletableFuture<>();
         locks.entered().forEach(held -> held.keepFor(work));
         Executor stages = Stages.forCaller();
-        holds().forEach(hold -> hold.lost().thenRunAsync(() -> work.cancel(true), stages));
+        locks.holds().forEach(hold -> hold.lost().thenRunAsync(() -> work.cancel(true), stages));
         work.whenComplete((result, failure) -> {
-            LossCheck check = LossCheck.atEndOfWork(holds());
+            LossCheck check = LossCheck.atEndOfWork(locks.holds());
             CompletableFuture<?> released = CompletableFuture.allOf(locks.entered().stream()
                     .map(held -> held.futureEnded(work) ? held.releaseAsync() : work)
                     .toArray(CompletableFuture<?>[]::new));

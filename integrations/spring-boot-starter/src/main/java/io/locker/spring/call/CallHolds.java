@@ -30,7 +30,6 @@ public final class CallHolds {
     private final PoolDeadlocks poolDeadlocks;
     private final long start = System.nanoTime();
     private final List<ReentrantHold> entered = new ArrayList<>();
-    private int acquired;
     private @Nullable LockName awaited;
     private PoolDeadlocks.@Nullable ConnectingHolder connecting;
 
@@ -70,7 +69,7 @@ public final class CallHolds {
 
     /** Returns whether the thread did not hold all of the locks before. */
     boolean acquiredAny() {
-        return acquired > 0;
+        return !own.isEmpty();
     }
 
     /** Returns the lock whose wait has failed, or null. */
@@ -92,9 +91,7 @@ public final class CallHolds {
             } else {
                 connectIfContended();
             }
-            if (!isComplete()) {
-                enterAll();
-            }
+            enterAgainIfReleased();
             inUse = true;
             loadedBeforeBinding = PersistenceContexts.contents();
         } catch (InterruptedException | RuntimeException e) {
@@ -155,7 +152,7 @@ public final class CallHolds {
     }
 
     /** Enters all locks or none. All waits of the call share its wait time. */
-    void enterAll() throws InterruptedException {
+    private void enterAll() throws InterruptedException {
         try {
             for (LockRequest request : requests) {
                 entered.add(enterInTurn(request));
@@ -169,6 +166,12 @@ public final class CallHolds {
         }
     }
 
+    void enterAgainIfReleased() throws InterruptedException {
+        if (!isComplete()) {
+            enterAll();
+        }
+    }
+
     /** The turn need not cover the method, because no subscription shares the hold of a running call. */
     private ReentrantHold enterInTurn(LockRequest request) throws InterruptedException {
         Turns.Turn turn = ThreadTransaction.queueOnThisThread(request);
@@ -179,7 +182,7 @@ public final class CallHolds {
                 threadHolds.makeWayFor(Thread.currentThread(), request).join();
             }
             ReentrantHold held = threadHolds.reenter(request);
-            return held != null ? held : acquire(acquired == 0 && !waits ? request : request.waitingSince(start));
+            return held != null ? held : acquire(own.isEmpty() && !waits ? request : request.waitingSince(start));
         } finally {
             if (turn != null) {
                 turn.end();
@@ -215,7 +218,6 @@ public final class CallHolds {
             if (entered.size() + 1 < requests.size()) {
                 held.call().setMethod(null); // a further lock may be busy
             }
-            acquired++;
             own.add(held.hold());
             return held;
         } finally {
@@ -244,7 +246,7 @@ public final class CallHolds {
      * released to end a deadlock with the pool. That happens at most once, and only to locks that this call acquired.
      */
     void startConnecting() {
-        if (!inUse && acquired == requests.size() && isComplete() && method.releasesAtOnce() && !isConnected()) {
+        if (!inUse && own.size() == requests.size() && isComplete() && method.releasesAtOnce() && !isConnected()) {
             List<ReentrantHold> all = List.copyOf(entered);
             connecting = poolDeadlocks.connecting(names(), () -> all.forEach(ReentrantHold::leave));
         }
@@ -271,13 +273,10 @@ public final class CallHolds {
      */
     public void warnIfStarvedByWaiters(Throwable failure) {
         if (poolDeadlocks.hasConnectedWaiters(names()) && PoolDeadlocks.isLackOfConnection(failure)) {
-            method.warnings()
-                    .warn(
-                            "A @Locked method got no database connection while waiters for its lock"
-                                    + " occupied some. Take the lock before the caller's first query or transaction."
-                                    + " If the waiters have their connections only from open-in-view, and set no"
-                                    + " tenant on them, you can set returnConnection = true instead.",
-                            "");
+            method.warn("A @Locked method got no database connection while waiters for its lock"
+                    + " occupied some. Take the lock before the caller's first query or transaction."
+                    + " If the waiters have their connections only from open-in-view, and set no"
+                    + " tenant on them, you can set returnConnection = true instead.");
         }
     }
 

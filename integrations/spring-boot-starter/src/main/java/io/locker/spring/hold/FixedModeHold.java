@@ -15,12 +15,8 @@ import java.util.concurrent.CompletableFuture;
 public final class FixedModeHold implements ForwardingHold {
     private final Hold hold;
 
-    private FixedModeHold(Hold hold) {
+    public FixedModeHold(Hold hold) {
         this.hold = hold;
-    }
-
-    public static Hold of(Hold hold) {
-        return new FixedModeHold(hold);
     }
 
     @Override

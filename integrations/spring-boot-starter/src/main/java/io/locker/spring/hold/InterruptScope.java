@@ -24,7 +24,7 @@ public final class InterruptScope implements AutoCloseable {
     public synchronized void close() {
         closed = true;
         if (interrupted) {
-            boolean unused = Thread.interrupted();
+            Thread.interrupted();
         }
     }
 }

@@ -36,7 +36,7 @@ public final class ReentrantHold {
     public ReentrantHold(Hold hold, int permits, RunningCalls.Call call, Consumer<ReentrantHold> whenThreadLeaves) {
         this.call = call;
         this.permits = permits;
-        this.hold = FixedModeHold.of(hold);
+        this.hold = new FixedModeHold(hold);
         this.whenThreadLeaves = whenThreadLeaves;
     }
 
@@ -104,9 +104,7 @@ public final class ReentrantHold {
         futures.add(subscription);
     }
 
-    /**
-     * Takes a hold of subscriptions from its transactions if it is too weak; says whether the caller has to release.
-     */
+    /** Takes a hold of subscriptions from its transactions if it is too weak; says whether the caller must release. */
     synchronized boolean giveWayTo(LockRequest request) {
         LockMode wanted = request.locked().mode();
         boolean isTooWeak = request.permits() > permits || (!isSemaphore() && isWeakerThan(wanted));

@@ -22,10 +22,6 @@ public final class ThreadHolds {
         return holds.getOrDefault(thread, List.of());
     }
 
-    public @Nullable ReentrantHold find(LockName name) {
-        return find(Thread.currentThread(), name);
-    }
-
     public @Nullable ReentrantHold find(Thread thread, LockName name) {
         return of(thread).stream()
                 .filter(held -> held.hold().name().equals(name))
@@ -35,7 +31,7 @@ public final class ThreadHolds {
 
     /** Enters the hold that this thread already has, or returns null. */
     public @Nullable ReentrantHold reenter(LockRequest request) {
-        ReentrantHold held = find(request.name());
+        ReentrantHold held = find(Thread.currentThread(), request.name());
         return held != null && held.enterAgain(request.locked().mode(), request.permits()) ? held : null;
     }
 

@@ -10,15 +10,7 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 
 /** Passes all tasks to the application's scheduler, and wraps those of jobs so that a call knows its schedule. */
-final class JobAwareScheduler implements TaskScheduler {
-    private final TaskScheduler scheduler;
-    private final ScheduledJobs jobs;
-
-    JobAwareScheduler(TaskScheduler scheduler, ScheduledJobs jobs) {
-        this.scheduler = scheduler;
-        this.jobs = jobs;
-    }
-
+record JobAwareScheduler(TaskScheduler scheduler, ScheduledJobs jobs) implements TaskScheduler {
     @Override
     public Clock getClock() {
         return scheduler.getClock();

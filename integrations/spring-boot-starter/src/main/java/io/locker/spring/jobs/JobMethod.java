@@ -12,6 +12,7 @@ import io.locker.spring.Locked;
 import io.locker.spring.LockedJob;
 import io.locker.spring.call.CallContext;
 import io.locker.spring.hold.Body;
+import io.locker.spring.hold.LockRequest;
 import io.locker.spring.hold.ThreadHolds;
 import io.locker.spring.method.LockedMethod;
 import io.locker.spring.method.ReturnKind;
@@ -46,6 +47,7 @@ public final class JobMethod {
     private static final Pattern PROXY_SUFFIX = Pattern.compile("\\$\\$SpringCGLIB\\$\\$\\d+");
 
     private final Method method;
+    private final Locked annotation;
     private final JobName name;
     private final AcquireOptions options;
     private final CallContext context;
@@ -59,6 +61,7 @@ public final class JobMethod {
     /** Throws an {@link IllegalArgumentException} if the method cannot be a job. */
     public JobMethod(LockedMethod locked, CallContext context, ConfigurableListableBeanFactory beans) {
         method = locked.method();
+        annotation = locked.annotation();
         Class<?> beanClass = locked.beanClass();
         LockedMethod.require(!method.isAnnotationPresent(Locked.class), "A job must not also be @Locked.");
         LockedMethod.require(
@@ -110,12 +113,13 @@ public final class JobMethod {
         return method;
     }
 
-    JobName name() {
-        return name;
+    BeanJob jobOf(@Nullable Object bean) {
+        return jobNamed(name.of(bean));
     }
 
-    AcquireOptions options() {
-        return options;
+    /** Returns the lock that a direct call takes. */
+    LockRequest lockOf(BeanJob job) {
+        return new LockRequest(context.locker(), job.name(), annotation, options);
     }
 
     Duration catchUp() {
@@ -146,7 +150,7 @@ public final class JobMethod {
         return definition.isSingleton() || "refresh".equals(definition.getScope());
     }
 
-    BeanJob jobNamed(LockName jobName) {
+    private BeanJob jobNamed(LockName jobName) {
         return jobs.computeIfAbsent(jobName, this::newJob);
     }
 

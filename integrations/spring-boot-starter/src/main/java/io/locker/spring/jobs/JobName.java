@@ -44,10 +44,6 @@ final class JobName {
                         .anyMatch(JobName::readsProperty);
     }
 
-    boolean dependsOnBean() {
-        return parts.stream().anyMatch(SpelExpression.class::isInstance);
-    }
-
     LockName of(@Nullable Object bean) {
         StandardEvaluationContext context = new StandardEvaluationContext(bean);
         context.setBeanResolver(new BeanFactoryResolver(beans));

@@ -2,8 +2,8 @@ package io.locker.spring.jobs;
 
 import io.locker.spring.call.BlockingCall;
 import io.locker.spring.call.CallContext;
+import io.locker.spring.call.CallHolds;
 import io.locker.spring.call.CallStyle;
-import io.locker.spring.hold.LockRequest;
 import io.locker.spring.method.LockedMethod;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +15,10 @@ public record JobStyle(LockedMethod method, JobMethod job, ScheduledJobs jobs, C
 
     @Override
     public @Nullable Object call(ProxyMethodInvocation call) throws Throwable {
-        BeanJob called = job.jobNamed(job.name().of(call.getThis()));
+        BeanJob called = job.jobOf(call.getThis());
         return jobs.call(called, context.threads(), () -> {
-            LockRequest lock = new LockRequest(context.locker(), called.name(), method.annotation(), job.options());
-            return new BlockingCall(method, call, context.holdsOf(method, List.of(lock)), job::runUnder).run();
+            CallHolds locks = context.holdsOf(method, List.of(job.lockOf(called)));
+            return new BlockingCall(method, call, locks, job::runUnder).run();
         });
     }
 }

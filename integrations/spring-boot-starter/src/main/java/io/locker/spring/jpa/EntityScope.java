@@ -102,7 +102,9 @@ final class EntityScope {
     private void refresh(StoredRow row) {
         LoadedEntity entity = row.entity();
         if (row.isSame()) {
-            boolean unused = !row.uncompared().isEmpty() && !entity.hasOptimisticLock() && copy(row);
+            if (!row.uncompared().isEmpty() && !entity.hasOptimisticLock()) {
+                copy(row);
+            }
             writeCheck.markCurrent(entity);
         } else if (entity.hasOptimisticLock()) {
             refreshVersioned(row);

@@ -101,9 +101,7 @@ record LoadedEntity(SessionImplementor session, Object instance, EntityEntry ent
                 .isPresent(DynamicUpdate.class);
     }
 
-    /**
-     * Returns whether the next flush sets a column. By default, it sets all columns of each table that has a change.
-     */
+    /** Returns whether the next flush sets a column. By default, it sets all columns of each table with a change. */
     boolean wouldWrite(Attribute column) {
         return dirtyColumns().stream()
                 .filter(Attribute::isUpdatable)
@@ -126,9 +124,7 @@ record LoadedEntity(SessionImplementor session, Object instance, EntityEntry ent
         return persister().getValues(instance);
     }
 
-    /**
-     * Returns the properties as they were last read or written. Hibernate does not keep them for a read-only entity.
-     */
+    /** Returns the properties as last read or written. Hibernate does not keep them for a read-only entity. */
     Object[] loadedValues() {
         return Objects.requireNonNullElseGet(entry.getLoadedState(), this::values);
     }

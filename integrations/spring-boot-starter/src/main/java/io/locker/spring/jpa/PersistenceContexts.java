@@ -70,14 +70,7 @@ public final class PersistenceContexts {
         return HAS_JPA ? Bound.all() : List.of();
     }
 
-    private static final class Bound {
-        private final Object factory;
-        private final EntityManagerHolder holder;
-
-        private Bound(Object factory, EntityManagerHolder holder) {
-            this.factory = factory;
-            this.holder = holder;
-        }
+    private record Bound(Object factory, EntityManagerHolder holder) {
 
         static List<Bound> all() {
             List<Bound> all = new ArrayList<>();
@@ -128,7 +121,7 @@ public final class PersistenceContexts {
             if (!session().isTransactionInProgress()
                     && connection.isPhysicallyConnected()
                     && !connection.getResourceRegistry().hasRegisteredResources()) {
-                var unused = connection.manualDisconnect();
+                connection.manualDisconnect();
             }
         }
 

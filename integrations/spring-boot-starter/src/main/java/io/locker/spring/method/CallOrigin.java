@@ -33,11 +33,11 @@ public final class CallOrigin {
         listener = annotations.isPresent("org.springframework.messaging.handler.annotation.MessageMapping");
     }
 
-    boolean isListener() {
+    public boolean isListener() {
         return listener;
     }
 
-    boolean isHandler() {
+    public boolean isHandler() {
         return handler;
     }
 

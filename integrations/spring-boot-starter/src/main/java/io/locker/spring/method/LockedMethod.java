@@ -71,7 +71,7 @@ public final class LockedMethod {
         this.locked = locked;
         origin = new CallOrigin(method, beanClass);
         warnings = new MethodWarnings(ClassUtils.getQualifiedMethodName(method, beanClass));
-        callersTransaction = new CallersTransaction(text -> warnings.warn(text, ""));
+        callersTransaction = new CallersTransaction(this::warn);
         entityRules = new EntityRules(warnings::warn, warnings::warnOfDeprecation, beans, environment);
         try {
             require(
@@ -230,12 +230,8 @@ public final class LockedMethod {
         return suspendsTransaction;
     }
 
-    public boolean isHandler() {
-        return origin.isHandler();
-    }
-
-    public boolean isListener() {
-        return origin.isListener();
+    public CallOrigin origin() {
+        return origin;
     }
 
     /** Tells the shutdown the bean of a call that has just begun on this thread, and whether it ends by itself. */
@@ -266,6 +262,11 @@ public final class LockedMethod {
 
     public EntityRules entityRules() {
         return entityRules;
+    }
+
+    /** Logs a warning about this method once. */
+    public void warn(String text) {
+        warnings.warn(text, "");
     }
 
     public MethodWarnings warnings() {

@@ -107,12 +107,6 @@ public enum ReturnKind {
                 || AnnotatedElementUtils.hasAnnotation(beanClass, Async.class);
     }
 
-    /** Returns false if a task or a subscription takes the method's lock. */
-    public static boolean locksOnCallersThread(Method method, Class<?> beanClass) {
-        ReturnKind kind = of(method, beanClass);
-        return (kind == VALUE || kind == FUTURE) && !isAsync(method, beanClass);
-    }
-
     /** Refuses types such as {@code ResponseEntity<Flux<T>>}, whose content is evaluated after the release. */
     private static void refuseLazyContent(ResolvableType type) {
         Class<?> wrapper = type.toClass();

@@ -9,8 +9,10 @@ import org.jspecify.annotations.Nullable;
 public final class EarlyHolds {
     private static final ThreadLocal<@Nullable CallHolds> OFFERED = new ThreadLocal<>();
 
+    private EarlyHolds() {}
+
     /** Handles a request, and releases the locks that it has offered if it never reaches the handler. */
-    <T extends @Nullable Object> T releasingUntaken(Callable<T> handling) throws Exception {
+    static <T extends @Nullable Object> T releasingUntaken(Callable<T> handling) throws Exception {
         CallHolds outer = OFFERED.get();
         OFFERED.remove();
         try {
@@ -29,12 +31,12 @@ public final class EarlyHolds {
         }
     }
 
-    void offer(CallHolds locks) {
+    static void offer(CallHolds locks) {
         OFFERED.set(locks);
     }
 
     /** Returns the offered locks if they are the wanted ones, or else the wanted ones: the bound arguments decide. */
-    public CallHolds takeOr(CallHolds wanted, HandlerSignature handler) {
+    public static CallHolds takeOr(CallHolds wanted, HandlerSignature handler) {
         CallHolds early = OFFERED.get();
         if (early != null && early.method().equals(wanted.method())) {
             OFFERED.remove();

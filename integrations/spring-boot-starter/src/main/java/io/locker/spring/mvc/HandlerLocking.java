@@ -22,17 +22,14 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 /** Handles a request with the locks of its handler taken before the binding, if the handler needs that. */
 public final class HandlerLocking {
     private final CallContext calls;
-    private final EarlyHolds earlyHolds;
     private final Function<HandlerMethod, HandlerSignature> signatures;
     private final ReplayingResolver replaying = new ReplayingResolver();
     private final Map<BindingKey, HandlerBinding> bindings = new ConcurrentHashMap<>();
 
     private record BindingKey(HandlerAdapter adapter, Class<?> controller, Method method) {}
 
-    public HandlerLocking(
-            CallContext calls, EarlyHolds earlyHolds, Function<HandlerMethod, HandlerSignature> signatures) {
+    public HandlerLocking(CallContext calls, Function<HandlerMethod, HandlerSignature> signatures) {
         this.calls = calls;
-        this.earlyHolds = earlyHolds;
         this.signatures = signatures;
     }
 
@@ -58,7 +55,7 @@ public final class HandlerLocking {
         }
         var handling = new Handling(binding, target, binding.body.receive(exchange.getRequest()), response);
         try {
-            return earlyHolds.releasingUntaken(
+            return EarlyHolds.releasingUntaken(
                     () -> binding.modelBeforeLock.isEmpty() ? handling.lockFirst(mvc) : handling.prepareFirst(mvc));
         } finally {
             if (handling.request instanceof PrefetchedRequest received) {
@@ -141,7 +138,7 @@ public final class HandlerLocking {
             }
             request = binding.body.receiveForm(request, mayWrapRequest);
             locks.enterBeforeBinding(binding.needsConnection);
-            earlyHolds.offer(locks);
+            EarlyHolds.offer(locks);
         }
     }
 }

@@ -37,7 +37,6 @@ public final class HandlerSignature {
             "org.springframework.data.relational.core.mapping.Table");
 
     private final LockedMethod locked;
-    private final Set<Integer> nameParameters;
     private final boolean hasEntityParameter;
     private final boolean canLockBeforeBinding;
 
@@ -46,8 +45,7 @@ public final class HandlerSignature {
         this.locked = locked;
         Method method = locked.method();
         Class<?> beanClass = locked.beanClass();
-        nameParameters = locked.nameParameters();
-        boolean handler = locked.isHandler();
+        boolean handler = locked.origin().isHandler();
         List<MethodParameter> parameters = Stream.of(new AnnotatedMethod(method).getMethodParameters())
                 .map(parameter -> parameter.withContainingClass(beanClass))
                 .filter(parameter -> !isContinuation(parameter))
@@ -55,8 +53,9 @@ public final class HandlerSignature {
         hasEntityParameter = handler
                 && parameters.stream().anyMatch(each -> containsEntity(ResolvableType.forMethodParameter(each)));
         canLockBeforeBinding = handler
-                && ReturnKind.locksOnCallersThread(method, beanClass)
-                && nameParameters.stream().map(parameters::get).allMatch(HandlerSignature::isRequestValue);
+                && !locked.returnKind().isReactive()
+                && !ReturnKind.isAsync(method, beanClass)
+                && locked.nameParameters().stream().map(parameters::get).allMatch(HandlerSignature::isRequestValue);
         LockedMethod.require(
                 canLockBeforeBinding || !handler || timing() != LockTiming.BEFORE_BINDING,
                 "timing = BEFORE_BINDING needs a handler that is neither @Async nor reactive, and a name that needs"
@@ -107,10 +106,6 @@ public final class HandlerSignature {
         return locked;
     }
 
-    Set<Integer> nameParameters() {
-        return nameParameters;
-    }
-
     boolean hasEntityParameter() {
         return hasEntityParameter;
     }
@@ -121,7 +116,7 @@ public final class HandlerSignature {
 
     /** Returns whether the method is a handler that must lock before binding, or else warn. */
     public boolean watchesBinding() {
-        return locked.isHandler() && timing() != LockTiming.AFTER_BINDING;
+        return locked.origin().isHandler() && timing() != LockTiming.AFTER_BINDING;
     }
 
     boolean canLockBeforeBinding() {
@@ -140,12 +135,9 @@ public final class HandlerSignature {
 
     void warnOfLateLock() {
         if (hasEntityParameter && watchesBinding()) {
-            locked.warnings()
-                    .warn(
-                            "A @Locked handler receives an entity before it has its lock, so updates can be lost."
-                                    + " Load the entity inside the method, or name the lock of a synchronous handler"
-                                    + " only by path variables, request parameters and headers.",
-                            "");
+            locked.warn("A @Locked handler receives an entity before it has its lock, so updates can be lost."
+                    + " Load the entity inside the method, or name the lock of a synchronous handler"
+                    + " only by path variables, request parameters and headers.");
         }
     }
 }

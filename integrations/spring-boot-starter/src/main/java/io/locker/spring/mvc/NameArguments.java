@@ -28,9 +28,7 @@ final class NameArguments {
     private final ReplayingResolver replaying;
     private final List<BoundParameter> inName;
 
-    /**
-     * Earlier simple values of the application's resolvers. They come first only if the name turns out to need them.
-     */
+    /** Earlier simple values of the application's resolvers. They come first only if the name proves to need them. */
     private final List<BoundParameter> overtaken;
 
     /** The request attributes that the name's resolvers look for, and that the overtaken ones do not set. */
@@ -45,7 +43,9 @@ final class NameArguments {
         this.adapter = adapter;
         this.initBinders = initBinders;
         this.replaying = replaying;
-        inName = signature.nameParameters().stream().map(parameters::get).toList();
+        inName = signature.method().nameParameters().stream()
+                .map(parameters::get)
+                .toList();
         boolean bindersResolve = ControllerMethod.parametersOf(initBinders).stream()
                 .anyMatch(each -> each.hasCustomResolver()
                         && !WebDataBinder.class.isAssignableFrom(

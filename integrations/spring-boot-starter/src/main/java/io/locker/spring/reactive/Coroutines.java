@@ -99,9 +99,7 @@ final class Coroutines extends AbstractCoroutineContextElement implements Thread
                 : Flows.collectorIn(subscriber).minusKey(Job.Key);
     }
 
-    /**
-     * Subscribes to the work on the caller's dispatcher, so that inner advice finds the caller's thread-local values.
-     */
+    /** Subscribes on the caller's dispatcher, so that inner advice finds the caller's thread-local values. */
     static Flux<Object> inCallersContext(LockedMethod method, @Nullable Object[] arguments, Flux<Object> work) {
         return Flux.deferContextual(subscriber -> MonoKt.mono(
                         callersContext(method, arguments, subscriber), (scope, continuation) -> Unit.INSTANCE)
@@ -113,9 +111,7 @@ final class Coroutines extends AbstractCoroutineContextElement implements Thread
         return flow instanceof Flow<?> work ? FlowKt.flowOn(work, of(method, scope)) : flow;
     }
 
-    /**
-     * Counts the coroutine that collects a flow for a {@code Flux}. That coroutine is the subscription, or its parent.
-     */
+    /** Counts the coroutine that collects a flow for a {@code Flux}. It is the subscription, or its parent. */
     static Flux<Object> counted(Flux<Object> flow) {
         return Flux.deferContextual(context -> flow.doOnSubscribe(subscription -> {
             HoldScope scope = HoldScope.in(context);

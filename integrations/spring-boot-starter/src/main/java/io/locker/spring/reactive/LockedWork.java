@@ -71,13 +71,11 @@ final class LockedWork {
 
     /** A transaction rolls back what a cancelled call has sent. Without one, nothing says when a request has ended. */
     private void warnOfCancellation() {
-        method.warnings()
-                .warn(
-                        "A @Locked method was cancelled outside of a transaction. If it had sent a write, that can take"
-                                + " effect after the release. Make each write in a transaction, or check the fencing"
-                                + " token with it.",
-                        "",
-                        ReactiveThreads::log);
+        ReactiveThreads.warn(
+                method,
+                "A @Locked method was cancelled outside of a transaction. If it had sent a write, that can take"
+                        + " effect after the release. Make each write in a transaction, or check the fencing"
+                        + " token with it.");
     }
 
     /** Leaves the scope at the end of the work, and reports that end after the release, or else the loss. */

@@ -1,7 +1,6 @@
 package io.locker.spring.reactive;
 
 import io.locker.spring.hold.Body;
-import io.locker.spring.method.LockedMethod;
 import io.locker.spring.method.ReturnKind;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -53,18 +52,12 @@ final class Publishers {
     }
 
     static @Nullable ReactiveAdapter adapterOf(@Nullable Object value) {
-        return value == null ? null : ReactiveAdapterRegistry.getSharedInstance().getAdapter(value.getClass());
+        return value == null
+                ? null
+                : ReactiveAdapterRegistry.getSharedInstance().getAdapter(value.getClass());
     }
 
     private static boolean isFlow(ReactiveAdapter adapter) {
         return adapter.getReactiveType().getName().equals(ReturnKind.KOTLIN_FLOW);
-    }
-
-    static Object toResult(LockedMethod method, Flux<Object> work) {
-        return switch (method.returnKind()) {
-            case MONO -> work.singleOrEmpty();
-            case FLOW -> Flows.fromFlux(work);
-            default -> work;
-        };
     }
 }

@@ -144,22 +144,18 @@ final class ReactiveCall {
 
     private void warnIfUnguarded(Object response) {
         if (method.annotation().guard() && ResponseBody.isPublisherIn(response)) {
-            method.warnings()
-                    .warn(
-                            "The body of a @Locked handler's response runs under the lock, but after the transaction"
-                                    + " that the guard has checked. Do the work before you build the response.",
-                            "",
-                            ReactiveThreads::log);
+            ReactiveThreads.warn(
+                    method,
+                    "The body of a @Locked handler's response runs under the lock, but after the transaction"
+                            + " that the guard has checked. Do the work before you build the response.");
         }
     }
 
     private Flux<Object> lockAgain(Flux<Object> lateBody) {
-        method.warnings()
-                .warn(
-                        "The response of a @Locked handler was written late or twice, so its body runs under a new"
-                                + " hold. Do the work before you build the response, and pass the result to bodyValue.",
-                        "",
-                        ReactiveThreads::log);
+        ReactiveThreads.warn(
+                method,
+                "The response of a @Locked handler was written late or twice, so its body runs under a new"
+                        + " hold. Do the work before you build the response, and pass the result to bodyValue.");
         return assembly.locked(same -> lateBody).onErrorMap(ScopeLocks.Busy.class, busy -> busy.timeout);
     }
 

@@ -25,7 +25,7 @@ import org.springframework.aop.ProxyMethodInvocation;
 import reactor.core.publisher.Flux;
 
 /** The style of a method whose work starts with each subscription: a Mono, a Flux, a Flow or a suspending function. */
-public final class ReactiveStyle implements CallStyle {
+public class ReactiveStyle implements CallStyle {
     private final LockedMethod method;
     private final CallContext context;
 
@@ -50,7 +50,7 @@ public final class ReactiveStyle implements CallStyle {
      *
      * @param recorder records the start, and returns what records the end before the release; both may block
      */
-    public Flux<Object> recorded(
+    protected Flux<Object> recorded(
             ProxyMethodInvocation call, LockRequest lock, Function<Hold, Consumer<@Nullable Throwable>> recorder) {
         Executor stages = ReactiveThreads.stages();
         return ReactiveCall.Assembly.of(method, call, List.of(lock), context.threads())
@@ -73,7 +73,7 @@ public final class ReactiveStyle implements CallStyle {
      *
      * @param unused runs when the work, its threads and its transactions have ended, which can be after a cancellation
      */
-    public Flux<Object> runUnder(Hold hold, ProxyMethodInvocation call, Runnable unused) {
+    protected Flux<Object> runUnder(Hold hold, ProxyMethodInvocation call, Runnable unused) {
         Executor stages = ReactiveThreads.stages();
         return Flux.deferContextual(subscriber -> {
             HoldScope scope = new HoldScope(HoldScope.in(subscriber), null);
@@ -85,8 +85,12 @@ public final class ReactiveStyle implements CallStyle {
     }
 
     /** Returns a publisher as the type that the method's proxy must get. */
-    public Object toResult(Flux<Object> work) {
-        return Publishers.toResult(method, work);
+    protected Object toResult(Flux<Object> work) {
+        return switch (method.returnKind()) {
+            case MONO -> work.singleOrEmpty();
+            case FLOW -> Flows.fromFlux(work);
+            default -> work;
+        };
     }
 
     private Flux<Object> proceed(ProxyMethodInvocation call, HoldScope scope) {
@@ -150,13 +154,11 @@ public final class ReactiveStyle implements CallStyle {
     /** The body of any other function runs in that transaction, and may have done all that needs it. */
     private void warnOfEndedTransaction() {
         if (method.isSuspending()) {
-            method.warnings()
-                    .warn(
-                            "A suspending @Locked function runs without a transaction, because a blocking transaction"
-                                    + " manager commits before the function starts. Remove suspend, or call a"
-                                    + " @Transactional method of another bean from the function.",
-                            "",
-                            ReactiveThreads::log);
+            ReactiveThreads.warn(
+                    method,
+                    "A suspending @Locked function runs without a transaction, because a blocking transaction"
+                            + " manager commits before the function starts. Remove suspend, or call a"
+                            + " @Transactional method of another bean from the function.");
         }
     }
 

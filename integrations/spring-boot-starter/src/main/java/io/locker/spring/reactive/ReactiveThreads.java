@@ -2,6 +2,7 @@ package io.locker.spring.reactive;
 
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spring.call.Stages;
+import io.locker.spring.method.LockedMethod;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedTransferQueue;
@@ -35,6 +36,10 @@ final class ReactiveThreads {
                 stages.execute(task);
             }
         };
+    }
+
+    static void warn(LockedMethod method, String text) {
+        method.warnings().warn(text, "", ReactiveThreads::log);
     }
 
     /** Runs an action that may log. */

@@ -53,7 +53,11 @@ final class ReactiveTransactions {
             // Were it a user of this scope, the transaction would keep the call's turn from its later calls.
             scope.transactions().put(callers, kept);
             if (!method.suspendsTransaction() && !join(kept, callers, callers)) {
-                ReactiveThreads.log(method.callersTransaction()::warnOfReactiveTransaction);
+                ReactiveThreads.warn(
+                        method,
+                        "A @Locked method has joined a reactive transaction, which commits after the lock"
+                                + " is released, so updates can be lost. Put @Locked on the method that begins the"
+                                + " transaction.");
             }
         }
         return scope;

@@ -78,7 +78,7 @@ final class ResponseBody {
 
     /** Returns whether the body of a response is known to be a publisher or a flow. */
     static boolean isPublisherIn(Object response) {
-        return Responses.hasPublisher(response);
+        return response instanceof EntityResponse<?> lazy && Publishers.adapterOf(lazy.entity()) != null;
     }
 
     /** Returns a response like the given one, whose body is written under the locks. */
@@ -171,7 +171,7 @@ final class ResponseBody {
         if (String.valueOf(answer.getHeaders().getFirst("Content-Type")).startsWith("text/event-stream")) {
             String text = "A @Locked handler has returned an event stream, which keeps the lock until it ends. If the"
                     + " stream needs no lock, move @Locked to a method that does only the work before it.";
-            call.method().warnings().warn(text, "", ReactiveThreads::log);
+            ReactiveThreads.warn(call.method(), text);
         }
     }
 
@@ -190,18 +190,13 @@ final class ResponseBody {
 
         static boolean mayHaveWork(Object value) {
             return value instanceof EntityResponse<?>
-                    ? hasPublisher(value)
+                    ? isPublisherIn(value)
                     : value instanceof ServerResponse && !isEmpty(value);
         }
 
         private static boolean isEmpty(Object response) {
             Object writer = EMPTY.getClass().isInstance(response) ? WRITER.get(response) : null;
             return writer != null && WRITER.holds(EMPTY, writer);
-        }
-
-        static boolean hasPublisher(Object value) {
-            return value instanceof EntityResponse<?> response
-                    && Publishers.adapterOf(response.entity()) != null;
         }
     }
 }

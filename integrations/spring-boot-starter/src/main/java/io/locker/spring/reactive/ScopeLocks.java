@@ -235,9 +235,7 @@ final class ScopeLocks {
         return Stream.concat(ofScopes, kept).toList();
     }
 
-    /**
-     * Observers look for the caller's observation on the thread, whereas WebFlux keeps it in the subscriber's context.
-     */
+    /** Observers look for the caller's observation on the thread, but WebFlux keeps it in the subscriber's context. */
     private CompletableFuture<Hold> acquireInTrace(LockRequest request) {
         return context.getOrEmpty(OBSERVATION_KEY).orElse(null) instanceof Observation caller
                 ? caller.scoped(request::acquireAsync)

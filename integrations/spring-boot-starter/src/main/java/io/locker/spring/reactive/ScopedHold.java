@@ -21,7 +21,7 @@ record ScopedHold(Hold hold, LockMode mode, int permits, Mono<Void> lost) {
     static ScopedHold of(Hold hold, int permits, Executor stages) {
         Sinks.Empty<Void> lost = Sinks.empty();
         CompletableFuture<?> unused = hold.lost().thenRunAsync(lost::tryEmitEmpty, stages);
-        return new ScopedHold(FixedModeHold.of(hold), hold.mode(), permits, lost.asMono());
+        return new ScopedHold(new FixedModeHold(hold), hold.mode(), permits, lost.asMono());
     }
 
     ScopedHold narrowedTo(LockRequest request) {

@@ -24,11 +24,12 @@ record StartingThread(@Nullable Thread thread, boolean waits, CompletableFuture<
     static StartingThread of(ReactiveCall.Assembly call, ContextView context, boolean isDetached) {
         LockedMethod method = call.method();
         boolean isRequest = CallOrigin.isInServletRequest();
-        boolean stays = (method.isListener() || (!isDetached && (isRequest || CallersTransaction.isActive())))
+        boolean stays = (method.origin().isListener() || (!isDetached && (isRequest || CallersTransaction.isActive())))
                 && !Schedulers.isInNonBlockingThread()
                 && !(method.hasCoroutines()
                         && Coroutines.isDispatched(method, call.call().getArguments(), context));
-        boolean waits = isRequest && method.isHandler() && method.isSuspending() && HoldScope.in(context) == null;
+        boolean waits =
+                isRequest && method.origin().isHandler() && method.isSuspending() && HoldScope.in(context) == null;
         return new StartingThread(
                 stays ? Thread.currentThread() : null, waits, new CompletableFuture<>(), call.stages());
     }

@@ -115,7 +115,9 @@ final class TransactionHolds {
             method.callersTransaction().warnOfSnapshot();
         }
         if (transaction.thread().equals(starting.thread()) && !starting.isCurrent() && transaction.isOpen()) {
-            method.callersTransaction().warnOfOtherThread();
+            method.warn("A reactive @Locked method has waited for its lock, so it runs on another thread than"
+                    + " its caller's transaction. If it uses JDBC or JPA, its writes are not part of that"
+                    + " transaction; make it a blocking method.");
         }
     }
 

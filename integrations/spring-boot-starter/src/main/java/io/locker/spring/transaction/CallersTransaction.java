@@ -11,25 +11,18 @@ import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
-/**
- * Warns, once for each {@link Locked} method, of a caller's transaction that can lose updates without Locker's
- * noticing.
- */
+/** Warns, once for each {@link Locked} method, of a caller's transaction that can lose updates unnoticed. */
 public final class CallersTransaction {
     private static final String MONGO_SESSION = "org.springframework.data.mongodb.MongoResourceHolder";
     private static final String REACTIVE_MONGO_SESSION = "org.springframework.data.mongodb.ReactiveMongoResourceHolder";
-    private static final boolean HAS_TRANSACTIONS = isPresent("org.springframework.transaction.TransactionManager");
-    private static final boolean HAS_JDBC = isPresent("org.springframework.jdbc.datasource.ConnectionHolder");
+    private static final boolean HAS_TRANSACTIONS = ClassUtils.isPresent(
+            "org.springframework.transaction.TransactionManager", CallersTransaction.class.getClassLoader());
 
     private final Consumer<String> warnings;
     private final AtomicBoolean defaultIsolationRead = new AtomicBoolean();
 
     public CallersTransaction(Consumer<String> warnings) {
         this.warnings = warnings;
-    }
-
-    private static boolean isPresent(String className) {
-        return ClassUtils.isPresent(className, CallersTransaction.class.getClassLoader());
     }
 
     /** Returns whether the calling thread is in a transaction. */
@@ -45,11 +38,12 @@ public final class CallersTransaction {
     public void warnOfSnapshot() {
         Integer declared = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
         if (declared == null
-                ? HAS_JDBC && !defaultIsolationRead.getAndSet(true) && Jdbc.isRepeatableRead()
+                ? TransactionGuard.AVAILABLE && !defaultIsolationRead.getAndSet(true) && Jdbc.isRepeatableRead()
                 : declared == Connection.TRANSACTION_REPEATABLE_READ) {
-            warn("A @Locked method has joined a REPEATABLE READ transaction, so it may read rows that are older than"
-                    + " its lock. Locker can check writes through JPA entities, but not plain SQL. Put @Locked on"
-                    + " the method that begins the transaction, set guard = true, or use READ COMMITTED.");
+            warnings.accept("A @Locked method has joined a REPEATABLE READ transaction, so it may read rows that are"
+                    + " older than its lock. Locker can check writes through JPA entities, but not plain SQL. Put"
+                    + " @Locked on the method that begins the transaction, set guard = true, or use READ"
+                    + " COMMITTED.");
         }
     }
 
@@ -60,36 +54,19 @@ public final class CallersTransaction {
                 : declared == Connection.TRANSACTION_REPEATABLE_READ;
         if (snapshot
                 || resources.stream().anyMatch(each -> each.getClass().getName().equals(REACTIVE_MONGO_SESSION))) {
-            warn("A @Locked method has joined a reactive transaction that reads from a snapshot, so it may read data"
-                    + " that are older than its lock. Put @Locked on the method that begins the transaction. With"
-                    + " R2DBC, you can set guard = true or use READ COMMITTED instead.");
+            warnings.accept("A @Locked method has joined a reactive transaction that reads from a snapshot, so it may"
+                    + " read data that are older than its lock. Put @Locked on the method that begins the"
+                    + " transaction. With R2DBC, you can set guard = true or use READ COMMITTED instead.");
         }
-    }
-
-    /** Warns of a reactive transaction whose manager reports neither its commit nor its end. */
-    public void warnOfReactiveTransaction() {
-        warn("A @Locked method has joined a reactive transaction, which commits after the lock is released, so updates"
-                + " can be lost. Put @Locked on the method that begins the transaction.");
-    }
-
-    /** Warns of a reactive call that has left the thread of its caller's transaction. */
-    public void warnOfOtherThread() {
-        warn("A reactive @Locked method has waited for its lock, so it runs on another thread than its caller's"
-                + " transaction. If it uses JDBC or JPA, its writes are not part of that transaction; make it a"
-                + " blocking method.");
     }
 
     /** A MongoDB transaction reads from a snapshot, and notices a conflict only on the documents that it writes. */
     public void warnOfMongoTransaction() {
         if (TransactionSynchronizationManager.getResourceMap().values().stream()
                 .anyMatch(resource -> resource.getClass().getName().equals(MONGO_SESSION))) {
-            warn("A @Locked method has joined a MongoDB transaction, so it may read documents that are older than its"
-                    + " lock. Put @Locked on the method that begins the transaction.");
+            warnings.accept("A @Locked method has joined a MongoDB transaction, so it may read documents that are older"
+                    + " than its lock. Put @Locked on the method that begins the transaction.");
         }
-    }
-
-    private void warn(String text) {
-        warnings.accept(text);
     }
 
     /** The part that needs spring-jdbc. */

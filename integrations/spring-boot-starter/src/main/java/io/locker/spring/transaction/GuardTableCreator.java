@@ -96,7 +96,7 @@ public final class GuardTableCreator {
         StringBuilder script = new StringBuilder();
         Use create = connection -> {
             script.append(guard.scriptField(connection));
-            guard.createTable(connection);
+            guard.tableOn(connection).create();
         };
         try {
             if (source instanceof DataSource jdbc) {

@@ -55,7 +55,7 @@ public final class R2dbcGuard {
 
     private static void check(TransactionGuard guard, Statements connection, List<Hold> holds) {
         try {
-            guard.check(connection, holds);
+            guard.tableOn(connection).admitHolds(holds);
         } catch (StaleSnapshotException e) {
             throw new OptimisticLockingFailureException(
                     TransactionGuard.STALE_SNAPSHOT + TransactionGuard.names(holds), e);

@@ -51,15 +51,12 @@ public final class ThreadTransaction {
 
     /** Queues a blocking call behind the subscriptions of its transaction. Returns null if there have been none. */
     public static Turns.@Nullable Turn queueOnThisThread(LockRequest request) {
-        Map<LockName, Turns> turns = TURNS.get(Thread.currentThread());
-        return turns == null ? null : queue(turns, request);
+        ThreadTransaction transaction = of(Thread.currentThread());
+        return transaction == null ? null : transaction.queue(request);
     }
 
     public Turns.Turn queue(LockRequest request) {
-        return queue(turns, request);
-    }
 
-    private static Turns.Turn queue(Map<LockName, Turns> turns, LockRequest request) {
         return turns.computeIfAbsent(request.name(), name -> new Turns())
                 .join(request.locked().mode());
     }

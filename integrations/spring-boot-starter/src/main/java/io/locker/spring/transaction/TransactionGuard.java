@@ -45,18 +45,15 @@ public final class TransactionGuard {
                 () -> beans.getBeanProvider(JdbcGuard.class).getIfUnique(JdbcGuard::new));
     }
 
-    void createTable(Statements connection) throws SQLException {
-        new GuardTable(guard.obtain(), connection).create();
+    GuardTable tableOn(Statements connection) throws SQLException {
+        return new GuardTable(guard.obtain(), connection);
     }
 
     /** Returns the SQL that creates the table as a field of a message, or nothing for an unsupported database. */
     String scriptField(Statements connection) {
         try {
             return " script=\""
-                    + new GuardTable(guard.obtain(), connection)
-                            .script()
-                            .replace('\n', ' ')
-                            .strip() + '"';
+                    + tableOn(connection).script().replace('\n', ' ').strip() + '"';
         } catch (SQLException unsupported) {
             return "";
         }
@@ -64,11 +61,6 @@ public final class TransactionGuard {
 
     public void check(List<Hold> holds) {
         new Checks(this, holds).run();
-    }
-
-    /** Checks the tokens in the transaction of a connection. */
-    void check(Statements connection, List<Hold> holds) throws SQLException {
-        new GuardTable(guard.obtain(), connection).admitHolds(holds);
     }
 
     /** Spring ignores {@code @Transactional} in a slice such as {@code @WebMvcTest}, so nothing needs a guard. */
@@ -114,7 +106,7 @@ public final class TransactionGuard {
                 if (connection.getAutoCommit()) {
                     return false;
                 }
-                owner.check(Statements.of(connection), holds);
+                owner.tableOn(Statements.of(connection)).admitHolds(holds);
                 return true;
             } catch (StaleSnapshotException e) {
                 throw new OptimisticLockingFailureException(STALE_SNAPSHOT + names(holds), e);

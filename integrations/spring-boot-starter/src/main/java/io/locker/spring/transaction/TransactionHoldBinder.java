@@ -16,19 +16,14 @@ import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ClassUtils;
 
 /** Ties a hold to the thread's transaction, if there is one. Only the nested classes need spring-tx. */
 public final class TransactionHoldBinder {
-    private static final boolean PRESENT = ClassUtils.isPresent(
-            "org.springframework.transaction.support.TransactionSynchronization",
-            TransactionHoldBinder.class.getClassLoader());
-
     private TransactionHoldBinder() {}
 
     /** Keeps the hold until the transaction has ended, and rolls that back if the hold is lost before the commit. */
     public static void join(ReentrantHold held) {
-        if (PRESENT) {
+        if (CallersTransaction.isSupported()) {
             Synchronization.register(held);
         }
     }
@@ -44,21 +39,21 @@ public final class TransactionHoldBinder {
 
     /** Returns the keeper of the thread's transaction, or null if there is none that could keep a hold. */
     static @Nullable Keeper keeper() {
-        return PRESENT ? Synchronization.ofThisThread() : null;
+        return CallersTransaction.isSupported() ? Synchronization.ofThisThread() : null;
     }
 
     /** Whether the thread is in a transaction that calls no synchronization, as those of Kafka, JMS and RabbitMQ. */
     public static boolean commitsUnseen() {
-        return PRESENT && Synchronization.isImpossible();
+        return CallersTransaction.isSupported() && Synchronization.isImpossible();
     }
 
     /** Returns whether the method runs outside of its caller's transaction, which then need not keep the lock. */
     public static boolean suspendsCallersTransaction(Method method, Class<?> beanClass) {
-        return PRESENT && Attributes.suspend(method, beanClass);
+        return CallersTransaction.isSupported() && Attributes.suspend(method, beanClass);
     }
 
     public static boolean isTransactional(Method method, Class<?> beanClass) {
-        return PRESENT && Attributes.of(method, beanClass) != null;
+        return CallersTransaction.isSupported() && Attributes.of(method, beanClass) != null;
     }
 
     private static final class Attributes {
@@ -139,9 +134,7 @@ public final class TransactionHoldBinder {
             kept.forEach(ReentrantHold::checkForTransaction);
         }
 
-        /**
-         * Spring Data Redis commits in its own {@code afterCompletion}, so the release has to come after all others.
-         */
+        /** Spring Data Redis commits in its own {@code afterCompletion}, so the release must come after all others. */
         @Override
         public void beforeCompletion() {
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
