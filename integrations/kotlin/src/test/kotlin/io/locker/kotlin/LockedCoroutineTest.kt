@@ -238,7 +238,7 @@ class LockedCoroutineTest {
 
     @Test
     @Tag("ci")
-    fun aFlowThatAFilterTakesFromAResponseRunsUnderTheLockEvenIfItIsLate(): Unit = runBlocking {
+    fun aFlowThatIsTakenFromAResponseLocksAgainIfItIsLate(): Unit = runBlocking {
         val entity = (stock.respond(flow { emit("locked: ${locks.isLocked("a")}") }) as EntityResponse<*>).entity()
         Await.until("the release") { !locks.isLocked("a") }
         assertThat((entity as Flow<*>).single()).isEqualTo("locked: true")

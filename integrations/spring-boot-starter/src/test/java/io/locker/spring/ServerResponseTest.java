@@ -328,7 +328,7 @@ class ServerResponseTest {
     @ParameterizedTest
     @ValueSource(strings = {"entity", "inserter", "model"})
     @Tag("ci")
-    void aCopyThatIsBeingWrittenKeepsTheLockForLongerThanAnUnwrittenResponse(String getter) throws Exception {
+    void aCopyThatIsBeingWrittenKeepsTheLockBeyondTheGracePeriod(String getter) throws Exception {
         CompletableFuture<Void> served = serve(
                         with(getter, body.asMono()).flatMap(response -> copyOf(response, getter)))
                 .toFuture();
