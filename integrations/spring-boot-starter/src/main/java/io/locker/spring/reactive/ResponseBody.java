@@ -2,20 +2,25 @@ package io.locker.spring.reactive;
 
 import io.locker.spring.hold.LockRequest;
 import io.locker.spring.reflect.PrivateField;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.util.ClassUtils;
+import org.springframework.web.reactive.function.BodyInserter;
 import org.springframework.web.reactive.function.server.EntityResponse;
 import org.springframework.web.reactive.function.server.ServerResponse;
 import org.springframework.web.server.ServerWebExchange;
@@ -38,6 +43,10 @@ final class ResponseBody {
     private final LockedWork work;
     private final UnaryOperator<Flux<Object>> lockAgain;
     private final AtomicBoolean taken = new AtomicBoolean();
+
+    /** Counts the grace period and the running copies of the body. The last of them to end gives the locks up. */
+    private final AtomicInteger keepers = new AtomicInteger(1);
+
     private volatile boolean mayBeCopied;
 
     /** Whether the cookies have been read, as {@code ServerResponse.from} does. */
@@ -69,7 +78,7 @@ final class ResponseBody {
 
     /** Returns whether the body of a response is known to be a publisher or a flow. */
     static boolean isPublisherIn(Object response) {
-        return Responses.hasPublisher(response);
+        return response instanceof EntityResponse<?> lazy && Publishers.adapterOf(lazy.entity()) != null;
     }
 
     /** Returns a response like the given one, whose body is written under the locks. */
@@ -79,7 +88,9 @@ final class ResponseBody {
             String name = invocation.getMethod().getName();
             if (BODY_GETTERS.contains(name)) {
                 mayBeCopied = true;
-            } else if (name.equals("cookies")) {
+                return covered(invocation.proceed());
+            }
+            if (name.equals("cookies")) {
                 mayBeReplaced = true;
             }
             if (!name.equals("writeTo")) {
@@ -97,6 +108,37 @@ final class ResponseBody {
         return factory.getProxy(response.getClass().getClassLoader());
     }
 
+    /** Returns an entity, an inserter or a model like the given one, whose work runs under the locks. */
+    @SuppressWarnings("unchecked") // the inserter gets only what its caller would have given it
+    private @Nullable Object covered(@Nullable Object part) {
+        if (part instanceof BodyInserter<?, ?>) {
+            var inserter = (BodyInserter<?, ServerHttpResponse>) part;
+            return (BodyInserter<?, ServerHttpResponse>)
+                    (answer, context) -> asCopy(Publishers.deferred(() -> inserter.insert(answer, context)))
+                            .then();
+        }
+        if (part instanceof Map<?, ?> model) {
+            Map<Object, @Nullable Object> copy = new LinkedHashMap<>();
+            model.forEach((name, value) -> copy.put(name, Publishers.transformed(value, this::asCopy)));
+            return Collections.unmodifiableMap(copy);
+        }
+        return Publishers.transformed(part, this::asCopy);
+    }
+
+    /** A call in the copy shares the holds, so it must not make this response give them up. */
+    private Flux<Object> asCopy(Flux<Object> body) {
+        Flux<Object> sharing = work.inScope(body).contextWrite(context -> context.delete(UnwrittenResponses.class));
+        return Flux.defer(() -> taken.get() || keepers.getAndUpdate(count -> count == 0 ? 0 : count + 1) == 0
+                ? lockAgain.apply(body)
+                : Flux.using(() -> this, same -> sharing, ResponseBody::removeKeeper));
+    }
+
+    private void removeKeeper() {
+        if (keepers.decrementAndGet() == 0) {
+            abandon();
+        }
+    }
+
     /** Follows the delivery of the response. A handler that was built without the filter beans has no request here. */
     void expectWrite(ContextView context) {
         if (taken.get()) {
@@ -109,12 +151,7 @@ final class ResponseBody {
             abandon();
         }
         Executor later = CompletableFuture.delayedExecutor(GRACE_SECONDS, TimeUnit.SECONDS, call.stages());
-        call.stages()
-                .execute(() -> later.execute(() -> {
-                    if (request.isEmpty() || !mayBeCopied) { // a copy may be running until the request ends
-                        abandon();
-                    }
-                }));
+        call.stages().execute(() -> later.execute(this::removeKeeper));
     }
 
     /** Gives the locks up, unless the answer is this body or may be a copy of it. */
@@ -134,7 +171,7 @@ final class ResponseBody {
         if (String.valueOf(answer.getHeaders().getFirst("Content-Type")).startsWith("text/event-stream")) {
             String text = "A @Locked handler has returned an event stream, which keeps the lock until it ends. If the"
                     + " stream needs no lock, move @Locked to a method that does only the work before it.";
-            call.method().warnings().warn(text, "", ReactiveThreads::log);
+            ReactiveThreads.warn(call.method(), text);
         }
     }
 
@@ -153,20 +190,13 @@ final class ResponseBody {
 
         static boolean mayHaveWork(Object value) {
             return value instanceof EntityResponse<?>
-                    ? hasPublisher(value)
+                    ? isPublisherIn(value)
                     : value instanceof ServerResponse && !isEmpty(value);
         }
 
         private static boolean isEmpty(Object response) {
             Object writer = EMPTY.getClass().isInstance(response) ? WRITER.get(response) : null;
             return writer != null && WRITER.holds(EMPTY, writer);
-        }
-
-        static boolean hasPublisher(Object value) {
-            return value instanceof EntityResponse<?> response
-                    && ReactiveAdapterRegistry.getSharedInstance()
-                                    .getAdapter(response.entity().getClass())
-                            != null;
         }
     }
 }
