@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state that the acquires of one client share.
  *
- * @param holds what their holds need
  * @param backend opens their sessions
  * @param paused the attempts that have no claim at the backend, so that closing the client must end them
  * @param backlog keeps excess semaphore waiters out of a store; null on other backends

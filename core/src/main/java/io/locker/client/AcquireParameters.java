@@ -26,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * What an acquire asks for.
  *
- * @param name the lock
- * @param demand how much of it
- * @param options how to wait, and how to hold
  * @param waitMode how the claim waits; overridden by options that say to poll or not to wait
  * @param together the other locks of the same claim
  * @param keeping the link to the kept lock that asks for the grant; null for an ordinary grant

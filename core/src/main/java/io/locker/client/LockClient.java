@@ -69,32 +69,17 @@ public final class LockClient implements AutoCloseable {
     private final AtomicReference<@Nullable ElectionRuntime> elections = new AtomicReference<>();
     private final AtomicReference<@Nullable MergePointRegistry> mergePoints = new AtomicReference<>();
 
-    /**
-     * Creates a client of a store. No I/O.
-     *
-     * @param store the store, closed together with the client
-     * @param settings the settings of the client
-     */
+    /** Creates a client of a store, which is closed together with the client. No I/O. */
     public LockClient(StoreBackend store, ClientSettings settings) {
         this(store, settings, context -> new PartitionRouter(context, store));
     }
 
-    /**
-     * Creates a client of a partitioned log. No I/O.
-     *
-     * @param log the log, closed together with the client
-     * @param settings the settings of the client
-     */
+    /** Creates a client of a partitioned log, which is closed together with the client. No I/O. */
     public LockClient(PartitionedLog log, ClientSettings settings) {
         this(log, settings, context -> new PartitionRouter(context, log));
     }
 
-    /**
-     * Creates a client of a lock service. No I/O.
-     *
-     * @param service the service, closed together with the client
-     * @param settings the settings of the client
-     */
+    /** Creates a client of a lock service, which is closed together with the client. No I/O. */
     public LockClient(ServiceConnector service, ClientSettings settings) {
         this(service, settings, context -> new PartitionRouter(context, service));
     }
@@ -150,22 +135,12 @@ public final class LockClient implements AutoCloseable {
         return keptLocks;
     }
 
-    /**
-     * Adds an observer of all claims that begin after this call. No I/O.
-     *
-     * @param observer the observer
-     */
+    /** Adds an observer of all claims that begin after this call. No I/O. */
     public void addObserver(LockObserver observer) {
         reporter.add(observer);
     }
 
-    /**
-     * Returns a lock. No I/O.
-     *
-     * @param name its name
-     * @param mode the mode in which to acquire it
-     * @return the lock
-     */
+    /** Returns a lock that is acquired in the given mode. No I/O. */
     public DistributedLock lock(LockName name, LockMode mode) {
         return new ClientLock(lockServices, name, mode);
     }
@@ -179,35 +154,19 @@ public final class LockClient implements AutoCloseable {
         return reentrantLocks.viewOf(lock(name, LockMode.EXCLUSIVE), context.threads()::isCallbackThread);
     }
 
-    /**
-     * Returns a semaphore. No I/O.
-     *
-     * @param name its name
-     * @param limit the total number of permits
-     * @return the semaphore
-     */
+    /** Returns a semaphore with {@code limit} permits in total. No I/O. */
     public DistributedSemaphore semaphore(LockName name, int limit) {
         return new ClientSemaphore(acquirer, backend, name, limit);
     }
 
-    /**
-     * Returns a multi-lock. No I/O.
-     *
-     * @param names the names of the locks; at least one
-     * @return the multi-lock
-     */
+    /** Returns a multi-lock of at least one lock. No I/O. */
     public MultiLock all(List<LockName> names) {
         return router.grantsAtomically(names)
                 ? new AtomicMultiLock(acquirer, names)
                 : new OrderedMultiLock(names, name -> lock(name, LockMode.EXCLUSIVE), context.time());
     }
 
-    /**
-     * Returns an election. No I/O.
-     *
-     * @param name the name of the election and of its lock
-     * @return the election
-     */
+    /** Returns an election. No I/O. */
     public Election election(LockName name) {
         context.requireShared("Elections are not supported", name);
         if (elections.get() == null) {
@@ -247,7 +206,6 @@ public final class LockClient implements AutoCloseable {
      * Returns the merge points of this client. No I/O.
      *
      * @param name the name to report if the backend does not support merging
-     * @return the registry of merge points
      */
     public MergePointRegistry mergePoints(LockName name) {
         context.requireQueue("Merge points and single flights are not supported", name);
@@ -273,14 +231,7 @@ public final class LockClient implements AutoCloseable {
         return present;
     }
 
-    /**
-     * Lists the names of the locks in use.
-     *
-     * @param prefix the prefix of the names
-     * @param after the exclusive lower bound of the names
-     * @param limit the maximum number of names
-     * @return the names, sorted
-     */
+    /** Lists, sorted, at most {@code limit} names in use that have the prefix and are greater than {@code after}. */
     public List<LockName> names(String prefix, String after, int limit) {
         if (limit < 1) {
             throw new IllegalArgumentException("The page limit must be at least 1. limit=" + limit);
@@ -290,21 +241,12 @@ public final class LockClient implements AutoCloseable {
         return backend.repeatIfCold(() -> router.names(prefix, after, limit));
     }
 
-    /**
-     * Returns the capabilities of the backend.
-     *
-     * @return its capabilities
-     */
+    /** Returns the capabilities of the backend. */
     public Capabilities capabilities() {
         return context.capabilities();
     }
 
-    /**
-     * Inspects several locks.
-     *
-     * @param names the locks
-     * @return the state of each lock, in the same order
-     */
+    /** Returns the state of each lock, in the order of the names. */
     public List<LockInfo> inspectAll(List<LockName> names) {
         return backend.inspectAll(names);
     }

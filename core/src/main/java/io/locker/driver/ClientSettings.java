@@ -13,10 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param lease the lease of holds that do not specify one
  * @param requestTimeout the maximum time for one request
  * @param holder the name of the client, as shown to others
- * @param time the clock and the timers
  * @param keepsLocks whether the client keeps locks that it takes repeatedly
  * @param unrenewedLease the lease of holds without renewal that do not specify one
- * @param workers how workers and computations run
  * @param maxClaims the maximum number of claims, waiting or granted, that the client may have on a store
  * @param renewsPassword tells, without blocking, whether a newer password is on its way
  * @param firstCalls the phase in which a slow JVM repeats the client's calls; null for none

@@ -3,12 +3,7 @@ package io.locker.driver;
 import io.locker.api.LockException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The failure of a request.
- *
- * @param why the exception
- * @param at when the request failed
- */
+/** The failure of a request, and when it happened. */
 record RequestFailure(LockException why, long at) {
 
     /** Returns the exception of a failure that occurred at or after the given time; otherwise null. */

@@ -28,8 +28,6 @@ public final class ElectionRuntime {
     /**
      * Creates the runtime without starting a thread.
      *
-     * @param locks the client
-     * @param defaults the client's timing
      * @param readsInBatches whether the backend can inspect many locks in one request
      */
     public ElectionRuntime(ElectionLocks locks, LockElection.Settings defaults, boolean readsInBatches) {

@@ -10,8 +10,6 @@ import java.util.regex.Pattern;
  * The value that a leader attaches to the lock of its election: a header line with the kind and the leader's token,
  * followed by the text. The election ignores any other attached value.
  *
- * @param kind the kind of text
- * @param token the token of the leader that attached it
  * @param text the value, or the name of the next leader
  */
 public record LeaderAttachment(Kind kind, FencingToken token, String text) {

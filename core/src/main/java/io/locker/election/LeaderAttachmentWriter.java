@@ -24,11 +24,7 @@ final class LeaderAttachmentWriter {
     @GuardedBy("writing")
     private boolean closed;
 
-    /**
-     * Begins with what an earlier leader left there.
-     *
-     * @param hold the leader's hold
-     */
+    /** Begins with what an earlier leader left on the lock of the hold. */
     LeaderAttachmentWriter(Hold hold) {
         this.hold = hold;
         somethingIsThere = LeaderAttachment.of(hold.attached()).isPresent();

@@ -31,10 +31,8 @@ public final class LockElection implements Election {
     /**
      * The settings of an election.
      *
-     * @param time the clock and the timers
      * @param lookAgain the polling interval of an observer, and the pause of a candidate after its leadership
      * @param lease how long a body may keep running after its leader has resigned
-     * @param requestTimeout how long a request may take
      */
     public record Settings(TimeSource time, Duration lookAgain, Duration lease, Duration requestTimeout) {}
 

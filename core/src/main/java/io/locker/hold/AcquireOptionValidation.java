@@ -16,11 +16,8 @@ public final class AcquireOptionValidation {
     private AcquireOptionValidation() {}
 
     /**
-     * Checks the options of a claim.
+     * Checks the options of a claim, and returns them.
      *
-     * @param options the caller's options
-     * @param waitMode how the claim waits
-     * @return the same options
      * @throws IllegalArgumentException if they contradict each other, or ask for another way of waiting
      */
     public static AcquireOptions check(AcquireOptions options, LockOperation.WaitMode waitMode) {
@@ -52,9 +49,6 @@ public final class AcquireOptionValidation {
      * Checks the options of an upgrade. An upgrade changes only the mode, so the hold must already satisfy them. The
      * options with which it was acquired always pass.
      *
-     * @param options the caller's options
-     * @param lease the lease of the hold
-     * @param hold the state of the hold
      * @throws IllegalArgumentException if the hold does not satisfy the options
      */
     static void checkUpgrade(AcquireOptions options, Duration lease, HoldLifecycle hold) {

@@ -11,7 +11,6 @@ import io.locker.statemachine.Grant;
 /**
  * The state that the holds of one client share.
  *
- * @param client the client's settings and threads
  * @param sessions the sessions of the client, which {@link ClaimWaits} finds for as long as a hold refers to them
  * @param origin the backend, for guards
  * @param deadlocks tracks which actors hold and wait in the client

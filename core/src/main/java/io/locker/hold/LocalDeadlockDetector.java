@@ -35,9 +35,6 @@ public final class LocalDeadlockDetector {
     /**
      * A claim that waits.
      *
-     * @param actor the waiting actor
-     * @param name the lock
-     * @param mode the requested mode
      * @param upgraded the hold that waits to become exclusive; null for a new claim
      */
     public record Wait(
@@ -80,7 +77,6 @@ public final class LocalDeadlockDetector {
     /**
      * Records that an actor begins to wait, until it {@linkplain #end stops}.
      *
-     * @param wait the claim that is about to wait
      * @throws DeadlockException if the wait would complete a cycle; nothing is recorded
      */
     public void begin(Wait wait) {

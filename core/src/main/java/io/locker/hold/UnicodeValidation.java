@@ -7,11 +7,9 @@ public final class UnicodeValidation {
     private UnicodeValidation() {}
 
     /**
-     * Rejects text that is not well-formed Unicode.
+     * Returns the text, unless it is not well-formed Unicode.
      *
      * @param what the name of the argument, for the message
-     * @param text the text
-     * @return the text
      * @throws IllegalArgumentException if the text contains an unpaired surrogate, which cannot be encoded
      */
     public static String whole(String what, String text) {

@@ -37,11 +37,7 @@ public final class LockJob implements DistributedJob {
     private final ScheduleStore schedules;
     private final LogThrottle clockWarnings = new LogThrottle();
 
-    /**
-     * The work of a job, which may throw whatever an intercepted method throws.
-     *
-     * @param <X> what it throws
-     */
+    /** The work of a job, which may throw whatever an intercepted method throws. */
     @FunctionalInterface
     public interface Work<X extends Throwable> {
         /** Does the work under the job's lock. */

@@ -24,12 +24,7 @@ final class OncePerRecord {
 
     private OncePerRecord() {}
 
-    /**
-     * Writes a record.
-     *
-     * @param took how long ago the command was started
-     * @return the value to attach
-     */
+    /** Returns the value to attach for a command that was started {@code took} ago. */
     static String record(Duration took) {
         return BEFORE + took.toMillis() + AFTER;
     }
@@ -39,12 +34,7 @@ final class OncePerRecord {
         return STARTED_AT + Instant.now().minus(took);
     }
 
-    /**
-     * Reads how long ago the last success was started.
-     *
-     * @param value what is attached to the lock
-     * @return its age; empty if the value is none or says something else
-     */
+    /** Returns how long ago the last success was started; empty if there is no value, or it says something else. */
     static Optional<Duration> age(Optional<AttachedValue> value) {
         return value.flatMap(v -> took(v.text()).map(v.age()::plus).or(() -> ageByWallClock(v.text())));
     }

@@ -37,11 +37,7 @@ public final class MemoryLog {
     @GuardedBy("guard")
     private LogBackend.@Nullable Snapshot newest;
 
-    /**
-     * Creates an empty log.
-     *
-     * @param time the clock that stamps the entries
-     */
+    /** Creates an empty log whose entries the clock stamps. */
     public MemoryLog(TimeSource time) {
         this(time, CAPABILITIES);
     }
@@ -52,12 +48,7 @@ public final class MemoryLog {
         madeAt = micros();
     }
 
-    /**
-     * Creates an empty log that does not timestamp its entries, like some real logs.
-     *
-     * @param time the clock that provides the creation time of the log
-     * @return the log
-     */
+    /** Creates an empty log that, like some real logs, stamps no entries. The clock gives only its creation time. */
     public static MemoryLog withoutTime(TimeSource time) {
         return new MemoryLog(time, CAPABILITIES.without(Capability.STORE_TIME));
     }
@@ -70,11 +61,7 @@ public final class MemoryLog {
         return time.nanos() / 1_000 + 1;
     }
 
-    /**
-     * Opens the log for one more client.
-     *
-     * @return the client's view of the log; closing it ends only that client's subscriptions
-     */
+    /** Opens the log for one more client. Closing the result ends only that client's subscriptions. */
     public LogBackend open() {
         return new Client();
     }

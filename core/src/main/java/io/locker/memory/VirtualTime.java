@@ -84,10 +84,8 @@ public final class VirtualTime implements TimeSource {
     }
 
     /**
-     * Advances the clock, and runs the timers that become due, in order, on the calling thread. Work that they start on
-     * other threads may still be running when this method returns.
-     *
-     * @param by the amount of time; must not be negative
+     * Advances the clock by an amount that is not negative, and runs the timers that become due, in order, on the
+     * calling thread. Work that they start on other threads may still be running when this method returns.
      */
     public void advance(Duration by) {
         if (by.isNegative()) {

@@ -32,12 +32,7 @@ public final class MergePointRegistry {
 
     private record Place(String kind, LockName name) {}
 
-    /**
-     * Creates the registry of a client. No I/O.
-     *
-     * @param claims how the client claims locks
-     * @param client a name for the client that is never reused
-     */
+    /** Creates the registry of a client, under a name that is never reused. No I/O. */
     public MergePointRegistry(WorkClaimSender claims, String client) {
         this.claims = claims;
         context = MergeContext.of(claims, client);

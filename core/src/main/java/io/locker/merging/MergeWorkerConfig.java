@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param longestResult how long a result may be
  * @param largestBatch how many operations the worker is given at a time
  * @param mostWaiting how many operations of the client may wait
- * @param worker applies a batch
  */
 record MergeWorkerConfig(String kind, int longestResult, int largestBatch, int mostWaiting, BatchWorker worker) {
     /** The kind of what is merged. */
@@ -39,12 +38,7 @@ record MergeWorkerConfig(String kind, int longestResult, int largestBatch, int m
     /** Applies batches of text. */
     interface BatchWorker {
 
-        /**
-         * Applies a batch and settles its operations, or throws and has changed nothing.
-         *
-         * @param batch the operations
-         * @param hold the hold
-         */
+        /** Applies a batch and settles its operations, or throws and has changed nothing. */
         void apply(List<EncodedOperation> batch, Hold hold) throws Exception;
 
         /** Returns the context class loader for {@link #apply}. */

@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * What an operation was settled with.
  *
- * @param kind what the text means
  * @param text the result as the codec writes it, or the reason of a failure
  * @param cause what the worker threw, if that was in this process; does not travel
  */

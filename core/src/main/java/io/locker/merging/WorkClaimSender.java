@@ -19,32 +19,20 @@ public interface WorkClaimSender {
     /**
      * Claims a lock exclusively. Sends the claim on this thread; its outcome is reported asynchronously.
      *
-     * @param name the lock
      * @param work the work, not empty
      * @param purpose the purpose of the claim, as shown to other clients
      * @param announced whether the holder must be notified at once, instead of finding the claim with its next request
-     * @return the claim
      */
     WorkClaim claim(LockName name, String work, String purpose, boolean announced);
 
-    /**
-     * Returns whether the client is closed, so that no claim can succeed.
-     *
-     * @return true if the client is closed
-     */
+    /** Returns whether the client is closed, so that no claim can succeed. */
     boolean isClosed();
 
-    /**
-     * Returns the client's clock.
-     *
-     * @return the clock
-     */
+    /** Returns the client's clock. */
     TimeSource time();
 
     /**
      * Returns the clock by which the client's threads wait for each other. It advances even if {@link #time} does not.
-     *
-     * @return the clock
      */
     default TimeSource threadTime() {
         return ThreadTime.of(time());
@@ -53,10 +41,6 @@ public interface WorkClaimSender {
     /**
      * Waits for a future on a worker's thread, without a time limit. Merging waits only here, in {@link #await} and on
      * the two clocks, so that a simulation can decide when each thread runs.
-     *
-     * @param future the future to wait for
-     * @param <T> the type of its result
-     * @return the result
      */
     default <T> T join(CompletableFuture<T> future) {
         return future.join();
@@ -104,28 +88,17 @@ public interface WorkClaimSender {
         }
     }
 
-    /**
-     * Returns the executor for workers, whose threads may block indefinitely.
-     *
-     * @return the executor
-     */
+    /** Returns the executor for workers, whose threads may block indefinitely. */
     Executor workers();
 
-    /**
-     * Returns the executor for the stages of a program's futures.
-     *
-     * @return the executor
-     */
+    /** Returns the executor for the stages of a program's futures. */
     Executor callbacks();
 
     /**
      * Waits for a future on a caller's thread. Logs a warning if a hold of this process blocks the caller for a long
      * time.
      *
-     * @param answer the future to wait for
      * @param seen supplies the last known state of the lock
-     * @param <T> the type of the result
-     * @return the result of the future
      * @throws InterruptedException if the thread is interrupted
      * @throws ExecutionException if the future completed exceptionally
      */
@@ -134,11 +107,7 @@ public interface WorkClaimSender {
     /** A claim with work. */
     interface WorkClaim {
 
-        /**
-         * Returns a future of the claim's outcome, which never completes exceptionally.
-         *
-         * @return the future
-         */
+        /** Returns a future of the claim's outcome, which never completes exceptionally. */
         CompletableFuture<ClaimOutcome> outcome();
 
         /**
@@ -152,8 +121,6 @@ public interface WorkClaimSender {
         /**
          * Returns the last known state of the lock, including the hold of this claim. On a service this takes a
          * request.
-         *
-         * @return the state of the lock
          */
         LockInfo seen();
     }
@@ -161,24 +128,15 @@ public interface WorkClaimSender {
     /** The outcome of a claim with work. */
     sealed interface ClaimOutcome {
 
-        /**
-         * The lock was granted.
-         *
-         * @param turn the turn in which work can be done
-         */
+        /** The lock was granted, so work can be done in the turn. */
         record Granted(Turn turn) implements ClaimOutcome {}
 
-        /**
-         * Another holder has done the work.
-         *
-         * @param result the result that the holder reported
-         */
+        /** Another holder has done the work, and reported the result. */
         record Settled(String result) implements ClaimOutcome {}
 
         /**
          * The claim ended without a result for its work.
          *
-         * @param why the failure
          * @param wasKnown whether a holder may have seen the claim, and done the work
          */
         record Failed(RuntimeException why, boolean wasKnown) implements ClaimOutcome {}
@@ -187,11 +145,7 @@ public interface WorkClaimSender {
     /** A hold under which the work of other claims can be done. For one thread at a time. */
     interface Turn {
 
-        /**
-         * Returns the hold, for the worker. Only {@link #release()} releases it.
-         *
-         * @return the hold
-         */
+        /** Returns the hold, for the worker. Only {@link #release()} releases it. */
         Hold hold();
 
         /** Returns whether an operator caused a loss of the hold. */
@@ -200,25 +154,20 @@ public interface WorkClaimSender {
         }
 
         /**
-         * Returns the work submitted with the waiting claims, omitting any that cannot be read promptly.
+         * Returns the work of the waiting claims, by claim and in queue order, omitting any that cannot be read
+         * promptly.
          *
-         * @return the work by claim, in queue order
          * @throws io.locker.api.LockException if the waiting claims cannot be read
          */
         Map<String, String> waiting();
 
-        /**
-         * Returns whether each call of {@link #waiting} sends a request to the backend.
-         *
-         * @return true for a service
-         */
+        /** Returns whether each call of {@link #waiting} sends a request to the backend, as it does on a service. */
         boolean asksForWaitingWork();
 
         /**
          * Delivers results like {@link #settle}, but only if the backend can ensure that no other claim waits with
          * work.
          *
-         * @param results the results by claim
          * @return false if nothing was delivered; {@link #waiting} then shows the claims that arrived before this call
          */
         boolean settleUnlessOthersWait(Map<String, String> results);
@@ -232,11 +181,7 @@ public interface WorkClaimSender {
          */
         void settle(Map<String, String> results);
 
-        /**
-         * Releases the hold without waiting for the response.
-         *
-         * @return a future that completes when the backend has responded, or the request has timed out
-         */
+        /** Releases the hold without waiting. The future completes with the response, or when the request times out. */
         CompletableFuture<?> release();
     }
 }

@@ -33,7 +33,6 @@ final class WorkFormat {
      * @param client whose operations these are
      * @param leastOpen the least number of the client that is still awaited
      * @param longestResult how long a result may be
-     * @param operations the operations
      */
     record Parcel(String kind, String client, long leastOpen, int longestResult, List<Numbered> operations) {}
 

@@ -14,56 +14,32 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface BackendRequest {
 
-    /**
-     * A request to read the record of a lock.
-     *
-     * @param name the lock
-     */
+    /** A request to read the record of a lock. */
     record Read(LockName name) implements BackendRequest {}
 
-    /**
-     * A request to append to the inbox of a lock.
-     *
-     * @param name the lock
-     * @param requests encoded requests
-     * @param wake the sessions to wake
-     */
+    /** A request to append encoded requests to the inbox of a lock, and to wake the given sessions. */
     record Post(LockName name, List<String> requests, Set<String> wake) implements BackendRequest {}
 
     /**
      * A request to write the document of a lock, unless another client has changed it.
      *
-     * @param swap the write
      * @param release the same write, if it need not wait for the disk; else null
      */
     record Write(Swap swap, @Nullable UncontendedRelease release) implements BackendRequest {}
 
-    /**
-     * A request to determine which sessions are dead.
-     *
-     * @param suspects the sessions
-     */
+    /** A request to determine which sessions are dead. */
     record FindDeadSessions(Set<String> suspects) implements BackendRequest {}
 
-    /**
-     * A request to record a new session.
-     *
-     * @param session the session
-     */
+    /** A request to record a new session. */
     record OpenSession(NewSession session) implements BackendRequest {}
 
     /**
      * A request to renew a session.
      *
-     * @param session its id
      * @param timeout how long to wait for the response before the connection counts as dead
      */
     record Heartbeat(String session, Duration timeout) implements BackendRequest {}
 
-    /**
-     * A request to end a session.
-     *
-     * @param session its id
-     */
+    /** A request to end a session. */
     record CloseSession(String session) implements BackendRequest {}
 }

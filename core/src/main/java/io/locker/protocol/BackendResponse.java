@@ -8,39 +8,21 @@ import java.util.Set;
 /** The response to a {@link BackendRequest}. */
 public sealed interface BackendResponse {
 
-    /**
-     * The response to {@link BackendRequest.Read} and {@link BackendRequest.Post}.
-     *
-     * @param record the current record
-     */
+    /** The response to {@link BackendRequest.Read} and {@link BackendRequest.Post}. */
     record CurrentRecord(LockRecord record) implements BackendResponse {}
 
-    /**
-     * The response to {@link BackendRequest.Write}.
-     *
-     * @param result whether the document was written, and the current record
-     */
+    /** The response to {@link BackendRequest.Write}. */
     record Written(SwapResult result) implements BackendResponse {}
 
-    /**
-     * The response to {@link BackendRequest.FindDeadSessions}.
-     *
-     * @param dead the suspects that are dead
-     */
+    /** The response to {@link BackendRequest.FindDeadSessions}: the suspects that are dead. */
     record DeadSessions(Set<String> dead) implements BackendResponse {}
 
     /**
      * The response to {@link BackendRequest.OpenSession}, {@link BackendRequest.Heartbeat} and
-     * {@link BackendRequest.CloseSession}.
-     *
-     * @param alive whether the session is alive now
+     * {@link BackendRequest.CloseSession}: whether the session is alive now.
      */
     record Alive(boolean alive) implements BackendResponse {}
 
-    /**
-     * The failure of any request.
-     *
-     * @param why the exception, which indicates whether anything may have changed
-     */
+    /** The failure of any request. The exception indicates whether anything may have changed. */
     record Failed(LockException why) implements BackendResponse {}
 }

@@ -12,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The record that a wake-up carries. If its swap came after the client's last response, it is equivalent to a delayed
  * response to a read: it contains every request for which the client has received a response.
- *
- * @param record the record that the swap left
- * @param inbox how the client gets the inbox
  */
 public record CarriedRecord(LockRecord record, Inbox inbox) {
 

@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The backend-specific part of a {@link ProcessClaimCoordinator}: sends operations, and reports the status of claims.
- *
- * @param <C> the type of a claim, including the state that the backend needs
  */
 interface ClaimBackend<C extends ProcessWideClaim> {
 

@@ -13,17 +13,12 @@ import io.locker.statemachine.Reply.Refusal;
 /** The result of a {@link LockOperation}, or a later change to a hold. */
 public sealed interface ClaimUpdate {
 
-    /**
-     * Returns the id of the claim that this update concerns.
-     *
-     * @return the id of the operation
-     */
+    /** Returns the id of the claim that this update concerns. */
     ClaimId id();
 
     /**
      * Returns whether a reply means that the backend did not execute the operation and changed nothing.
      *
-     * @param reply the backend's reply
      * @return true if the backend refused the operation, or the lock is not free
      */
     static boolean isRefusal(Reply reply) {
@@ -32,13 +27,7 @@ public sealed interface ClaimUpdate {
                 || (reply instanceof Reply.Refused refused && refused.reason() != Refusal.SESSION_ENDED);
     }
 
-    /**
-     * Returns the update for an operation that the backend did not execute.
-     *
-     * @param id the operation
-     * @param reply the backend's reply
-     * @return the update with the reason
-     */
+    /** Returns the update for an operation that the backend did not execute. */
     static ClaimUpdate refused(ClaimId id, Reply reply) {
         if (reply instanceof Reply.Busy) {
             return new Busy(id, false);
@@ -60,17 +49,13 @@ public sealed interface ClaimUpdate {
     /**
      * The lock was granted.
      *
-     * @param id the claim
-     * @param grant the grant, with its token
      * @param number the claim's queue number; 0 if that is not known for certain
-     * @param lock further details of the lock
      */
     record Granted(ClaimId id, Grant grant, long number, LockDetails lock) implements ClaimUpdate {}
 
     /**
      * The claim has a place in the queue.
      *
-     * @param id the claim
      * @param number the claim's queue number, which is final for a {@linkplain LockOperation.WaitMode#TICKET ticket}; 0
      *     if it waits behind another claim of this process
      * @param position the number of claims ahead of this one
@@ -78,27 +63,15 @@ public sealed interface ClaimUpdate {
     record Queued(ClaimId id, long number, int position) implements ClaimUpdate {}
 
     /**
-     * The lock is not available in the requested mode.
+     * The lock is not available in the requested mode. If the claim was an acquire, it is gone.
      *
-     * @param id the claim, which is gone if it was an acquire
      * @param mayBeKept whether a kept grant may be the only obstacle to an acquire
      */
     record Busy(ClaimId id, boolean mayBeKept) implements ClaimUpdate {}
 
-    /**
-     * The operation is invalid, or a limit was reached.
-     *
-     * @param id the claim, which is gone if it was an acquire
-     * @param refusal the reason
-     */
+    /** The operation is invalid, or a limit was reached. If the claim was an acquire, it is gone. */
     record Refused(ClaimId id, Reply.Refused refusal) implements ClaimUpdate {
-        /**
-         * Returns the refusal for a claim that exceeds the limit on waiters in this process.
-         *
-         * @param id the claim
-         * @param limit the maximum number of waiters
-         * @return the refusal
-         */
+        /** Returns the refusal for a claim that exceeds the limit on waiters in this process. */
         public static Refused tooManyWait(ClaimId id, long limit) {
             String detail = "Too many claims are waiting in this process. limit=" + limit;
             return new Refused(id, new Reply.Refused(Reply.Refusal.LIMIT_REACHED, detail));
@@ -106,63 +79,32 @@ public sealed interface ClaimUpdate {
     }
 
     /**
-     * The store or the session failed.
-     *
-     * @param id the claim, which is gone if it was an acquire
-     * @param why the exception, which indicates whether anything may have been changed
+     * The store or the session failed, and the exception indicates whether anything may have been changed. If the claim
+     * was an acquire, it is gone.
      */
     record Failed(ClaimId id, LockException why) implements ClaimUpdate {}
 
-    /**
-     * The hold is released.
-     *
-     * @param id the claim
-     * @param found whether the claim held the lock until now
-     */
+    /** The hold is released. It is {@code found} if the claim held the lock until now. */
     record Released(ClaimId id, boolean found) implements ClaimUpdate {}
 
     /**
      * The claim was withdrawn. If it carried work, it has received no result, but a holder that had already seen it may
      * still do the work.
-     *
-     * @param id the claim
      */
     record Withdrawn(ClaimId id) implements ClaimUpdate {}
 
-    /**
-     * A holder has done the work that the claim carried. The claim is gone, and never holds the lock.
-     *
-     * @param id the claim
-     * @param result the result of the work
-     */
+    /** A holder has done the work that the claim carried. The claim is gone, and never holds the lock. */
     record Settled(ClaimId id, String result) implements ClaimUpdate {}
 
-    /**
-     * The mode of the hold has changed.
-     *
-     * @param id the claim
-     * @param grant the grant, with its new mode and its token
-     */
+    /** The mode of the hold has changed. The grant has the new mode and its token. */
     record Converted(ClaimId id, Grant grant) implements ClaimUpdate {}
 
-    /**
-     * The store no longer has the hold.
-     *
-     * @param id the claim
-     * @param reason why the hold was lost
-     * @param detail further information about the loss
-     */
+    /** The store no longer has the hold. */
     record Lost(ClaimId id, Loss.Reason reason, String detail) implements ClaimUpdate {
         /** The prefix of the detail when an operator has broken the lock. */
         public static final String BY_FORCE = "The lock was broken by force.";
 
-        /**
-         * Returns the update for a hold that the backend no longer has.
-         *
-         * @param id the claim
-         * @param reply the backend's reply
-         * @return the loss, with the known details
-         */
+        /** Returns the update for a hold that the backend no longer has. */
         public static Lost notFound(ClaimId id, Reply reply) {
             String detail = reply instanceof Reply.Broken broken
                     ? BY_FORCE + " by=" + broken.by() + " why=" + broken.reason()
@@ -171,26 +113,17 @@ public sealed interface ClaimUpdate {
         }
     }
 
-    /**
-     * Another claim is waiting for the held lock.
-     *
-     * @param id the claim
-     */
+    /** Another claim is waiting for the held lock. */
     record Contended(ClaimId id) implements ClaimUpdate {}
 
     /**
      * A value was attached, results were delivered, or the holds were broken.
      *
-     * @param id the operation
      * @param heldBack true if the results were withheld because other claims may be waiting, or if a break found no
      *     grant with its token
      */
     record Done(ClaimId id, boolean heldBack) implements ClaimUpdate {
-        /**
-         * Creates the update for an operation that was executed in full.
-         *
-         * @param id the operation
-         */
+        /** Creates the update for an operation that was executed in full. */
         public Done(ClaimId id) {
             this(id, false);
         }

@@ -19,7 +19,6 @@ import java.util.Set;
 /**
  * A record, decoded into the states that the lock state machine uses.
  *
- * @param record the record
  * @param written the authoritative state, as stored in the document; must not be modified
  * @param coming the state after the next write: without dead sessions, with the inbox applied, at the store's current
  *     time. Grants that the document does not have are open. Must not be modified
@@ -31,11 +30,7 @@ public record DecodedRecord(LockRecord record, LockState written, LockState comi
     /**
      * Decodes a record.
      *
-     * @param name the lock
-     * @param record its record
      * @param dead the sessions known to be dead, whose claims are omitted from {@code coming}
-     * @param limits the limits of one lock
-     * @return the decoded record
      * @throws io.locker.statemachine.UnreadableDataException if the record was written by another program, or by a
      *     later version of Locker
      */

@@ -13,12 +13,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A hold is valid until it is released or lost, until its session's deadline, and for at most its maximum hold time.
  * No event makes it valid again. Times are nanoseconds of one monotonic clock.
  *
- * @param name the lock
- * @param token the fencing token
  * @param grantedAt when the client saw the grant
  * @param longest the maximum hold time from the grant; {@link #UNLIMITED} for none
  * @param least the minimum hold time from the grant
- * @param phase the stage of the hold's life
  * @param loss why the hold was lost; null unless it was
  */
 public record HoldLifecycle(

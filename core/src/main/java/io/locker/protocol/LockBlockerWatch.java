@@ -16,13 +16,7 @@ final class LockBlockerWatch {
     private final ClaimIndex<StoreClaim> claims;
     private final Set<String> sessions;
 
-    /**
-     * Creates a watch over a changing set of claims.
-     *
-     * @param pace the polling intervals
-     * @param claims the claims
-     * @param sessions this client's live sessions
-     */
+    /** Creates a watch over a changing set of claims, given this client's live sessions. */
     LockBlockerWatch(StoreLockSettings.PollIntervals pace, ClaimIndex<StoreClaim> claims, Set<String> sessions) {
         this.pace = pace;
         this.claims = claims;

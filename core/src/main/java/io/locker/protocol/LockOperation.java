@@ -14,11 +14,7 @@ import java.util.TreeMap;
  */
 public sealed interface LockOperation {
 
-    /**
-     * Returns the id of the claim that this operation concerns.
-     *
-     * @return its id
-     */
+    /** Returns the id of the claim that this operation concerns. */
     ClaimId id();
 
     /** The way in which a claim waits. */
@@ -40,12 +36,10 @@ public sealed interface LockOperation {
     }
 
     /**
-     * An operation that acquires the lock. An exclusive claim that waits in the queue may carry work: if a holder does
-     * that work, the claim ends with {@link ClaimUpdate.Settled} and without the lock. The work is done at most once: a
-     * claim that may have been seen and can no longer be found is not sent again, and fails with an unknown outcome.
-     *
-     * @param claim the claim, with an id never used before
-     * @param waitMode how to wait
+     * An operation that acquires the lock, with a claim whose id was never used before. An exclusive claim that waits
+     * in the queue may carry work: if a holder does that work, the claim ends with {@link ClaimUpdate.Settled} and
+     * without the lock. The work is done at most once: a claim that may have been seen and can no longer be found is
+     * not sent again, and fails with an unknown outcome.
      */
     record Acquire(Claim claim, WaitMode waitMode) implements LockOperation {
         @Override
@@ -57,16 +51,11 @@ public sealed interface LockOperation {
     /**
      * An operation that withdraws a claim, or releases it if it has been granted in the meantime.
      *
-     * @param id the claim
      * @param unlessGranted whether the claim has timed out, but its owner still accepts a grant in the first response
      */
     record Withdraw(ClaimId id, boolean unlessGranted) implements LockOperation {
 
-        /**
-         * Creates an unconditional withdrawal.
-         *
-         * @param id the claim
-         */
+        /** Creates an unconditional withdrawal. */
         public Withdraw(ClaimId id) {
             this(id, false);
         }
@@ -75,7 +64,6 @@ public sealed interface LockOperation {
     /**
      * An operation that releases a hold.
      *
-     * @param id the claim
      * @param lingerMicros how much longer the lock stays taken, in microseconds; 0 to free it now
      */
     record Release(ClaimId id, long lingerMicros) implements LockOperation {}
@@ -83,69 +71,45 @@ public sealed interface LockOperation {
     /**
      * An operation that releases one of the locks that a claim holds together; requires a backend that orders all
      * locks.
-     *
-     * @param id the claim
-     * @param lock the lock
      */
     record ReleaseOne(ClaimId id, LockName lock) implements LockOperation {}
 
     /**
      * An operation that changes the mode of a hold.
      *
-     * @param id the claim
      * @param mode the requested mode; the current mode cancels a pending change
      * @param waitMode {@link WaitMode#TRY} to change the mode immediately or not at all, which also cancels a pending
      *     change; any other value to wait
      */
     record Convert(ClaimId id, LockMode mode, WaitMode waitMode) implements LockOperation {
 
-        /**
-         * Creates an operation that waits for the given mode.
-         *
-         * @param id the claim
-         * @param mode the requested mode
-         */
+        /** Creates an operation that waits for the given mode. */
         public Convert(ClaimId id, LockMode mode) {
             this(id, mode, WaitMode.QUEUE);
         }
     }
 
     /**
-     * An operation that attaches a value to the lock.
+     * An operation by which a holder attaches a value to the lock.
      *
-     * @param id the claim that holds the lock
-     * @param text the value
      * @param keepMicros how long to keep the value, in microseconds; 0 for as long as the lock has a holder or a waiter
      */
     record Attach(ClaimId id, String text, long keepMicros) implements LockOperation {}
 
     /**
-     * An operation that delivers results to waiting claims whose work a holder has performed for them. Those claims
-     * stop waiting; claims that are no longer waiting are skipped.
+     * An operation that delivers results to waiting claims whose work the holder {@code id} has performed for them.
+     * Those claims stop waiting; claims that are no longer waiting are skipped.
      *
-     * @param id the claim that holds the lock
-     * @param results the result of each claim's work
      * @param unlessOthersWait whether to withhold the results if another claim may be waiting with work. Only a store
      *     can ensure that none is. {@link ClaimUpdate.Done#heldBack} reports whether they were withheld
      */
     record Settle(ClaimId id, Map<ClaimId, String> results, boolean unlessOthersWait) implements LockOperation {
-        /**
-         * Copies the results, in the order of the claims.
-         *
-         * @param id the claim that holds the lock
-         * @param results the result of each claim's work
-         * @param unlessOthersWait whether to withhold the results if another claim may be waiting with work
-         */
+        /** Copies the results, in the order of the claims. */
         public Settle {
             results = Collections.unmodifiableSortedMap(new TreeMap<>(results));
         }
 
-        /**
-         * Creates an operation that delivers the results unconditionally.
-         *
-         * @param id the claim that holds the lock
-         * @param results the result of each claim's work
-         */
+        /** Creates an operation that delivers the results unconditionally. */
         public Settle(ClaimId id, Map<ClaimId, String> results) {
             this(id, results, false);
         }
@@ -155,8 +119,6 @@ public sealed interface LockOperation {
      * An operation that breaks all holds.
      *
      * @param id the id of this operation, which does not denote a claim
-     * @param by the client that breaks the lock
-     * @param reason the reason for the break
      * @param token the token that one of the grants must have; 0 for any
      */
     record BreakHolds(ClaimId id, String by, String reason, long token) implements LockOperation {

@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A subclass adapts one kind of backend. It sends the operations, and reports the status of claims by calling
  * {@link #onWaiterStatus}, {@link #onHoldReply} and {@link #onLeaveReply}.
- *
- * @param <C> the type of a claim, including the state that the backend needs
  */
 public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implements ClaimBackend<C> {
     final ClaimIndex<C> index = new ClaimIndex<>();

@@ -250,11 +250,7 @@ public final class SessionLifecycle {
         ended = true;
     }
 
-    /**
-     * Returns when to call {@link #next} again if nothing else happens.
-     *
-     * @return the time; far in the future if there is nothing left to do
-     */
+    /** Returns when to call {@link #next} again if nothing else happens; far in the future if nothing is left to do. */
     public long due(long now) {
         if (ended) {
             return now + Long.MAX_VALUE / 4;

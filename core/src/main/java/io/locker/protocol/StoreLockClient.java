@@ -70,8 +70,6 @@ public final class StoreLockClient {
     /**
      * Creates a client that has not read the lock yet.
      *
-     * @param name the lock
-     * @param settings the limits and polling intervals
      * @param lingering the minimum hold times of this process's released holds
      * @param floor the tokens that the process has received
      */
@@ -150,10 +148,8 @@ public final class StoreLockClient {
     }
 
     /**
-     * Ends all claims of a session. Holds get no update, because their holders watch the session itself.
-     *
-     * @param session the session, which is dead or abandoned
-     * @param why the exception that its waiters receive
+     * Ends all claims of a dead or abandoned session, whose waiters receive {@code why}. Holds get no update, because
+     * their holders watch the session itself.
      */
     public void sessionEnded(String session, LockException why) {
         if (claims.sessions().contains(session)) {
@@ -169,11 +165,7 @@ public final class StoreLockClient {
 
     // Choosing a request.
 
-    /**
-     * Returns the next request to send to the store.
-     *
-     * @return the request; null if one is in flight, the client must wait, or there is nothing to send
-     */
+    /** Returns the next request; null if one is in flight, the client must wait, or there is nothing to send. */
     public @Nullable BackendRequest next(long now) {
         if (!slot.maySend(now) || (staleness.awaitsInbox() && now - staleness.inboxDueAt() < 0)) {
             return null;
@@ -460,10 +452,8 @@ public final class StoreLockClient {
     }
 
     /**
-     * Returns the waiting claims that carry work, as last seen, for the holder to apply. Claims whose results are
-     * already being sent are omitted.
-     *
-     * @return the claims in the order of the queue
+     * Returns the waiting claims that carry work, as last seen and in queue order, for the holder to apply. Claims
+     * whose results are already being sent are omitted.
      */
     public List<Claim> waitingWork() {
         return decoded().coming().waitingWork().stream()

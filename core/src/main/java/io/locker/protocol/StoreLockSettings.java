@@ -6,12 +6,9 @@ import io.locker.statemachine.StateMachineLimits;
 /**
  * The settings of a {@link StoreLockClient}. Times are in nanoseconds.
  *
- * @param limits the limits of one lock
  * @param handOvers the limits on local hand-overs while other processes are waiting
  * @param longestInbox how many requests an inbox may contain before a client that sees them applies them
  * @param maxFailures how many consecutive failures an acquire tolerates before it has a place in the queue
- * @param pace the polling intervals
- * @param profile the limitations of the store
  */
 public record StoreLockSettings(
         StateMachineLimits limits,
@@ -57,33 +54,18 @@ public record StoreLockSettings(
         return limits.lock().document();
     }
 
-    /**
-     * Returns the default settings for a store.
-     *
-     * @param pollIntervalNanos the polling interval of a waiter
-     * @param limits the limits of one lock
-     * @return the settings
-     */
+    /** Returns the default settings for a store whose waiters poll at the given interval. */
     public static StoreLockSettings of(long pollIntervalNanos, StateMachineLimits limits) {
         PollIntervals pace = new PollIntervals(pollIntervalNanos, 30_000_000_000L, 30_000_000_000L, 1_000_000_000L);
         return new StoreLockSettings(limits, HandOverLimits.DEFAULT, 64, 3, pace, StoreProfile.DEFAULT);
     }
 
-    /**
-     * Returns a copy for a store with limitations.
-     *
-     * @param changed the limitations
-     * @return the settings
-     */
+    /** Returns a copy for a store with limitations. */
     public StoreLockSettings with(StoreProfile changed) {
         return new StoreLockSettings(limits, handOvers, longestInbox, maxFailures, pace, changed);
     }
 
-    /**
-     * Returns a copy for a store without wake-ups, where a holder can detect a broken hold only by polling.
-     *
-     * @return settings with more frequent polls
-     */
+    /** Returns a copy that polls more often, for a store without wake-ups: only a poll finds a broken hold there. */
     public StoreLockSettings withoutWakeUps() {
         long moving = profile.hasConflictingPosts() ? 10_000_000L : 0;
         return new StoreLockSettings(

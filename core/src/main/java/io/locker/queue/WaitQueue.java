@@ -10,9 +10,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A first-in, first-out queue of waiters. Adding, removing and finding the head take constant time, and a waiter's
  * position is found without scanning the queue. An empty queue takes no space.
- *
- * @param <K> the type of a waiter's key
- * @param <W> the type of a waiter
  */
 public final class WaitQueue<K, W> {
     /** In a queue that was never longer than this, scanning is cheaper than maintaining counts. */
@@ -31,11 +28,7 @@ public final class WaitQueue<K, W> {
         this.number = number;
     }
 
-    /**
-     * Creates an independent copy of a queue.
-     *
-     * @param other the queue to copy
-     */
+    /** Creates an independent copy of a queue. */
     public WaitQueue(WaitQueue<K, W> other) {
         this(other.number);
         for (Map.Entry<K, W> entry : other.waiting.entrySet()) {
@@ -43,12 +36,7 @@ public final class WaitQueue<K, W> {
         }
     }
 
-    /**
-     * Adds a waiter at the end of the queue.
-     *
-     * @param key the waiter's key, which must be unique in this queue
-     * @param waiter the waiter
-     */
+    /** Adds a waiter at the end of the queue, under a key that must be unique in it. */
     public void add(K key, W waiter) {
         if (waiting.isEmpty()) {
             waiting = new LinkedHashMap<>(4);
@@ -63,12 +51,7 @@ public final class WaitQueue<K, W> {
         }
     }
 
-    /**
-     * Removes a waiter from any position in the queue.
-     *
-     * @param key the waiter's key
-     * @return whether the waiter was in the queue
-     */
+    /** Removes a waiter from any position in the queue, and returns whether it was there. */
     public boolean remove(K key) {
         W waiter = waiting.isEmpty() ? null : waiting.remove(key);
         if (waiting.isEmpty()) {
@@ -80,58 +63,32 @@ public final class WaitQueue<K, W> {
         return waiter != null;
     }
 
-    /**
-     * Returns the waiter with the given key.
-     *
-     * @param key the waiter's key
-     * @return the waiter; null if it is not in the queue
-     */
+    /** Returns the waiter with the given key; null if it is not in the queue. */
     public @Nullable W get(K key) {
         return waiting.get(key);
     }
 
-    /**
-     * Returns whether the queue is empty.
-     *
-     * @return true if the queue is empty
-     */
+    /** Returns whether the queue is empty. */
     public boolean isEmpty() {
         return waiting.isEmpty();
     }
 
-    /**
-     * Returns the number of waiters.
-     *
-     * @return the length of the queue
-     */
+    /** Returns the number of waiters. */
     public int size() {
         return waiting.size();
     }
 
-    /**
-     * Returns the first waiter.
-     *
-     * @return the waiter; null if the queue is empty
-     */
+    /** Returns the first waiter; null if the queue is empty. */
     public @Nullable W head() {
         return waiting.isEmpty() ? null : waiting.values().iterator().next();
     }
 
-    /**
-     * Returns all waiters.
-     *
-     * @return a live view, in queue order
-     */
+    /** Returns a live view of all waiters, in queue order. */
     public Collection<W> all() {
         return waiting.isEmpty() ? Collections.emptyList() : Collections.unmodifiableCollection(waiting.values());
     }
 
-    /**
-     * Returns the number of waiters ahead of the given one.
-     *
-     * @param waiter a waiter in this queue
-     * @return the number of earlier waiters that are still in the queue
-     */
+    /** Returns the number of waiters ahead of one that is in this queue. */
     public int inFrontOf(W waiter) {
         long own = number.applyAsLong(waiter);
         if (numbers != null) {

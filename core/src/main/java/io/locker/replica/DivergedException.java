@@ -7,11 +7,7 @@ package io.locker.replica;
 public final class DivergedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Creates the exception.
-     *
-     * @param message a description of the difference, with both values
-     */
+    /** Creates the exception, whose message describes the difference with both values. */
     public DivergedException(String message) {
         super(message);
     }

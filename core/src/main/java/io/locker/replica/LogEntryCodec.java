@@ -34,12 +34,7 @@ public final class LogEntryCodec {
 
     private LogEntryCodec() {}
 
-    /**
-     * Encodes an entry.
-     *
-     * @param entry the entry
-     * @return its text
-     */
+    /** Encodes an entry. */
     public static String encode(LogEntry entry) {
         StringBuilder text = new StringBuilder(200);
         text.append(head(entry.writer(), entry.number()));
@@ -55,24 +50,13 @@ public final class LogEntryCodec {
         return text.toString();
     }
 
-    /**
-     * Encodes the first line of an entry.
-     *
-     * @param writer the participant
-     * @param number the participant's sequence number
-     * @return the line, without a line terminator
-     */
+    /** Encodes the first line of an entry, without a line terminator. */
     public static String head(String writer, long number) {
         return LineCodec.line(
                 out -> out.fact(MAGIC).number(VERSION).word(writer).number(number));
     }
 
-    /**
-     * Encodes one command.
-     *
-     * @param command the command
-     * @return the line that {@link #encode} would write for it, without a line terminator
-     */
+    /** Returns the line that {@link #encode} would write for a command, without a line terminator. */
     public static String line(Command command) {
         return LineCodec.line(out -> command.dispatch(new CommandEncoder(out)));
     }
@@ -80,8 +64,6 @@ public final class LogEntryCodec {
     /**
      * Decodes an entry.
      *
-     * @param text its text
-     * @return the entry
      * @throws UnreadableDataException if the text was written by a later version of Locker or by another program; the
      *     message indicates which
      */

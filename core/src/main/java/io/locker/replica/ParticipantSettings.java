@@ -10,7 +10,6 @@ import io.locker.statemachine.StateMachineLimits;
  * @param limits the limits of the lock table; the same for all participants
  * @param snapshotEvery the number of entries between two snapshots; a long entry counts as several
  * @param slot how long the next participant in rank waits for another to append an expiry, a tick or a mark
- * @param pace the limits on batching, retries and hand-overs
  */
 public record ParticipantSettings(
         String writer, StateMachineLimits limits, int snapshotEvery, long slot, RequestPacing pace) {
@@ -27,12 +26,7 @@ public record ParticipantSettings(
      */
     public record RequestPacing(int commands, int characters, int maxFailures, HandOverLimits handOvers) {}
 
-    /**
-     * Returns the default settings.
-     *
-     * @param writer the id of the participant
-     * @return the settings
-     */
+    /** Returns the default settings. */
     public static ParticipantSettings of(String writer) {
         return new ParticipantSettings(
                 writer,
@@ -42,12 +36,7 @@ public record ParticipantSettings(
                 new RequestPacing(1_000, 200_000, 3, HandOverLimits.DEFAULT));
     }
 
-    /**
-     * Returns a copy with the given snapshot interval.
-     *
-     * @param entries the number of entries between two snapshots
-     * @return the settings
-     */
+    /** Returns a copy with the given number of entries between two snapshots. */
     public ParticipantSettings withSnapshotEvery(int entries) {
         return new ParticipantSettings(writer, limits, entries, slot, pace);
     }

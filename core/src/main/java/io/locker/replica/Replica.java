@@ -47,7 +47,6 @@ public final class Replica {
     /**
      * The result of applying an entry.
      *
-     * @param entry the decoded entry
      * @param replies the reply to each command
      * @param events the resulting events in order, including those that were due by the time of the entry
      */
@@ -58,23 +57,14 @@ public final class Replica {
         this.table = table;
     }
 
-    /**
-     * Creates an empty replica that starts at the first entry of a log.
-     *
-     * @param settings the participant's settings
-     * @param madeAt the creation time of the log, in microseconds
-     * @return a replica
-     */
+    /** Creates an empty replica that starts at the first entry of a log, created at {@code madeAt} microseconds. */
     public static Replica ofNew(ParticipantSettings settings, long madeAt) {
         return new Replica(settings, new LockTable(madeAt, settings.limits()));
     }
 
     /**
-     * Restores a replica from a snapshot.
+     * Restores a replica that continues after the snapshot's index.
      *
-     * @param settings the participant's settings
-     * @param snapshot the snapshot
-     * @return a replica that continues after the snapshot's index
      * @throws UnreadableDataException if the snapshot is corrupt, or was written by a later version of Locker
      * @throws DivergedException if the restored table does not match the snapshot's digest
      */
@@ -100,13 +90,7 @@ public final class Replica {
         }
     }
 
-    /**
-     * Returns whether a snapshot was taken at the given entry.
-     *
-     * @param snapshot the snapshot
-     * @param entry the entry that the log has at its index
-     * @return false if the snapshot was taken at a different entry, which the log has lost
-     */
+    /** Returns whether a snapshot was taken at the entry that the log has at its index, and not at a lost one. */
     public static boolean wasTakenAt(Snapshot snapshot, Entry entry) {
         String head = MAGIC + ' ' + VERSION + ' ' + entry.epoch() + ' ' + Long.toHexString(hash(entry.text())) + ' ';
         return snapshot.index() == entry.index() && snapshot.text().startsWith(head);
@@ -123,30 +107,17 @@ public final class Replica {
         }
     }
 
-    /**
-     * Returns the live lock table.
-     *
-     * @return the table
-     */
+    /** Returns the live lock table. */
     public LockTable table() {
         return table;
     }
 
-    /**
-     * Returns the index of the last applied entry.
-     *
-     * @return the index; 0 if no entry has been applied
-     */
+    /** Returns the index of the last applied entry; 0 if there is none. */
     public long index() {
         return index;
     }
 
-    /**
-     * Returns whether the given entry is the last applied one.
-     *
-     * @param entry an entry with the index of the last one
-     * @return true if it is the same entry; false if the log now has a different entry at that index
-     */
+    /** Returns whether the entry that the log now has at the last applied index is the one that was applied. */
     public boolean isLast(Entry entry) {
         return entry.index() == index && entry.epoch() == epoch && hash(entry.text()) == lastText;
     }
@@ -170,10 +141,8 @@ public final class Replica {
     }
 
     /**
-     * Applies the next entry.
+     * Applies the next entry, which must follow all applied ones.
      *
-     * @param entry an entry that follows all applied entries
-     * @return the decoded entry, with its replies and events
      * @throws UnreadableDataException if the entry was written by a later version of Locker or by another program;
      *     nothing was applied
      * @throws DivergedException if the digest in the entry differs from this replica's digest at the same mark

@@ -36,25 +36,14 @@ public final class SessionExpiryTracker {
     /** Creates a tracker without sessions. */
     public SessionExpiryTracker() {}
 
-    /**
-     * Resets the tracker, and restarts the lease of every session.
-     *
-     * @param table the table with the sessions
-     * @param now the time
-     */
+    /** Resets the tracker, and restarts the lease of every session. */
     public void begin(LockTable table, long now) {
         silentSince.clear();
         checks.clear();
         table.sessions().forEach(session -> sign(session, now));
     }
 
-    /**
-     * Records that a session was active, opened or ended.
-     *
-     * @param id the session
-     * @param table the table after the change
-     * @param now the time
-     */
+    /** Records that a session was active, opened or ended, given the table after the change. */
     public void sign(String id, LockTable table, long now) {
         Optional<SessionView> session = table.session(id);
         if (session.isPresent()) {
@@ -74,13 +63,7 @@ public final class SessionExpiryTracker {
         return Math.min(session.lease(), LONGEST_LEASE) * 1_000;
     }
 
-    /**
-     * Returns whether a session has been silent for its whole lease.
-     *
-     * @param session the session
-     * @param now the time
-     * @return true if the session has been silent that long; false otherwise, or if it is not tracked
-     */
+    /** Returns whether a session has been silent for its whole lease; false if it is not tracked. */
     public boolean isSilent(SessionView session, long now) {
         Long since = silentSince.get(session.session());
         return since != null && now - since - lease(session) >= 0;
@@ -89,11 +72,8 @@ public final class SessionExpiryTracker {
     /**
      * Returns the commands that expire the overdue sessions.
      *
-     * @param table the table
-     * @param now the time
      * @param rankDelay the additional delay for this participant's rank
      * @param again the delay before a command is repeated
-     * @return the commands that end those sessions
      */
     public List<Command> overdue(LockTable table, long now, long rankDelay, long again) {
         List<Command> over = new ArrayList<>();
@@ -118,12 +98,7 @@ public final class SessionExpiryTracker {
         return over;
     }
 
-    /**
-     * Returns when to call {@link #overdue} again.
-     *
-     * @param now the time
-     * @return the time; far in the future if no session is tracked
-     */
+    /** Returns when to call {@link #overdue} again; far in the future if no session is tracked. */
     public long due(long now) {
         ExpiryCheck first = checks.peek();
         return first == null ? now + Long.MAX_VALUE / 4 : first.at;

@@ -9,11 +9,7 @@ import io.locker.statemachine.Command;
  */
 public sealed interface ServiceCall {
 
-    /**
-     * Returns the id of this call.
-     *
-     * @return a number, greater than that of every earlier call on the same connection
-     */
+    /** Returns the id of this call, which is greater than that of every earlier call on the same connection. */
     long id();
 
     /**
@@ -22,19 +18,12 @@ public sealed interface ServiceCall {
      * answered without being logged. {@link Command.ExpireSession}, {@link Command.NewTerm}, {@link Command.Tick} and
      * {@link Command.RaiseTokens} are reserved for the service, and are refused.
      *
-     * @param id the id of the call
-     * @param command the command
      * @param mayDefer for a {@link Command.Release}, whether the service may send
      *     {@link ServiceMessage.ReleaseAccepted} at once and defer the response
      */
     record ExecuteCommand(long id, Command command, boolean mayDefer) implements ServiceCall {
 
-        /**
-         * Creates a call whose response must not be deferred.
-         *
-         * @param id the id of the call
-         * @param command the command
-         */
+        /** Creates a call whose response must not be deferred. */
         public ExecuteCommand(long id, Command command) {
             this(id, command, false);
         }
@@ -43,27 +32,12 @@ public sealed interface ServiceCall {
     /**
      * A call that directs a session's events to this connection. It has no effect on a session that already uses a
      * newer connection, so a late call cannot take the session back. It also counts as activity of the session.
-     *
-     * @param id the id of the call
-     * @param session the session
      */
     record ResumeSession(long id, String session) implements ServiceCall {}
 
-    /**
-     * A call that inspects a lock.
-     *
-     * @param id the id of the call
-     * @param name the name of the lock
-     */
+    /** A call that inspects a lock. */
     record InspectLock(long id, LockName name) implements ServiceCall {}
 
-    /**
-     * A call that lists the names in use.
-     *
-     * @param id the id of the call
-     * @param prefix the prefix of the names
-     * @param after the exclusive lower bound of the names
-     * @param limit the maximum number of names
-     */
+    /** A call that lists at most {@code limit} names in use that have the prefix and are greater than {@code after}. */
     record ListNames(long id, String prefix, String after, int limit) implements ServiceCall {}
 }

@@ -17,7 +17,6 @@ public interface ServiceConnector extends ServiceBackend {
      * Opens a connection to any node of the service that can serve requests. Blocks for at most the request timeout.
      *
      * @param listener receives the messages, but not before this method returns
-     * @return the connection
      * @throws BackendUnavailableException if no node that can serve requests could be reached; nothing was changed, and
      *     a retry is safe
      */
@@ -27,9 +26,7 @@ public interface ServiceConnector extends ServiceBackend {
     interface ServiceConnection extends AutoCloseable {
 
         /**
-         * Sends calls without blocking. On a connection that has ended this does nothing.
-         *
-         * @param calls the calls, in order; each has an id greater than that of the one before
+         * Sends calls, whose ids must rise, in order and without blocking. Does nothing once the connection has ended.
          */
         void send(List<ServiceCall> calls);
 
@@ -44,18 +41,10 @@ public interface ServiceConnector extends ServiceBackend {
     /** Receives the messages of a service. It is called by one thread at a time, and must not block. */
     interface ServiceListener {
 
-        /**
-         * Called when messages arrive.
-         *
-         * @param words the messages, in order
-         */
+        /** Called with the messages that have arrived, in order. */
         void heard(List<ServiceMessage> words);
 
-        /**
-         * Called when the connection has ended. Calls without a response may have been executed, or may still be.
-         *
-         * @param why the reason why the connection ended
-         */
+        /** Called when the connection has ended. Calls without a response may have been executed, or may still be. */
         void ended(BackendUnavailableException why);
     }
 }

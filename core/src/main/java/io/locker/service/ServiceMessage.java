@@ -16,18 +16,13 @@ public sealed interface ServiceMessage {
     /** The response to a call. */
     sealed interface Response extends ServiceMessage {
 
-        /**
-         * Returns the id of the call that this message responds to.
-         *
-         * @return its id
-         */
+        /** Returns the id of the call that this message responds to. */
         long id();
     }
 
     /**
      * The response to a command that was executed and durably replicated.
      *
-     * @param id the id of the call
      * @param reply the table's reply; an immediate grant is reported here and not as an event
      * @param lock the details of the lock for a grant; null for other replies
      */
@@ -36,18 +31,11 @@ public sealed interface ServiceMessage {
     /**
      * The response that confirms that a session's events now use this connection.
      *
-     * @param id the id of the call
      * @param alive false if there is no such session, or it has ended
      * @param standings the status of each of its claims, in each of its locks
      */
     record SessionResumed(long id, boolean alive, List<ClaimStatus> standings) implements Response {
-        /**
-         * Creates an instance with a copy of the given list.
-         *
-         * @param id the id of the call
-         * @param alive whether there is such a session
-         * @param standings the status of its claims
-         */
+        /** Creates an instance with a copy of the given list. */
         public SessionResumed {
             standings = List.copyOf(standings);
         }
@@ -56,7 +44,6 @@ public sealed interface ServiceMessage {
     /**
      * The response with the current state of a lock.
      *
-     * @param id the id of the call
      * @param document the lock as {@link io.locker.statemachine.LockDocumentCodec} writes it, with the waiters at the
      *     front of the queue; empty if the lock is idle
      * @param waiting the total number of waiters
@@ -64,29 +51,17 @@ public sealed interface ServiceMessage {
      */
     record LockInspected(long id, String document, int waiting, long now) implements Response {}
 
-    /**
-     * The response with the names in use.
-     *
-     * @param id the id of the call
-     * @param names the names, sorted
-     */
+    /** The response with the names in use, sorted. */
     record NamesListed(long id, List<LockName> names) implements Response {
-        /**
-         * Creates an instance with a copy of the given list.
-         *
-         * @param id the id of the call
-         * @param names the names
-         */
+        /** Creates an instance with a copy of the given list. */
         public NamesListed {
             names = List.copyOf(names);
         }
     }
 
     /**
-     * The response to a call that was not executed, or whose outcome is unknown.
-     *
-     * @param id the id of the call
-     * @param why the exception, which indicates the effect and whether a retry is safe
+     * The response to a call that was not executed, or whose outcome is unknown. The exception indicates the effect,
+     * and whether a retry is safe.
      */
     record Failed(long id, LockException why) implements Response {}
 
@@ -94,15 +69,12 @@ public sealed interface ServiceMessage {
      * An early notice that a release has found its hold, and is ordered before every later call. This is not the
      * response: a failure of the service can still lose the release, so the client repeats it until the response
      * arrives.
-     *
-     * @param id the id of the call
      */
     record ReleaseAccepted(long id) implements ServiceMessage {}
 
     /**
      * An event of a session that uses this connection, ordered after all earlier messages.
      *
-     * @param event the event
      * @param lock the details of the lock for a grant; null for other events
      */
     record SessionEvent(Event event, @Nullable LockDetails lock) implements ServiceMessage {}
@@ -110,8 +82,6 @@ public sealed interface ServiceMessage {
     /**
      * The status of one claim of a session.
      *
-     * @param lock the lock
-     * @param claim the claim
      * @param reply the status of the claim on that lock: Granted, Queued, Broken or Settled
      * @param surroundings the details of the lock if the claim is granted; otherwise null
      */
@@ -134,13 +104,7 @@ public sealed interface ServiceMessage {
         /** The details of a lock whose state is unknown. */
         public static final LockDetails UNKNOWN = new LockDetails(0, 0, null, 0);
 
-        /**
-         * Returns the details of a lock.
-         *
-         * @param lock the lock
-         * @param now the time of the backend in microseconds; 0 if the backend has no clock
-         * @return the details
-         */
+        /** Returns the details of a lock at the backend's time in microseconds, which is 0 if it has no clock. */
         public static LockDetails of(LockView lock, long now) {
             return new LockDetails(lock.waiting(), lock.drawn(), lock.attached().orElse(null), now);
         }

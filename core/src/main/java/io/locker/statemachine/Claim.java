@@ -6,9 +6,6 @@ import java.util.List;
 /**
  * A request to hold a lock, from the moment it is made until it is withdrawn or the hold ends.
  *
- * @param id the id of the claim
- * @param demand the mode or the permits requested
- * @param origin a description of the requester
  * @param payload work that the lock's holder may do for the claim; empty if there is none
  * @param together the other locks that are to be held at the same time or not at all (only on a log); empty for a claim
  *     on this lock alone
@@ -17,11 +14,6 @@ public record Claim(ClaimId id, Demand demand, ClaimOrigin origin, String payloa
     /**
      * Validates the components.
      *
-     * @param id the id of the claim
-     * @param demand the mode or the permits requested
-     * @param origin a description of the requester
-     * @param payload work to merge
-     * @param together the other locks
      * @throws IllegalArgumentException if a payload is given for several locks, or a lock is named twice
      */
     public Claim {
@@ -34,23 +26,12 @@ public record Claim(ClaimId id, Demand demand, ClaimOrigin origin, String payloa
         }
     }
 
-    /**
-     * Creates a claim on one lock, without work to merge.
-     *
-     * @param id the id of the claim
-     * @param demand the mode or the permits requested
-     * @param origin a description of the requester
-     * @return the claim
-     */
+    /** Creates a claim on one lock, without work to merge. */
     public static Claim of(ClaimId id, Demand demand, ClaimOrigin origin) {
         return new Claim(id, demand, origin, "", List.of());
     }
 
-    /**
-     * Returns whether this claim carries work that a holder may do while the claim waits.
-     *
-     * @return whether it has a payload
-     */
+    /** Returns whether this claim carries work that a holder may do while the claim waits. */
     public boolean carriesWork() {
         return !payload.isEmpty();
     }

@@ -13,8 +13,6 @@ public record ClaimId(String session, long number) implements Comparable<ClaimId
     /**
      * Validates the components.
      *
-     * @param session the session
-     * @param number the number of the claim
      * @throws IllegalArgumentException if the session is empty or too long, or the number is not greater than 0
      */
     public ClaimId {
@@ -27,7 +25,6 @@ public record ClaimId(String session, long number) implements Comparable<ClaimId
     /**
      * Checks the id of a session.
      *
-     * @param session the id
      * @throws IllegalArgumentException if it is empty or too long
      */
     static void checkSession(String session) {
@@ -38,10 +35,8 @@ public record ClaimId(String session, long number) implements Comparable<ClaimId
     }
 
     /**
-     * Parses the format of {@link #toString()}.
+     * Parses the format of {@link #toString()}, which is {@code session/number}.
      *
-     * @param text {@code session/number}
-     * @return the id
      * @throws IllegalArgumentException if the text is not of this form
      */
     public static ClaimId parse(String text) {

@@ -25,10 +25,8 @@ public record ClaimOrigin(String holder, String purpose, String actor) {
     private static final String CANDIDATE = "/candidate-by-locker";
 
     /**
-     * Returns the origin of a claim whose grant the client keeps between its holds.
-     *
-     * @param claim the claim; it is its own actor, so that no search for deadlocks connects it with another
-     * @return this origin with the mark
+     * Returns this origin, marked for a claim whose grant the client keeps between its holds. The claim is its own
+     * actor, so that no search for deadlocks connects it with another.
      */
     public ClaimOrigin kept(ClaimId claim) {
         return new ClaimOrigin(holder, purpose, claim + KEPT);
@@ -37,28 +35,20 @@ public record ClaimOrigin(String holder, String purpose, String actor) {
     /**
      * Returns whether the client keeps the grant between its holds, and gives it back as soon as another claim queues.
      * The backend does not know whether such a grant is in use.
-     *
-     * @return whether the claim has the mark
      */
     public boolean isKept() {
         return actor.endsWith(KEPT);
     }
 
     /**
-     * Returns the origin of a candidate's claim. Without the mark, an election looks like any lock in update mode.
-     *
-     * @param claim the claim; it is its own actor, so that no search for deadlocks connects it with another
-     * @return this origin with the mark
+     * Returns this origin, marked for a candidate's claim. Without the mark, an election looks like any lock in update
+     * mode. The claim is its own actor, so that no search for deadlocks connects it with another.
      */
     public ClaimOrigin candidate(ClaimId claim) {
         return new ClaimOrigin(holder, purpose, claim + CANDIDATE);
     }
 
-    /**
-     * Returns whether the claim is that of a candidate in an election.
-     *
-     * @return whether the claim has the mark
-     */
+    /** Returns whether the claim is that of a candidate in an election. */
     public boolean isCandidate() {
         return actor.endsWith(CANDIDATE);
     }

@@ -14,115 +14,57 @@ import java.util.TreeMap;
  * session also counts as a heartbeat.
  */
 public sealed interface Command {
-    /**
-     * Calls the handler's method for this kind of command.
-     *
-     * @param handler the handler
-     * @param <R> the type of the result
-     * @return what the handler returned
-     */
+    /** Calls the handler's method for this kind of command. */
     <R> R dispatch(Handler<R> handler);
 
     /** A command that a client sends on behalf of a session. */
     sealed interface ClientCommand extends Command {
-        /**
-         * Returns the id of the request.
-         *
-         * @return the id of the request
-         */
+        /** Returns the id of the request. */
         RequestId request();
     }
 
-    /**
-     * A visitor with one method for each kind of command.
-     *
-     * @param <R> the type of the result
-     */
+    /** A visitor with one method for each kind of command. */
     interface Handler<R> {
-        /**
-         * Opens a session.
-         *
-         * @param command the command
-         * @return Done, even if it is open already; Refused
-         */
+        /** Opens a session. Replies Done, even if it is open already, or Refused. */
         R openSession(OpenSession command);
 
-        /**
-         * Records a heartbeat.
-         *
-         * @param command the command
-         * @return Done; Unknown if there is no such session
-         */
+        /** Records a heartbeat. Replies Done, or Unknown if there is no such session. */
         R beat(Heartbeat command);
 
-        /**
-         * Ends a session at its own request.
-         *
-         * @param command the command
-         * @return Done; Unknown if there is no such session
-         */
+        /** Ends a session at its own request. Replies Done, or Unknown if there is no such session. */
         R closeSession(CloseSession command);
 
         /**
-         * Ends a session that has missed its heartbeats, unless it has sent one since or the term is over.
-         *
-         * @param command the command
-         * @return Done; Unknown if no session meets these conditions
+         * Ends a session that has missed its heartbeats, unless it has sent one since or the term is over. Replies
+         * Done, or Unknown if no session meets these conditions.
          */
         R expireSession(ExpireSession command);
 
-        /**
-         * Begins the term of a leader.
-         *
-         * @param command the command
-         * @return Done; Unknown if this or a later term has begun already
-         */
+        /** Begins the term of a leader. Replies Done, or Unknown if this or a later term has begun already. */
         R newTerm(NewTerm command);
 
-        /**
-         * Advances the time.
-         *
-         * @param command the command
-         * @return Done
-         */
+        /** Advances the time. Replies Done. */
         R tick(Tick command);
 
-        /**
-         * Raises the token counter.
-         *
-         * @param command the command
-         * @return Done; Refused if there would be too few numbers left
-         */
+        /** Raises the token counter. Replies Done, or Refused if there would be too few numbers left. */
         R raiseTokens(RaiseTokens command);
 
         /**
          * Requests one lock, or several at once.
          *
-         * @param command the command
          * @return Granted, Queued, Busy, Deadlock or Refused; for a claim that is known already, its current status
          */
         R acquire(Acquire command);
 
-        /**
-         * Removes a claim, whatever its state.
-         *
-         * @param command the command
-         * @return the result of {@link LockState#withdraw}, or Refused
-         */
+        /** Removes a claim, whatever its state. Replies as {@link LockState#withdraw} does, or Refused. */
         R withdraw(Withdraw command);
 
-        /**
-         * Ends a hold.
-         *
-         * @param command the command
-         * @return the result of {@link LockState#release}, or Refused
-         */
+        /** Ends a hold. Replies as {@link LockState#release} does, or Refused. */
         R release(Release command);
 
         /**
          * Ends the hold of one of several locks that are held together. Repeating it has no effect.
          *
-         * @param command the command
          * @return Released, even if the claim holds only other locks; Unknown if it holds nothing; Refused
          */
         R releaseOne(ReleaseOne command);
@@ -130,40 +72,23 @@ public sealed interface Command {
         /**
          * Changes the mode of a hold.
          *
-         * @param command the command
          * @return the result of {@link LockState#convert} or {@link LockState#tryConvert}, or Deadlock or Refused
          */
         R convert(Convert command);
 
-        /**
-         * Completes waiting claims whose work a holder has performed for them.
-         *
-         * @param command the command
-         * @return the result of {@link LockState#settle}, or Refused
-         */
+        /** Completes waiting claims whose work a holder has done. Replies as {@link LockState#settle}, or Refused. */
         R settle(Settle command);
 
-        /**
-         * Attaches a value to a lock.
-         *
-         * @param command the command
-         * @return the result of {@link LockState#attach}, or Refused
-         */
+        /** Attaches a value to a lock. Replies as {@link LockState#attach} does, or Refused. */
         R attach(Attach command);
 
-        /**
-         * Breaks the holds of a lock.
-         *
-         * @param command the command
-         * @return Done; Unknown if the lock has no holder, or none with the given token
-         */
+        /** Breaks the holds of a lock. Replies Done, or Unknown if it has no holder, or none with the given token. */
         R breakHolds(BreakHolds command);
     }
 
     /**
      * Identifies a client's request, so that it is applied only once.
      *
-     * @param session the requesting session
      * @param number the number of the request within the session, greater than that of any request before
      * @param done the number up to which the client has finished with its requests: their replies are discarded, and
      *     late copies of them are refused
@@ -172,9 +97,6 @@ public sealed interface Command {
         /**
          * Validates the components.
          *
-         * @param session the requesting session
-         * @param number the number of the request
-         * @param done the number up to which the client has finished with its requests
          * @throws IllegalArgumentException if the session id is invalid, or a number is out of range
          */
         public RequestId {
@@ -199,9 +121,6 @@ public sealed interface Command {
         /**
          * Validates the components.
          *
-         * @param session the id of the session
-         * @param holder the name of the client, for display
-         * @param lease how long the session lives without a heartbeat
          * @throws IllegalArgumentException if the session id is invalid, or the lease is negative
          */
         public OpenSession {
@@ -217,11 +136,7 @@ public sealed interface Command {
         }
     }
 
-    /**
-     * Reports that a session is alive.
-     *
-     * @param session the session
-     */
+    /** Reports that a session is alive. */
     record Heartbeat(String session) implements Command {
         @Override
         public <R> R dispatch(Handler<R> handler) {
@@ -229,11 +144,7 @@ public sealed interface Command {
         }
     }
 
-    /**
-     * Closes a session.
-     *
-     * @param session the session
-     */
+    /** Closes a session. */
     record CloseSession(String session) implements Command {
         @Override
         public <R> R dispatch(Handler<R> handler) {
@@ -241,13 +152,7 @@ public sealed interface Command {
         }
     }
 
-    /**
-     * Ends a session that was found dead.
-     *
-     * @param session the session
-     * @param beat its heartbeat count when it was found dead
-     * @param term the term in which it was found dead
-     */
+    /** Ends a session that was found dead, given its heartbeat count and the term at that moment. */
     record ExpireSession(String session, long beat, long term) implements Command {
         @Override
         public <R> R dispatch(Handler<R> handler) {
@@ -255,11 +160,7 @@ public sealed interface Command {
         }
     }
 
-    /**
-     * Starts the term of a new leader, which invalidates the expiry decisions of earlier leaders.
-     *
-     * @param term the number of its term
-     */
+    /** Starts the term of a new leader, which invalidates the expiry decisions of earlier leaders. */
     record NewTerm(long term) implements Command {
         @Override
         public <R> R dispatch(Handler<R> handler) {
@@ -275,11 +176,7 @@ public sealed interface Command {
         }
     }
 
-    /**
-     * Raises the token counter above the tokens of entries that the log may have lost.
-     *
-     * @param micros the current time in microseconds
-     */
+    /** Raises the token counter above the tokens of entries that the log may have lost, given the current time. */
     record RaiseTokens(long micros) implements Command {
         @Override
         public <R> R dispatch(Handler<R> handler) {
@@ -290,8 +187,6 @@ public sealed interface Command {
     /**
      * Requests a lock.
      *
-     * @param request the id of the request
-     * @param lock the lock
      * @param claim the claim, with the other locks if it requests several at once
      * @param mayWait whether to queue if the lock is not available
      */
@@ -299,10 +194,6 @@ public sealed interface Command {
         /**
          * Validates the components.
          *
-         * @param request the id of the request
-         * @param lock the lock
-         * @param claim the claim
-         * @param mayWait whether to wait
          * @throws IllegalArgumentException if the lock is named twice
          */
         public Acquire {
@@ -317,12 +208,7 @@ public sealed interface Command {
         }
     }
 
-    /**
-     * Withdraws a claim.
-     *
-     * @param request the id of the request
-     * @param claim the claim
-     */
+    /** Withdraws a claim. */
     record Withdraw(RequestId request, ClaimId claim) implements ClientCommand {
         @Override
         public <R> R dispatch(Handler<R> handler) {
@@ -333,8 +219,6 @@ public sealed interface Command {
     /**
      * Releases a hold.
      *
-     * @param request the id of the request
-     * @param claim the claim that holds it
      * @param atLeast how long the lock stays held, counted from the grant, in microseconds, even if the session ends; 0
      *     for no minimum
      */
@@ -342,9 +226,6 @@ public sealed interface Command {
         /**
          * Validates the components.
          *
-         * @param request the id of the request
-         * @param claim the claim
-         * @param atLeast how long the lock stays held
          * @throws IllegalArgumentException if the time is negative
          */
         public Release {
@@ -359,13 +240,7 @@ public sealed interface Command {
         }
     }
 
-    /**
-     * Releases one of the locks that a claim holds together.
-     *
-     * @param request the id of the request
-     * @param claim the claim that holds it
-     * @param lock the lock
-     */
+    /** Releases one of the locks that a claim holds together. */
     record ReleaseOne(RequestId request, ClaimId claim, LockName lock) implements ClientCommand {
         @Override
         public <R> R dispatch(Handler<R> handler) {
@@ -376,9 +251,6 @@ public sealed interface Command {
     /**
      * Changes the mode of a hold.
      *
-     * @param request the id of the request
-     * @param claim the claim that holds the lock
-     * @param mode the mode
      * @param mayWait true to wait for the mode if necessary; false to keep the current mode instead, which also cancels
      *     a pending upgrade
      */
@@ -389,21 +261,9 @@ public sealed interface Command {
         }
     }
 
-    /**
-     * Delivers the results of waiting claims whose work a holder has performed for them.
-     *
-     * @param request the id of the request
-     * @param claim the claim that holds the lock
-     * @param results the result of the work, by claim
-     */
+    /** Delivers the results of waiting claims whose work the holder {@code claim} has performed for them. */
     record Settle(RequestId request, ClaimId claim, SortedMap<ClaimId, String> results) implements ClientCommand {
-        /**
-         * Copies the results, in the order of the claims.
-         *
-         * @param request the id of the request
-         * @param claim the claim that holds the lock
-         * @param results the result of the work, by claim
-         */
+        /** Copies the results, in the order of the claims. */
         public Settle(RequestId request, ClaimId claim, Map<ClaimId, String> results) {
             this(request, claim, Collections.unmodifiableSortedMap(new TreeMap<>(results)));
         }
@@ -415,10 +275,8 @@ public sealed interface Command {
     }
 
     /**
-     * Attaches a value to a lock.
+     * Attaches a value to a lock that the claim holds.
      *
-     * @param request the id of the request
-     * @param claim the claim that holds the lock
      * @param text the value; an empty text removes it
      * @param keep how long to keep the value, in microseconds; 0 for as long as the lock has a holder or a waiter
      */
@@ -426,10 +284,6 @@ public sealed interface Command {
         /**
          * Validates the components.
          *
-         * @param request the id of the request
-         * @param claim the claim
-         * @param text the value
-         * @param keep how long to keep the value
          * @throws IllegalArgumentException if the time is negative
          */
         public Attach {
@@ -447,8 +301,6 @@ public sealed interface Command {
     /**
      * Breaks the holds of a lock, including the other locks that each of those claims holds.
      *
-     * @param lock the lock
-     * @param by who broke the lock
      * @param reason the explanation for the holders
      * @param token the token of the hold to break, so that no later holder is affected; 0 for any holder
      */

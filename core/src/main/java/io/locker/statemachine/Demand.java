@@ -17,9 +17,6 @@ public record Demand(LockMode mode, int permits, int limit) {
     /**
      * Validates the components.
      *
-     * @param mode the mode
-     * @param permits the number of permits requested
-     * @param limit the total number of permits
      * @throws IllegalArgumentException if there are permits without a limit, more permits than the limit, or permits in
      *     a mode other than shared
      */
@@ -36,21 +33,12 @@ public record Demand(LockMode mode, int permits, int limit) {
         }
     }
 
-    /**
-     * Returns the demand for a lock in exclusive mode.
-     *
-     * @return exclusive mode
-     */
+    /** Returns the demand for a lock in exclusive mode. */
     public static Demand exclusive() {
         return EXCLUSIVE;
     }
 
-    /**
-     * Returns the demand for a lock in the given mode.
-     *
-     * @param mode the mode
-     * @return the demand
-     */
+    /** Returns the demand for a lock in the given mode. */
     public static Demand of(LockMode mode) {
         if (mode == LockMode.SHARED) {
             return SHARED;
@@ -59,11 +47,8 @@ public record Demand(LockMode mode, int permits, int limit) {
     }
 
     /**
-     * Returns a demand for the given number of semaphore permits.
+     * Returns a demand for 1 to {@code limit} permits of a semaphore that has {@code limit} in total.
      *
-     * @param permits the number of permits, from 1 to the limit
-     * @param limit the total number of permits of the semaphore
-     * @return the demand
      * @throws IllegalArgumentException if the number of permits or the limit is out of range
      */
     public static Demand permits(int permits, int limit) {
@@ -73,11 +58,7 @@ public record Demand(LockMode mode, int permits, int limit) {
         return new Demand(LockMode.SHARED, permits, limit);
     }
 
-    /**
-     * Returns whether this is the demand for exclusive mode.
-     *
-     * @return whether the mode is exclusive
-     */
+    /** Returns whether this is the demand for exclusive mode. */
     public boolean isExclusive() {
         return mode == LockMode.EXCLUSIVE;
     }
@@ -100,8 +81,6 @@ public record Demand(LockMode mode, int permits, int limit) {
     /**
      * Parses the format of {@link #toString()}.
      *
-     * @param text the short form
-     * @return the demand
      * @throws IllegalArgumentException if the text is not a valid demand
      */
     static Demand parse(String text) {

@@ -3,37 +3,25 @@ package io.locker.statemachine;
 /**
  * A claim that was granted.
  *
- * @param claim the claim
  * @param token the fencing token; 0 while the grant is <i>open</i>, that is, until the revision of the write that
  *     stores it is known
  * @param since when it was granted, in microseconds of the store's clock; 0 while it is open
  */
 public record Grant(Claim claim, long token, long since) {
-    /**
-     * Returns whether this grant has no token yet, because the write that carries it is still pending.
-     *
-     * @return true if token and time are open
-     */
+    /** Returns whether this grant has no token yet, because the write that carries it is still pending. */
     public boolean isOpen() {
         return token == 0;
     }
 
     /**
-     * Returns whether the client {@linkplain ClaimOrigin#isKept() keeps} this grant between holds. One that has changed
-     * its mode is in use.
-     *
-     * @return whether it may be unused
+     * Returns whether the client {@linkplain ClaimOrigin#isKept() keeps} this grant between holds, so that it may be
+     * unused. One that has changed its mode is in use.
      */
     public boolean isKept() {
         return claim.origin().isKept() && claim.demand().isExclusive();
     }
 
-    /**
-     * Returns this grant with the token that a process has reached by hand-overs, if that is greater.
-     *
-     * @param reached the token of the process
-     * @return the grant as the process knows it
-     */
+    /** Returns this grant with the token that a process has reached by hand-overs, if that is greater. */
     public Grant withTokenAtLeast(long reached) {
         return new Grant(claim, Math.max(token, reached), since);
     }
@@ -45,15 +33,12 @@ public record Grant(Claim claim, long token, long since) {
     /**
      * A grant that was released but keeps excluding others until a given time, even if its session ends.
      *
-     * @param grant the grant
      * @param until the store time at which it ends, in microseconds
      */
     public record LingeringGrant(Grant grant, long until) {
         /**
          * Validates the components.
          *
-         * @param grant the grant
-         * @param until when it ends
          * @throws IllegalArgumentException if it never ends
          */
         public LingeringGrant {

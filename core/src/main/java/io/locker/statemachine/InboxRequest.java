@@ -5,25 +5,13 @@ package io.locker.statemachine;
  * conflicts, and the request may wait. It is encoded as one line of text.
  */
 public sealed interface InboxRequest {
-    /**
-     * Returns the id of the claim that this request concerns.
-     *
-     * @return the id of the claim
-     */
+    /** Returns the id of the claim that this request concerns. */
     ClaimId id();
 
-    /**
-     * Returns the request as one line without a line terminator.
-     *
-     * @return the line, in the format that {@link #decode} reads
-     */
+    /** Returns the request as one line without a line terminator, in the format that {@link #decode} reads. */
     String encode();
 
-    /**
-     * Adds a claim.
-     *
-     * @param claim the claim
-     */
+    /** Adds a claim. */
     record NewClaim(Claim claim) implements InboxRequest {
         @Override
         public ClaimId id() {
@@ -36,11 +24,7 @@ public sealed interface InboxRequest {
         }
     }
 
-    /**
-     * Removes a claim, whatever its state.
-     *
-     * @param id the claim
-     */
+    /** Removes a claim, whatever its state. */
     record Withdraw(ClaimId id) implements InboxRequest {
         @Override
         public String encode() {
@@ -48,11 +32,7 @@ public sealed interface InboxRequest {
         }
     }
 
-    /**
-     * Ends a hold.
-     *
-     * @param id the claim that holds the lock
-     */
+    /** Ends a hold. */
     record Release(ClaimId id) implements InboxRequest {
         @Override
         public String encode() {
@@ -60,42 +40,22 @@ public sealed interface InboxRequest {
         }
     }
 
-    /**
-     * Creates a request that adds a claim.
-     *
-     * @param claim the claim
-     * @return the request
-     */
+    /** Creates a request that adds a claim. */
     static InboxRequest claim(Claim claim) {
         return new NewClaim(claim);
     }
 
-    /**
-     * Creates a request that removes a claim.
-     *
-     * @param id the claim
-     * @return the request
-     */
+    /** Creates a request that removes a claim. */
     static InboxRequest withdraw(ClaimId id) {
         return new Withdraw(id);
     }
 
-    /**
-     * Creates a request that ends a hold.
-     *
-     * @param id the claim that holds the lock
-     * @return the request
-     */
+    /** Creates a request that ends a hold. */
     static InboxRequest release(ClaimId id) {
         return new Release(id);
     }
 
-    /**
-     * Returns whether an encoded request adds a claim, without decoding it.
-     *
-     * @param text one line
-     * @return false for a request that removes a claim
-     */
+    /** Returns whether an encoded request adds a claim rather than removes one, without decoding it. */
     static boolean isClaim(String text) {
         return text.startsWith("claim ");
     }
@@ -103,8 +63,6 @@ public sealed interface InboxRequest {
     /**
      * Decodes a request.
      *
-     * @param text one line
-     * @return the request
      * @throws UnreadableDataException if this version of Locker does not recognize the request
      */
     static InboxRequest decode(String text) {

@@ -22,7 +22,6 @@ public final class Invariants {
     /**
      * Checks all invariants of one lock.
      *
-     * @param lock the lock
      * @throws IllegalStateException if an invariant is violated
      */
     public static void check(LockView lock) {
@@ -47,7 +46,6 @@ public final class Invariants {
     /**
      * Checks all invariants of a table and its locks.
      *
-     * @param table the table
      * @throws IllegalStateException if an invariant is violated
      */
     public static void check(LockTable table) {

@@ -16,12 +16,7 @@ public final class LineCodec {
 
     private LineCodec() {}
 
-    /**
-     * Returns one fact as a line without a line terminator.
-     *
-     * @param fact the function that writes the fact
-     * @return the line
-     */
+    /** Returns one fact as a line without a line terminator. */
     public static String line(Consumer<Writer> fact) {
         Writer writer = Writer.ofText();
         fact.accept(writer);
@@ -87,47 +82,26 @@ public final class LineCodec {
             return out.toString();
         }
 
-        /**
-         * Starts a line with the word that identifies its kind.
-         *
-         * @param kind the word
-         * @return this
-         */
+        /** Starts a line with the word that identifies its kind. */
         public Writer fact(String kind) {
             out.append(kind);
             return this;
         }
 
-        /**
-         * Writes a word.
-         *
-         * @param text any text
-         * @return this
-         */
+        /** Writes any text as one word. */
         public Writer word(String text) {
             out.append(' ');
             escape(text);
             return this;
         }
 
-        /**
-         * Writes a number.
-         *
-         * @param number the number; must not be negative
-         * @return this
-         */
+        /** Writes a number, which must not be negative. */
         public Writer number(long number) {
             out.append(' ').append(number);
             return this;
         }
 
-        /**
-         * Writes a field, unless it is empty.
-         *
-         * @param key its name
-         * @param text any text
-         * @return this
-         */
+        /** Writes any text as a field, unless it is empty. */
         public Writer field(String key, String text) {
             if (!text.isEmpty()) {
                 out.append(' ').append(key).append('=');
@@ -143,12 +117,7 @@ public final class LineCodec {
             return this;
         }
 
-        /**
-         * Writes a claim: its id, its demand and its fields.
-         *
-         * @param claim the claim
-         * @return this
-         */
+        /** Writes a claim: its id, its demand and its fields. */
         public Writer claim(Claim claim) {
             return claimHead(claim).claimFields(claim);
         }
@@ -182,12 +151,7 @@ public final class LineCodec {
             return field("at", value.at()).field("until", value.until()).field("text", value.text());
         }
 
-        /**
-         * Writes the id of a claim as a word.
-         *
-         * @param id the id
-         * @return this
-         */
+        /** Writes the id of a claim as a word. */
         public Writer id(ClaimId id) {
             word(id.session());
             out.append('/').append(id.number());
@@ -240,41 +204,24 @@ public final class LineCodec {
         private final String line;
         private int next;
 
-        /**
-         * Creates a reader for one line.
-         *
-         * @param line a line that a {@link Writer} wrote
-         */
+        /** Creates a reader for one line that a {@link Writer} wrote. */
         public Reader(String line) {
             this.line = line;
         }
 
-        /**
-         * Returns the next word, which must be present.
-         *
-         * @return the word
-         */
+        /** Returns the next word, which must be present. */
         public String word() {
             int from = beginWord();
             return unescape(line.substring(from, passWord()));
         }
 
-        /**
-         * Returns the next word as a number.
-         *
-         * @return the number, not negative
-         */
+        /** Returns the next word as a number, which is not negative. */
         public long number() {
             int from = beginWord();
             return parseNumber(line, from, passWord());
         }
 
-        /**
-         * Returns the text of a field, or an empty text if it is absent.
-         *
-         * @param key its name
-         * @return the text
-         */
+        /** Returns the text of a field, or an empty text if it is absent. */
         public String text(String key) {
             if (!isNext(key)) {
                 return "";
@@ -292,31 +239,17 @@ public final class LineCodec {
             return parseNumber(line, from, passField(key));
         }
 
-        /**
-         * Reads the id of a claim.
-         *
-         * @return the id
-         */
+        /** Reads the id of a claim. */
         public ClaimId id() {
             return ClaimId.parse(word());
         }
 
-        /**
-         * Reads a demand.
-         *
-         * @return the demand
-         */
+        /** Reads a demand. */
         public Demand demand() {
             return Demand.parse(word());
         }
 
-        /**
-         * Reads the fields of a claim whose id and demand have been read.
-         *
-         * @param id its id
-         * @param demand its demand
-         * @return the claim
-         */
+        /** Reads the fields of a claim whose id and demand have been read. */
         public Claim claim(ClaimId id, Demand demand) {
             ClaimOrigin origin = new ClaimOrigin(text("holder"), text("purpose"), text("actor"));
             String payload = text("payload");
@@ -366,11 +299,7 @@ public final class LineCodec {
             return new LockAttachment(text("text"), at, until);
         }
 
-        /**
-         * Returns whether any unread text remains.
-         *
-         * @return whether there is more
-         */
+        /** Returns whether any unread text remains. */
         public boolean hasMore() {
             return next < line.length();
         }

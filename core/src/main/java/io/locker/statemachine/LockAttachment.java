@@ -12,9 +12,6 @@ public record LockAttachment(String text, long at, long until) {
     /**
      * Validates the components.
      *
-     * @param text the value
-     * @param at when it was attached
-     * @param until when it ends
      * @throws IllegalArgumentException if a time is negative
      */
     public LockAttachment {

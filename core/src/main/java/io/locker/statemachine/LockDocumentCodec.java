@@ -37,23 +37,14 @@ public final class LockDocumentCodec {
 
     private LockDocumentCodec() {}
 
-    /**
-     * Encodes a lock.
-     *
-     * @param lock the lock
-     * @return the document; equal locks give equal documents
-     */
+    /** Encodes a lock. Equal locks give equal documents. */
     public static String encode(LockState lock) {
         return document(lock, lock.queue.size());
     }
 
     /**
-     * Encodes a lock for display. Claims at the end of the queue may be omitted, including when those ahead of them
-     * carry more work than fits into a message.
-     *
-     * @param lock the lock
-     * @param waiting the maximum number of waiters to include
-     * @return the document
+     * Encodes a lock for display, with at most {@code waiting} waiters. Claims at the end of the queue may be omitted,
+     * including when those ahead of them carry more work than fits into a message.
      */
     public static String excerpt(LockView lock, int waiting) {
         int shown = 0;
@@ -114,13 +105,10 @@ public final class LockDocumentCodec {
     }
 
     /**
-     * Decodes a lock.
+     * Decodes a document that {@link #encode} wrote.
      *
-     * @param name the lock's name
-     * @param document a document that {@link #encode} wrote
      * @param revision the revision of the write that carried the document; grants without a token get its token
      * @param writtenAt the store's time of that write in microseconds
-     * @return the lock
      * @throws UnreadableDataException if the document is of another version, has a fact unknown to this version, or
      *     contradicts itself
      */
@@ -149,12 +137,7 @@ public final class LockDocumentCodec {
         }
     }
 
-    /**
-     * Returns whether a document has an attached value, without decoding it.
-     *
-     * @param document a document that {@link #encode} wrote
-     * @return true if it has a value, even one whose time has ended
-     */
+    /** Returns whether a document has an attached value, even one whose time has ended, without decoding it. */
     public static boolean hasValue(String document) {
         return document.contains("\nvalue ");
     }
@@ -165,7 +148,6 @@ public final class LockDocumentCodec {
      * @param document a document that {@link #encode} or {@link #excerpt} wrote; empty for an idle lock
      * @param claims maps each claim that holds or waits to its replacement
      * @param ids maps the id of any other claim to its replacement
-     * @return the rewritten document
      * @throws IllegalArgumentException if there is a fact unknown to this version
      */
     public static String renamed(String document, UnaryOperator<Claim> claims, UnaryOperator<ClaimId> ids) {

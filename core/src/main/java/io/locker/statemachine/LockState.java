@@ -24,11 +24,7 @@ import org.jspecify.annotations.Nullable;
  * repeated, and first applies the changes that are due at the context's time.
  */
 public final class LockState extends LockView {
-    /**
-     * Creates a free lock.
-     *
-     * @param name the name of the lock
-     */
+    /** Creates a free lock. */
     public LockState(LockName name) {
         super(name);
     }
@@ -37,11 +33,7 @@ public final class LockState extends LockView {
         super(other);
     }
 
-    /**
-     * Returns an independent copy of this lock.
-     *
-     * @return the copy
-     */
+    /** Returns an independent copy of this lock. */
     public LockState copy() {
         return new LockState(this);
     }
@@ -49,8 +41,6 @@ public final class LockState extends LockView {
     /**
      * Requests the lock, and queues the claim if it cannot be granted now.
      *
-     * @param claim the claim
-     * @param context the time, the limits and the event sink of this operation
      * @return Granted, Queued or Refused; for a known claim, its current {@linkplain #standing status}
      */
     public Reply acquire(Claim claim, OperationContext context) {
@@ -60,8 +50,6 @@ public final class LockState extends LockView {
     /**
      * Requests the lock without waiting.
      *
-     * @param claim the claim
-     * @param context the time, the limits and the event sink of this operation
      * @return Granted, Busy or Refused; for a known claim, its current {@linkplain #standing status}
      */
     public Reply tryAcquire(Claim claim, OperationContext context) {
@@ -90,8 +78,6 @@ public final class LockState extends LockView {
     /**
      * Removes a claim, whatever its state.
      *
-     * @param id the claim
-     * @param context the time, the limits and the event sink of this operation
      * @return Withdrawn; Settled or Broken if the claim had already ended that way; Unknown if there is no such claim
      */
     public Reply withdraw(ClaimId id, OperationContext context) {
@@ -104,11 +90,9 @@ public final class LockState extends LockView {
     /**
      * Ends a hold.
      *
-     * @param id the claim that holds the lock
      * @param keepUntil 0 to end the hold now; otherwise the store time in microseconds until which it <i>lingers</i>,
      *     that is, keeps excluding others even if its session ends. For a hold that already lingers, this is the new
      *     end
-     * @param context the time, the limits and the event sink of this operation
      * @return Released; Broken or Settled if the claim had already ended that way, which also removes the note; Unknown
      *     if the claim holds nothing
      */
@@ -124,9 +108,6 @@ public final class LockState extends LockView {
      * waits ahead of the queue until the readers have left. It is then a new grant with a new token, because readers
      * may have received greater tokens in the meantime. Requesting the hold's current mode cancels a pending upgrade.
      *
-     * @param id the claim that holds the lock
-     * @param mode the requested mode
-     * @param context the time, the limits and the event sink of this operation
      * @return Converted, Queued or Refused; Broken if the hold was broken; Unknown if the claim holds nothing
      */
     public Reply convert(ClaimId id, LockMode mode, OperationContext context) {
@@ -158,9 +139,6 @@ public final class LockState extends LockView {
      * Changes the mode of a hold if that is possible at once. Otherwise cancels any pending upgrade, and leaves the
      * hold unchanged.
      *
-     * @param id the claim that holds the lock
-     * @param mode the requested mode
-     * @param context the time, the limits and the event sink of this operation
      * @return Converted, Busy or Refused; Broken if the hold was broken; Unknown if the claim holds nothing
      */
     public Reply tryConvert(ClaimId id, LockMode mode, OperationContext context) {
@@ -195,10 +173,8 @@ public final class LockState extends LockView {
     }
 
     /**
-     * Removes all claims, holds and notes of a session. A lingering hold stays, because it belongs to no session.
-     *
-     * @param session a session that has ended permanently
-     * @param context the time, the limits and the event sink of this operation
+     * Removes all claims, holds and notes of a session that has ended permanently. A lingering hold stays, because it
+     * belongs to no session.
      */
     public void dropSession(String session, OperationContext context) {
         advance(context);
@@ -214,9 +190,6 @@ public final class LockState extends LockView {
      * Completes waiting claims whose work a holder has performed for them. Each result is kept until its claim is
      * withdrawn or released, or its session ends. Claims that are not waiting, or that carry no work, are skipped.
      *
-     * @param holder the claim that holds the lock
-     * @param outcomes the result of the work, by claim
-     * @param context the time, the limits and the event sink of this operation
      * @return Done or Refused; Broken if the hold was broken; Unknown if the claim holds nothing
      */
     public Reply settle(ClaimId holder, Map<ClaimId, String> outcomes, OperationContext context) {
@@ -243,11 +216,8 @@ public final class LockState extends LockView {
     }
 
     /**
-     * Attaches a value to the lock, replacing any previous value.
+     * Attaches a value to the lock, replacing any previous value. An empty text removes the value.
      *
-     * @param holder the claim that holds the lock
-     * @param value the value; an empty text removes the value
-     * @param context the time, the limits and the event sink of this operation
      * @return Done or Refused; Broken if the hold was broken; Unknown if the claim holds nothing
      */
     public Reply attach(ClaimId holder, LockAttachment value, OperationContext context) {
@@ -263,11 +233,7 @@ public final class LockState extends LockView {
         return Reply.DONE;
     }
 
-    /**
-     * Returns whether the lock is free, and has a value that outlasts its holders but nothing else.
-     *
-     * @return true if {@link #replaceOnlyValue} may be called
-     */
+    /** Returns whether the lock is free, and has a value that outlasts its holders but nothing else. */
     public boolean hasOnlyValue() {
         return isFree() && hasNoNotes() && !isIdle();
     }
@@ -276,7 +242,6 @@ public final class LockState extends LockView {
      * Does what an acquire, an {@link #attach} and a release would do to a lock that {@link #hasOnlyValue}.
      *
      * @param value the new value, with a text and an end
-     * @param limits the limits of a lock
      * @return false if the value is too long
      */
     public boolean replaceOnlyValue(LockAttachment value, StateMachineLimits limits) {
@@ -286,13 +251,9 @@ public final class LockState extends LockView {
     }
 
     /**
-     * Breaks all holds, including lingering ones. Each live hold leaves a note for its holder. Grants made in the same
-     * write count as later than the break and remain: no client has seen them yet, and they have no token that a note
-     * could name.
-     *
-     * @param by who breaks the lock
-     * @param reason the explanation for the holders
-     * @param context the time, the limits and the event sink of this operation
+     * Breaks all holds, including lingering ones. Each live hold leaves a note for its holder, with {@code by} and the
+     * reason. Grants made in the same write count as later than the break and remain: no client has seen them yet, and
+     * they have no token that a note could name.
      */
     public void breakHolds(String by, String reason, OperationContext context) {
         advance(context);
@@ -300,11 +261,7 @@ public final class LockState extends LockView {
         grantNext(context);
     }
 
-    /**
-     * Applies the changes that are due: ends lingering holds, and removes an expired value.
-     *
-     * @param context the time, the limits and the event sink of this operation
-     */
+    /** Applies the changes that are due: ends lingering holds, and removes an expired value. */
     public void advance(OperationContext context) {
         if (!context.isDue(nextChange())) {
             return;
@@ -318,13 +275,7 @@ public final class LockState extends LockView {
         grantNext(context);
     }
 
-    /**
-     * Applies a request that was posted.
-     *
-     * @param request the request
-     * @param context the time, the limits and the event sink of this operation
-     * @return the result of {@link #acquire}, {@link #withdraw} or {@link #release}
-     */
+    /** Applies a posted request, and replies as {@link #acquire}, {@link #withdraw} or {@link #release} does. */
     public Reply applyRequest(InboxRequest request, OperationContext context) {
         if (request instanceof InboxRequest.NewClaim newClaim) {
             return acquire(newClaim.claim(), context);
@@ -336,10 +287,8 @@ public final class LockState extends LockView {
     }
 
     /**
-     * Gives open grants the token and the time of the write that carried them.
+     * Gives open grants the token and the time (the store's, in microseconds) of the write that carried them.
      *
-     * @param revision the revision of that write
-     * @param writtenAt the store's time of that write in microseconds
      * @throws IllegalArgumentException if the revision is not one that a token can carry
      */
     public void stamp(long revision, long writtenAt) {
@@ -464,8 +413,6 @@ public final class LockState extends LockView {
     /**
      * Grants a pending upgrade and the claims at the head of the queue, as far as the holders allow. This is the only
      * place where grants are made; every operation ends here.
-     *
-     * @param context the time, the limits and the event sink of this operation
      */
     void grantNext(OperationContext context) {
         if (upgrading != null && holders.isAlone(upgrading)) {

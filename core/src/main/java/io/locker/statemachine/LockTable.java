@@ -29,23 +29,16 @@ public final class LockTable {
     private long time;
     private long term;
 
-    /**
-     * The result of applying a command.
-     *
-     * @param reply the reply to the sender of the command
-     * @param events the events to report to sessions, in order
-     */
+    /** The reply to the sender of a command, and the events to report to sessions, in order. */
     public record CommandResult(Reply reply, List<Event> events) {}
 
     /**
      * A snapshot of a session.
      *
-     * @param session the id of the session
      * @param holder the name of the client, for display
      * @param lease how long it lives without a heartbeat, in microseconds
      * @param beat the number of its heartbeats
      * @param lastBeat the time of its last heartbeat, in microseconds of the table's time
-     * @param claims how many claims it has
      */
     public record SessionView(String session, String holder, long lease, long beat, long lastBeat, int claims) {}
 
@@ -78,8 +71,6 @@ public final class LockTable {
      *
      * @param timeMicros the time of the log entry in microseconds; a time before that of an earlier entry counts as
      *     that time
-     * @param command the command
-     * @return the reply and the events
      */
     public CommandResult apply(long timeMicros, Command command) {
         time = Math.max(time, timeMicros);
@@ -93,109 +84,63 @@ public final class LockTable {
         return new CommandResult(reply, context.events());
     }
 
-    /**
-     * Returns the time of the latest entry.
-     *
-     * @return the time in microseconds
-     */
+    /** Returns the time of the latest entry, in microseconds. */
     public long time() {
         return time;
     }
 
-    /**
-     * Returns the term of the present leader.
-     *
-     * @return the greatest number of a term so far; 0 before the first
-     */
+    /** Returns the term of the present leader, which is the greatest so far; 0 before the first. */
     public long term() {
         return term;
     }
 
-    /**
-     * Returns the counter from which the latest token was derived.
-     *
-     * @return the counter of grants
-     */
+    /** Returns the counter of grants, from which the latest token was derived. */
     public long grants() {
         return locks.counter();
     }
 
-    /**
-     * Returns one lock.
-     *
-     * @param name the name of the lock
-     * @return a live view of the lock; empty if it is idle
-     */
+    /** Returns a live view of a lock; empty if it is idle. */
     public Optional<LockView> lock(LockName name) {
         return Optional.ofNullable(locks.get(name));
     }
 
-    /**
-     * Returns the locks that are not idle.
-     *
-     * @return live views of the locks
-     */
+    /** Returns live views of the locks that are not idle. */
     public Collection<? extends LockView> locks() {
         return locks.all();
     }
 
     /**
-     * Lists locks that are not idle, by name. Takes time proportional to the length of the result.
-     *
-     * @param prefix the prefix of the names
-     * @param after the name after which the list starts
-     * @param limit the maximum number of names
-     * @return the names in order
+     * Lists, in order, at most {@code limit} names of locks that are not idle, have the prefix and are greater than
+     * {@code after}. Takes time proportional to the length of the result.
      */
     public List<LockName> names(String prefix, String after, int limit) {
         return locks.names(prefix, after, limit);
     }
 
-    /**
-     * Returns how many sessions are open.
-     *
-     * @return the number
-     */
+    /** Returns how many sessions are open. */
     public int openSessions() {
         return sessions.size();
     }
 
-    /**
-     * Returns the time of the next scheduled change.
-     *
-     * @return the earliest time in microseconds at which a change is due; 0 if none is scheduled
-     */
+    /** Returns the earliest time in microseconds at which a change is due; 0 if none is scheduled. */
     public long nextChange() {
         return locks.nextChange();
     }
 
-    /**
-     * Returns one session.
-     *
-     * @param id the session
-     * @return a snapshot of the session; empty if it is not open
-     */
+    /** Returns a snapshot of a session; empty if it is not open. */
     public Optional<SessionView> session(String id) {
         return Optional.ofNullable(sessions.get(id)).map(Session::view);
     }
 
-    /**
-     * Returns whether a request was already applied, so that its original reply would be repeated.
-     *
-     * @param request the request
-     * @return whether its reply is remembered
-     */
+    /** Returns whether a request was already applied, so that its original reply would be repeated. */
     public boolean remembers(RequestId request) {
         Session session = sessions.get(request.session());
         return session != null && session.remembers(request.number());
     }
 
     /**
-     * Returns whether a release, as the next command, would be answered with {@link Reply#RELEASED} and affect no other
-     * claim.
-     *
-     * @param release the command
-     * @return true only if that is certain
+     * Returns whether a release, as the next command, would certainly be answered with {@link Reply#RELEASED} and
+     * affect no other claim.
      */
     public boolean isUncontended(Command.Release release) {
         Session session = sessions.get(release.request().session());
@@ -213,29 +158,19 @@ public final class LockTable {
                         .isPresent();
     }
 
-    /**
-     * Returns the open sessions.
-     *
-     * @return their snapshots, in the order in which they were opened
-     */
+    /** Returns snapshots of the open sessions, in the order in which they were opened. */
     public List<SessionView> sessions() {
         return sessions.all().stream().map(Session::view).toList();
     }
 
-    /**
-     * Returns the claims of a session.
-     *
-     * @param session the session
-     * @return each claim with its locks, in order; empty if there is no such session
-     */
+    /** Returns each claim of a session with its locks, in order; empty if there is no such session. */
     public SortedMap<ClaimId, List<LockName>> claims(String session) {
         return sessions.claims(session);
     }
 
     /**
-     * Returns a hash of the whole table. It is equal for equal tables, and almost certainly differs otherwise.
-     *
-     * @return the digest, the same in every process
+     * Returns a hash of the whole table. It is equal for equal tables in every process, and almost certainly differs
+     * otherwise.
      */
     public long digest() {
         return TableSnapshot.digest(this);

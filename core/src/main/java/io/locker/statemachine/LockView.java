@@ -16,12 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A live, read-only view of one lock. */
 public abstract sealed class LockView permits LockState {
-    /**
-     * A claim in the queue.
-     *
-     * @param claim the claim
-     * @param number the number it drew
-     */
+    /** A claim in the queue, and the number that it drew. */
     record Waiter(Claim claim, long number) {}
 
     final LockName name;
@@ -56,20 +51,14 @@ public abstract sealed class LockView permits LockState {
         drawn = other.drawn;
     }
 
-    /**
-     * Returns the name of the lock.
-     *
-     * @return the name
-     */
+    /** Returns the name of the lock. */
     public final LockName name() {
         return name;
     }
 
     /**
      * Returns whether the lock has no state worth keeping: no holder, no waiter, no unread note, and no value that
-     * outlives its holders.
-     *
-     * @return true if the lock equals one that was never used
+     * outlives its holders. It then equals one that was never used.
      */
     public final boolean isIdle() {
         return isFree() && notes.isEmpty() && (attached == null || attached.until() == 0);
@@ -85,31 +74,18 @@ public abstract sealed class LockView permits LockState {
         return holders.isEmpty() && queue.isEmpty();
     }
 
-    /**
-     * Returns the limit of the semaphore, if the lock is used as one.
-     *
-     * @return the number of permits; 0 if the lock is used with modes, or is free
-     */
+    /** Returns the number of permits of the semaphore; 0 if the lock is used with modes, or is free. */
     public final int limit() {
         Waiter head = head();
         return head == null ? holders.limit() : head.claim().demand().limit();
     }
 
-    /**
-     * Returns the live holds in the order in which they were granted. A hold that lingers is not among them.
-     *
-     * @return the grants
-     */
+    /** Returns the live holds in the order in which they were granted. A hold that lingers is not among them. */
     public final List<Grant> grants() {
         return List.copyOf(holders.living());
     }
 
-    /**
-     * Returns whether a current or lingering grant has the given token.
-     *
-     * @param token the token; 0 matches any grant
-     * @return true if there is such a grant
-     */
+    /** Returns whether a current or lingering grant has the given token; 0 matches any grant. */
     public final boolean hasGrant(long token) {
         return holders.has(token);
     }
@@ -120,21 +96,12 @@ public abstract sealed class LockView permits LockState {
         return isAlone ? holders.only() : null;
     }
 
-    /**
-     * Returns whether the lock consists of one claim's hold, and nothing else.
-     *
-     * @param id the claim
-     * @return true if there is no other grant, no waiter, no note and no value
-     */
+    /** Returns whether the lock consists of one claim's hold, with no other grant, no waiter, no note and no value. */
     public final boolean hasOnlyHoldOf(ClaimId id) {
         return upgrading == null && attached == null && notes.isEmpty() && queue.isEmpty() && holders.isAlone(id);
     }
 
-    /**
-     * Returns whether a grant has no token yet.
-     *
-     * @return true if one of the {@linkplain #grants() grants} is open
-     */
+    /** Returns whether one of the {@linkplain #grants() grants} is open: it has no token yet. */
     public final boolean hasOpenGrant() {
         for (Grant grant : holders.living()) {
             if (grant.isOpen()) {
@@ -144,39 +111,23 @@ public abstract sealed class LockView permits LockState {
         return false;
     }
 
-    /**
-     * Returns whether the lock has a kept grant, regardless of any waiters.
-     *
-     * @return true if it has one
-     */
+    /** Returns whether the lock has a kept grant, regardless of any waiters. */
     public final boolean hasKeptGrant() {
         Grant only = holders.only();
         return only != null && only.isKept();
     }
 
-    /**
-     * Returns the holds that were released but still exclude others.
-     *
-     * @return the lingering grants
-     */
+    /** Returns the holds that were released but still exclude others. */
     public final List<LingeringGrant> lingering() {
         return List.copyOf(holders.lingering());
     }
 
-    /**
-     * Returns the waiting claims, in queue order.
-     *
-     * @return the queue, excluding any hold that waits to become exclusive
-     */
+    /** Returns the waiting claims in queue order, without a hold that waits to become exclusive. */
     public final List<Claim> queue() {
         return queue.all().stream().map(Waiter::claim).toList();
     }
 
-    /**
-     * Returns the claims that wait with work that a holder may do for them.
-     *
-     * @return the queued claims that carry work, in order
-     */
+    /** Returns the claims that wait with work that a holder may do for them, in queue order. */
     public final List<Claim> waitingWork() {
         List<Claim> work = new ArrayList<>();
         for (Waiter waiter : queue.all()) {
@@ -187,40 +138,22 @@ public abstract sealed class LockView permits LockState {
         return Collections.unmodifiableList(work);
     }
 
-    /**
-     * Returns the number of waiters.
-     *
-     * @return the length of the queue, plus one for a hold that waits to become exclusive
-     */
+    /** Returns the length of the queue, plus one for a hold that waits to become exclusive. */
     public final int waiting() {
         return queue.size() + (upgrading == null ? 0 : 1);
     }
 
-    /**
-     * Returns the hold that waits to become exclusive.
-     *
-     * @return its claim; empty if there is none
-     */
+    /** Returns the claim of the hold that waits to become exclusive, if there is one. */
     public final Optional<ClaimId> upgrading() {
         return Optional.ofNullable(upgrading);
     }
 
-    /**
-     * Returns the live hold of a claim.
-     *
-     * @param id the claim
-     * @return the grant; empty if the claim does not hold the lock
-     */
+    /** Returns the live hold of a claim; empty if the claim does not hold the lock. */
     public final Optional<Grant> grant(ClaimId id) {
         return Optional.ofNullable(holders.grant(id));
     }
 
-    /**
-     * Returns how many claims wait in front of a claim.
-     *
-     * @param id the claim
-     * @return the number of claims in front; empty if the claim is not in the queue
-     */
+    /** Returns how many claims wait in front of a claim; empty if it is not in the queue. */
     public final OptionalInt position(ClaimId id) {
         Waiter waiter = queue.get(id);
         return waiter == null ? OptionalInt.empty() : OptionalInt.of(queue.inFrontOf(waiter));
@@ -229,7 +162,6 @@ public abstract sealed class LockView permits LockState {
     /**
      * Returns the current status of a claim.
      *
-     * @param id the claim
      * @return Granted, Queued, Settled or Broken; Released while its hold lingers; Unknown if the lock has no such
      *     claim
      */
@@ -252,11 +184,7 @@ public abstract sealed class LockView permits LockState {
         return brokenNote(id).<Reply>map(note -> note).orElse(Reply.UNKNOWN);
     }
 
-    /**
-     * Returns whether no claim has an unread note.
-     *
-     * @return true if there is no result and no note of a broken hold
-     */
+    /** Returns whether no claim has an unread note, which is a result or the note of a broken hold. */
     public final boolean hasNoNotes() {
         return notes.isEmpty();
     }
@@ -279,40 +207,22 @@ public abstract sealed class LockView permits LockState {
         return notes.isEmpty() ? null : notes.remove(id);
     }
 
-    /**
-     * Returns the value that a holder attached. It may have expired: see {@link LockAttachment#until()}.
-     *
-     * @return the value; empty if there is none
-     */
+    /** Returns the value that a holder attached, if any. It may have expired: see {@link LockAttachment#until()}. */
     public final Optional<LockAttachment> attached() {
         return Optional.ofNullable(attached);
     }
 
-    /**
-     * Returns the result of a claim whose work a holder has done.
-     *
-     * @param id the claim
-     * @return the result; empty if there is none or it was fetched
-     */
+    /** Returns the result of a claim whose work a holder has done; empty if there is none or it was fetched. */
     public final Optional<String> result(ClaimId id) {
         return notes.get(id) instanceof Reply.Settled settled ? Optional.of(settled.result()) : Optional.empty();
     }
 
-    /**
-     * Returns the note for a claim whose hold was broken.
-     *
-     * @param id the claim
-     * @return who broke the hold, and why; empty if there is no note
-     */
+    /** Returns who broke the hold of a claim, and why; empty if there is no such note. */
     public final Optional<Reply.Broken> brokenNote(ClaimId id) {
         return notes.get(id) instanceof Reply.Broken broken ? Optional.of(broken) : Optional.empty();
     }
 
-    /**
-     * Returns the claims that have a hold, a place in the queue or a note on this lock.
-     *
-     * @return their ids: holders, then waiters in queue order, then claims with notes; lingering holds are omitted
-     */
+    /** Returns the holders, then the waiters in queue order, then the claims with notes. Omits lingering holds. */
     public final List<ClaimId> claims() {
         List<ClaimId> claims = new ArrayList<>(holders.size() + queue.size() + notes.size());
         for (Grant grant : holders.living()) {
@@ -325,32 +235,19 @@ public abstract sealed class LockView permits LockState {
         return claims;
     }
 
-    /**
-     * Returns the sessions that have a claim, a hold or a note on this lock.
-     *
-     * @return the sessions in the order of their ids; a hold that lingers belongs to none
-     */
+    /** Returns the sorted sessions that have a claim, a hold or a note here. A lingering hold belongs to none. */
     public final Set<String> sessions() {
         Set<String> sessions = new TreeSet<>();
         claims().forEach(id -> sessions.add(id.session()));
         return sessions;
     }
 
-    /**
-     * Returns how many queue numbers have been issued since the lock was last idle.
-     *
-     * @return the queue number of the latest claim
-     */
+    /** Returns the latest claim's queue number: how many have been issued since the lock was last idle. */
     public final long drawn() {
         return drawn;
     }
 
-    /**
-     * Returns the time of the next scheduled change.
-     *
-     * @return the earliest store time in microseconds at which {@link LockState#advance} has a change to apply; 0 if
-     *     none is scheduled
-     */
+    /** Returns when {@link LockState#advance} next has a change to apply, in the store's microseconds; 0 for never. */
     public final long nextChange() {
         long end = holders.firstEnd();
         long valueEnd = attached == null ? 0 : attached.until();

@@ -65,18 +65,12 @@ public final class OperationContext {
      * them is done.
      *
      * @param now the store's time in microseconds; 0 if it is not known, in which case no scheduled change is due
-     * @param limits the limits of the lock
-     * @return the context
      */
     public static OperationContext atStore(long now, StateMachineLimits limits) {
         return new OperationContext(now, limits, STORE);
     }
 
-    /**
-     * Returns the events so far, in order.
-     *
-     * @return the events
-     */
+    /** Returns the events so far, in order. */
     public List<Event> events() {
         return Collections.unmodifiableList(events);
     }

@@ -7,12 +7,7 @@ package io.locker.statemachine;
 public final class RefusalMessages {
     private RefusalMessages() {}
 
-    /**
-     * Returns the message for a refusal.
-     *
-     * @param refused the refusal
-     * @return a sentence, followed by the fields of the refusal's detail
-     */
+    /** Returns the message for a refusal: a sentence, followed by the fields of its detail. */
     public static String of(Reply.Refused refused) {
         String detail = refused.detail();
         int end = detail.indexOf(". ");

@@ -23,17 +23,12 @@ public sealed interface Reply {
     /**
      * The claim holds the lock.
      *
-     * @param grant the grant
      * @param number the claim's queue number, if it was granted at once; otherwise 0, because the number is not stored
      *     once a claim holds the lock
      */
     record Granted(Grant grant, long number) implements Reply {
 
-        /**
-         * Creates the reply for a holder whose number is no longer known.
-         *
-         * @param grant the grant
-         */
+        /** Creates the reply for a holder whose number is no longer known. */
         public Granted(Grant grant) {
             this(grant, 0);
         }
@@ -67,27 +62,13 @@ public sealed interface Reply {
     /** The claim is gone. */
     record Withdrawn() implements Reply {}
 
-    /**
-     * The hold has the mode that was asked for.
-     *
-     * @param grant the grant as it is now; its token is a new one if the hold became exclusive
-     */
+    /** The hold has the mode that was asked for. The grant has a new token if the hold became exclusive. */
     record Converted(Grant grant) implements Reply {}
 
-    /**
-     * An administrator broke the hold before this operation.
-     *
-     * @param by who broke the lock
-     * @param reason the explanation for the holders
-     * @param token the token of the hold that was broken
-     */
+    /** An administrator broke the hold, which had the given token, before this operation. */
     record Broken(String by, String reason, long token) implements Reply {}
 
-    /**
-     * A holder did the work of the claim, which therefore never holds the lock.
-     *
-     * @param result the result of the work
-     */
+    /** A holder did the work of the claim, which therefore never holds the lock. */
     record Settled(String result) implements Reply {}
 
     /** The operation succeeded and has no result. */
@@ -103,23 +84,13 @@ public sealed interface Reply {
      *     first
      */
     record Deadlock(List<DeadlockStep> cycle) implements Reply {
-        /**
-         * Creates an instance with a copy of the given list.
-         *
-         * @param cycle the actors and the locks that they wait for
-         */
+        /** Creates an instance with a copy of the given list. */
         public Deadlock {
             cycle = List.copyOf(cycle);
         }
     }
 
-    /**
-     * One step of a deadlock.
-     *
-     * @param actor the waiting actor
-     * @param claim the claim with which it waits
-     * @param lock the lock it waits for
-     */
+    /** One step of a deadlock: an actor waits for a lock with a claim. */
     record DeadlockStep(String actor, ClaimId claim, LockName lock) {}
 
     /** Returns the refusal for a limit that was reached, with the current count. */

@@ -5,11 +5,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The size limits of a lock, a session and a table. Reaching a limit results in a refusal, never in an out-of-memory
  * error.
- *
- * @param lock limits of one lock
- * @param session limits of one session
- * @param table limits of a table of locks
- * @param sizes limits of texts and lists
  */
 public record StateMachineLimits(LockLimits lock, SessionLimits session, TableLimits table, SizeLimits sizes) {
     private static final StateMachineLimits DEFAULTS = new StateMachineLimits(
@@ -62,51 +57,27 @@ public record StateMachineLimits(LockLimits lock, SessionLimits session, TableLi
      */
     public record SizeLimits(int payload, int text, int names) {}
 
-    /**
-     * Returns the default limits.
-     *
-     * @return the defaults
-     */
+    /** Returns the default limits. */
     public static StateMachineLimits defaults() {
         return DEFAULTS;
     }
 
-    /**
-     * Returns a copy with the given lock limits.
-     *
-     * @param changed limits of one lock
-     * @return the new limits
-     */
+    /** Returns a copy with the given lock limits. */
     public StateMachineLimits with(LockLimits changed) {
         return new StateMachineLimits(changed, session, table, sizes);
     }
 
-    /**
-     * Returns a copy with the given session limits.
-     *
-     * @param changed limits of one session
-     * @return the new limits
-     */
+    /** Returns a copy with the given session limits. */
     public StateMachineLimits with(SessionLimits changed) {
         return new StateMachineLimits(lock, changed, table, sizes);
     }
 
-    /**
-     * Returns a copy with the given table limits.
-     *
-     * @param changed limits of a table
-     * @return the new limits
-     */
+    /** Returns a copy with the given table limits. */
     public StateMachineLimits with(TableLimits changed) {
         return new StateMachineLimits(lock, session, changed, sizes);
     }
 
-    /**
-     * Returns a copy with the given size limits.
-     *
-     * @param changed limits of texts and lists
-     * @return the new limits
-     */
+    /** Returns a copy with the given size limits. */
     public StateMachineLimits with(SizeLimits changed) {
         return new StateMachineLimits(lock, session, table, changed);
     }

@@ -80,11 +80,7 @@ public final class TableSnapshot {
         };
     }
 
-    /**
-     * Writes the table.
-     *
-     * @param lines receives each line, without a line terminator
-     */
+    /** Writes the table line by line, without line terminators. */
     public void write(Consumer<String> lines) {
         long[] count = {0};
         LineCodec.Writer out = LineCodec.Writer.ofLines(line -> {
@@ -101,12 +97,7 @@ public final class TableSnapshot {
         writeEnd(count[0], out);
     }
 
-    /**
-     * Writes a table.
-     *
-     * @param table the table, which must not change during this call
-     * @param lines receives each line, without a line terminator
-     */
+    /** Writes a table line by line, without line terminators. The table must not change during this call. */
     public static void write(LockTable table, Consumer<String> lines) {
         new TableSnapshot(table, session -> session, lock -> () -> lock).write(lines);
     }
@@ -158,22 +149,15 @@ public final class TableSnapshot {
             hash = (next ^ '\n') * FNV_PRIME;
         }
 
-        /**
-         * Returns the digest of the lines so far.
-         *
-         * @return the digest; that of a table once it has received all lines of {@link TableSnapshot#write}
-         */
+        /** Returns the digest of the lines so far; that of a table after all lines of {@link TableSnapshot#write}. */
         public long value() {
             return hash;
         }
     }
 
     /**
-     * Reads a table.
+     * Reads the lines that {@link #write} wrote, and returns a table that behaves like the one that was written.
      *
-     * @param lines the lines that {@link #write} wrote
-     * @param limits the limits of the table
-     * @return a table that behaves like the one that was written
      * @throws UnreadableDataException if the snapshot is of another version, is not complete, contains data unknown to
      *     this version, or contradicts itself
      */
@@ -184,10 +168,7 @@ public final class TableSnapshot {
     /**
      * Reads a table and re-encodes it in the same pass, which is faster than writing the table afterwards.
      *
-     * @param lines the lines that {@link #write} wrote
-     * @param limits the limits of the table
      * @param again receives the lines that {@link #write} would produce for the returned table
-     * @return a table that behaves like the one that was written
      * @throws UnreadableDataException if the snapshot is of another version, is not complete, contains data unknown to
      *     this version, or contradicts itself
      */

@@ -7,21 +7,12 @@ package io.locker.statemachine;
 public final class UnreadableDataException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Creates the exception.
-     *
-     * @param message a description of what cannot be read, and why
-     */
+    /** Creates the exception, whose message says what cannot be read, and why. */
     public UnreadableDataException(String message) {
         super(message);
     }
 
-    /**
-     * Creates the exception.
-     *
-     * @param message a description of what cannot be read, and why
-     * @param cause the cause; may be null
-     */
+    /** Creates the exception, whose message says what cannot be read, and why. The cause may be null. */
     public UnreadableDataException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -15,13 +15,7 @@ public final class CatchUpReporter {
     /** Creates a reporter. */
     public CatchUpReporter() {}
 
-    /**
-     * Returns a log message with the progress and its rate.
-     *
-     * @param progress the participant's progress
-     * @param now the time
-     * @return the message; null if one was returned recently, or there is nothing to report
-     */
+    /** Returns a log message with the progress and its rate; null if one was returned recently, or none is needed. */
     public @Nullable String report(Progress progress, long now) {
         if (progress.phase() != Phase.CATCHING_UP) {
             going = false;

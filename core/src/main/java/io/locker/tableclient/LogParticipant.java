@@ -70,18 +70,12 @@ public final class LogParticipant {
         STOPPED
     }
 
-    /**
-     * The response to a request.
-     *
-     * @param ticket the number that identifies the request
-     * @param seen the response
-     */
+    /** The response to the request that the ticket identifies. */
     public record Answer(long ticket, BackendResponse seen) {}
 
     /**
      * The progress of a participant in catching up with the log.
      *
-     * @param phase the state of the participant
      * @param applied the index of the entry that was applied last
      * @param target the index that the participant must reach to catch up; 0 if it is not known
      */
@@ -128,12 +122,7 @@ public final class LogParticipant {
         }
     }
 
-    /**
-     * Submits a request to open, renew or close a session.
-     *
-     * @param request the request
-     * @return the number that identifies the request
-     */
+    /** Submits a request to open, renew or close a session, and returns its ticket. */
     public long ask(BackendRequest request) {
         sync.begin();
         if (request instanceof BackendRequest.OpenSession open) {
@@ -150,11 +139,7 @@ public final class LogParticipant {
         return answerStopped(outbox.ask(SessionCommandTranslator.command(request)));
     }
 
-    /**
-     * Requests that the table catch up with all entries appended before this call.
-     *
-     * @return the number that identifies the request
-     */
+    /** Requests that the table catch up with all entries appended before this call, and returns the ticket. */
     public long read() {
         sync.begin();
         return answerStopped(outbox.read());
@@ -171,7 +156,6 @@ public final class LogParticipant {
      * Stops following the log. The next request makes this participant subscribe again, as it does after a lost
      * connection. The caller must have no open session.
      *
-     * @param now the time
      * @return false if I/O is in progress or due, in which case nothing has changed
      */
     public boolean suspendIfIdle(long now) {
@@ -195,12 +179,7 @@ public final class LogParticipant {
         return BackendUnavailableException.lasting(String.valueOf(sync.stopped()), null);
     }
 
-    /**
-     * Abandons a request whose response is no longer awaited.
-     *
-     * @param ticket the number that identifies the request
-     * @return whether the request may still have been executed
-     */
+    /** Abandons a request whose response is no longer awaited, and returns whether it may still have been executed. */
     public boolean abandon(long ticket) {
         return outbox.abandon(ticket);
     }
@@ -212,12 +191,7 @@ public final class LogParticipant {
         stoppedSessions.remove(session);
     }
 
-    /**
-     * Returns the next entry to append.
-     *
-     * @param now the time
-     * @return the entry; null if an append is in flight or there is nothing to append
-     */
+    /** Returns the next entry to append; null if an append is in flight or there is nothing to append. */
     public @Nullable String nextAppend(long now) {
         if (!outbox.isFree(now)) {
             return null;
@@ -297,7 +271,6 @@ public final class LogParticipant {
      * Returns the next I/O task other than an append.
      *
      * @param saves whether the task may be to save a snapshot
-     * @param now the time
      * @return the task; null if one is running or there is nothing to do
      */
     public @Nullable ReplicaIoRequest nextTask(boolean saves, long now) {
@@ -450,12 +423,7 @@ public final class LogParticipant {
         return given;
     }
 
-    /**
-     * Returns when to check for work again if nothing else happens.
-     *
-     * @param now the time
-     * @return the time; far in the future if there is nothing to do
-     */
+    /** Returns when to check for work again if nothing else happens; far in the future if there is nothing to do. */
     public long due(long now) {
         long due = sync.due(scheduler.toSave(), outbox.hasHeartbeat(), now) - now;
         boolean serves =
@@ -473,22 +441,14 @@ public final class LogParticipant {
         return sync.replica().table();
     }
 
-    /**
-     * Returns the number of claims ahead of a claim of this process.
-     *
-     * @param claim the claim as its owner knows it
-     * @return the number; 0 if the claim is not waiting
-     */
+    /** Returns the number of claims ahead of a claim of this process, by its owner's id; 0 if it is not waiting. */
     public int position(ClaimId claim) {
         return claims.position(claim);
     }
 
     /**
-     * Returns the waiting claims that carry work for the holder of a lock. Claims whose results are already being sent
-     * are omitted.
-     *
-     * @param name the lock
-     * @return the claims in the order of the queue
+     * Returns the waiting claims that carry work for the holder of a lock, in queue order. Claims whose results are
+     * already being sent are omitted.
      */
     public List<Claim> waitingWork(LockName name) {
         return table().lock(name).map(requests::unsettledWork).orElse(List.of());
@@ -510,11 +470,7 @@ public final class LogParticipant {
         return sync.progress();
     }
 
-    /**
-     * Returns why this participant has stopped.
-     *
-     * @return the reason; null if it has not stopped
-     */
+    /** Returns why this participant has stopped; null if it has not. */
     public @Nullable String stopped() {
         return sync.stopped();
     }

@@ -13,17 +13,9 @@ public sealed interface ReplicaIoRequest {
      */
     record LoadSnapshot(long resumeAt, long madeAt) implements ReplicaIoRequest {}
 
-    /**
-     * A task that starts the delivery of entries.
-     *
-     * @param from the first index to deliver
-     */
+    /** A task that starts the delivery of entries with the index {@code from}. */
     record Follow(long from) implements ReplicaIoRequest {}
 
-    /**
-     * A task that saves a snapshot.
-     *
-     * @param snapshot the snapshot
-     */
+    /** A task that saves a snapshot. */
     record SaveSnapshot(Snapshot snapshot) implements ReplicaIoRequest {}
 }

@@ -62,12 +62,7 @@ public final class ServiceClient {
 
     private static final long NEVER = Long.MAX_VALUE / 4;
 
-    /**
-     * The response to a request.
-     *
-     * @param ticket the number that identifies the request
-     * @param word the response; callers must ignore its call id
-     */
+    /** The response to the request that the ticket identifies. Callers must ignore its call id. */
     public record AnsweredQuestion(long ticket, Response word) {}
 
     private final ParticipantSettings settings;
@@ -103,11 +98,8 @@ public final class ServiceClient {
     }
 
     /**
-     * Submits a request to open, renew or close a session. The response is {@link CommandExecuted} or {@link Failed};
-     * convert it with {@link ServiceMessageTranslator#seen}.
-     *
-     * @param request the request
-     * @return the number that identifies the request
+     * Submits a request to open, renew or close a session, and returns its ticket. The response is
+     * {@link CommandExecuted} or {@link Failed}; convert it with {@link ServiceMessageTranslator#seen}.
      */
     public long ask(BackendRequest request) {
         if (request instanceof BackendRequest.CloseSession close) {
@@ -120,46 +112,26 @@ public final class ServiceClient {
         return awaited.ticket;
     }
 
-    /**
-     * Submits a request to inspect a lock. It is answered by {@link LockInspected} or {@link Failed}.
-     *
-     * @param name the lock
-     * @return the number that identifies the request
-     */
+    /** Asks to inspect a lock, and returns the ticket. The response is {@link LockInspected} or {@link Failed}. */
     public long look(LockName name) {
         return outbox.ask(id -> new ServiceCall.InspectLock(id, name)).ticket;
     }
 
     /**
-     * Submits a request to list the names in use. It is answered by {@link ServiceMessage.NamesListed} or
-     * {@link Failed}.
-     *
-     * @param prefix the prefix of the names
-     * @param after the exclusive lower bound of the names
-     * @param limit the maximum number of names
-     * @return the number that identifies the request
+     * Asks to list the names in use, as {@link ServiceCall.ListNames} does, and returns the ticket. The response is
+     * {@link ServiceMessage.NamesListed} or {@link Failed}.
      */
     public long list(String prefix, String after, int limit) {
         return outbox.ask(id -> new ServiceCall.ListNames(id, prefix, after, limit)).ticket;
     }
 
-    /**
-     * Abandons a request whose response is no longer awaited.
-     *
-     * @param ticket the number that identifies the request
-     * @return whether the request may still have been executed
-     */
+    /** Abandons a request whose response is no longer awaited, and returns whether it may still have been executed. */
     public boolean abandon(long ticket) {
         AwaitedRequest awaited = outbox.take(ticket);
         return awaited == null || awaited.maybeDone;
     }
 
-    /**
-     * Ends all claims of a session that has ended.
-     *
-     * @param session the session
-     * @param why supplies the exception for the claims on each lock
-     */
+    /** Ends all claims of a session that has ended, with the exception that {@code why} supplies for each lock. */
     public void sessionEnded(String session, Function<LockName, LockException> why) {
         forget(session);
         claims.sessionEnded(session, why);
@@ -175,11 +147,7 @@ public final class ServiceClient {
         connection.want();
     }
 
-    /**
-     * Returns whether a connection is open.
-     *
-     * @return whether calls can be sent
-     */
+    /** Returns whether a connection is open, so that calls can be sent. */
     public boolean isConnected() {
         return connection.isOpen();
     }
@@ -188,12 +156,7 @@ public final class ServiceClient {
         return connection.isWanted() || outbox.hasAny() || !claims.isEmpty();
     }
 
-    /**
-     * Returns whether to open a connection now; the caller then calls {@link #connected} or {@link #ended}.
-     *
-     * @param now the time
-     * @return whether to open one
-     */
+    /** Returns whether to open a connection now; the caller then calls {@link #connected} or {@link #ended}. */
     public boolean connects(long now) {
         return needsConnection() && connection.begin(now);
     }
@@ -241,22 +204,12 @@ public final class ServiceClient {
         }
     }
 
-    /**
-     * Returns the calls to send on the connection now.
-     *
-     * @param now the time
-     * @return the calls in order; none if there is no connection
-     */
+    /** Returns the calls to send now, in order; none if there is no connection. */
     public List<ServiceCall> calls(long now) {
         return connection.maySend(now) ? outbox.next(now) : List.of();
     }
 
-    /**
-     * Returns whether the connection has been silent for too long, and must be closed.
-     *
-     * @param now the time
-     * @return whether it counts as ended
-     */
+    /** Returns whether the connection has been silent for too long, and must be closed. */
     public boolean isSilent(long now) {
         Long dead = deadAt();
         return dead != null && now - dead >= 0;
@@ -427,33 +380,21 @@ public final class ServiceClient {
         }
     }
 
-    /**
-     * Removes and returns the pending updates of operations and holds.
-     *
-     * @return the updates in order
-     */
+    /** Removes and returns the pending updates of operations and holds, in order. */
     public List<ClaimUpdate> updates() {
         List<ClaimUpdate> told = List.copyOf(updates);
         updates.clear();
         return told;
     }
 
-    /**
-     * Removes and returns the pending responses.
-     *
-     * @return the responses in order
-     */
+    /** Removes and returns the pending responses, in order. */
     public List<AnsweredQuestion> answers() {
         List<AnsweredQuestion> given = List.copyOf(answers);
         answers.clear();
         return given;
     }
 
-    /**
-     * Returns the sessions that the service has reported as ended since the last call.
-     *
-     * @return their ids
-     */
+    /** Returns the sessions that the service has reported as ended since the last call. */
     public Set<String> endedSessions() {
         Set<String> ended = new TreeSet<>(endedSessions);
         endedSessions.clear();
@@ -463,7 +404,6 @@ public final class ServiceClient {
     /**
      * Returns when the caller must next open a connection, close it or send calls, if nothing else happens.
      *
-     * @param now the time
      * @return the time; far in the future if there is nothing to do
      */
     public long due(long now) {
@@ -478,8 +418,6 @@ public final class ServiceClient {
     /**
      * Returns the waiting claims that carry work, except those whose results are already being sent.
      *
-     * @param name the lock
-     * @param looked the current state of the lock
      * @return the claims in order; only the first ones if the service has truncated the list
      */
     public List<Claim> waitingWork(LockName name, LockInspected looked) {

@@ -36,21 +36,12 @@ public final class ServiceMessageTranslator {
 
     private final LockTable table;
 
-    /**
-     * Creates a translator for a table.
-     *
-     * @param table the live table
-     */
+    /** Creates a translator for a live table. */
     public ServiceMessageTranslator(LockTable table) {
         this.table = table;
     }
 
-    /**
-     * Returns whether a client may send the given command.
-     *
-     * @param command the command
-     * @return false if the command is reserved for the service
-     */
+    /** Returns whether a client may send the given command, which is otherwise reserved for the service. */
     public static boolean isOfClients(Command command) {
         return !(command instanceof Command.ExpireSession
                 || command instanceof Command.NewTerm
@@ -58,26 +49,13 @@ public final class ServiceMessageTranslator {
                 || command instanceof Command.RaiseTokens);
     }
 
-    /**
-     * Returns the response to a command that has just been applied.
-     *
-     * @param id the id of the call
-     * @param command the command
-     * @param step the result of the command
-     * @return the response
-     */
+    /** Returns the response to a command that has just been applied. */
     public CommandExecuted replied(long id, Command command, CommandResult step) {
         boolean granted = command instanceof Command.Acquire && step.reply() instanceof Reply.Granted;
         return new CommandExecuted(id, step.reply(), granted ? lockDetails(((Command.Acquire) command).lock()) : null);
     }
 
-    /**
-     * Returns the session events that a command caused, apart from its response.
-     *
-     * @param command the command
-     * @param step the result of the command, which has just been applied
-     * @return one message for each event to report, in order
-     */
+    /** Returns, in order, the session events that a command has just caused, apart from its response. */
     public List<SessionEvent> happened(Command command, CommandResult step) {
         ClaimId answered = command instanceof Command.Acquire acquire && step.reply() instanceof Reply.Granted
                 ? acquire.claim().id()
@@ -101,13 +79,7 @@ public final class ServiceMessageTranslator {
                 .orElse(new LockDetails(0, 0, null, table.time()));
     }
 
-    /**
-     * Returns the response to a call that resumes a session.
-     *
-     * @param id the id of the call
-     * @param session the session
-     * @return the response, with the status of all the session's claims
-     */
+    /** Returns the response to a call that resumes a session, with the status of all its claims. */
     public SessionResumed resumed(long id, String session) {
         if (table.session(session).isEmpty()) {
             return new SessionResumed(id, false, List.of());
@@ -138,11 +110,8 @@ public final class ServiceMessageTranslator {
     /**
      * Returns the response to a call that inspects a lock.
      *
-     * @param id the id of the call
-     * @param name the lock
      * @param waiting the maximum number of waiters to include
      * @param now the time of the service in microseconds, which may be later than that of the table
-     * @return the response
      */
     public LockInspected looked(long id, LockName name, int waiting, long now) {
         @Nullable LockView lock = table.lock(name).orElse(null);
@@ -151,26 +120,14 @@ public final class ServiceMessageTranslator {
                 : new LockInspected(id, LockDocumentCodec.excerpt(lock, waiting), lock.waiting(), now);
     }
 
-    /**
-     * Decodes the lock in the response to an inspection.
-     *
-     * @param name the name of the lock
-     * @param looked the response from {@link #looked}
-     * @return the lock, with the waiters at the front of the queue
-     */
+    /** Decodes the lock in a response from {@link #looked}. It has the waiters at the front of the queue. */
     public static LockView lock(LockName name, LockInspected looked) {
         return looked.document().isEmpty()
                 ? new LockState(name)
                 : LockDocumentCodec.decode(name, looked.document(), ANY_REVISION, 0);
     }
 
-    /**
-     * Converts the service's response to a session's request into a {@link BackendResponse}.
-     *
-     * @param request the request
-     * @param answer the service's response
-     * @return whether the session is alive now, or the failure
-     */
+    /** Converts the service's response to a session's request: whether the session is alive now, or the failure. */
     public static BackendResponse seen(BackendRequest request, Response answer) {
         if (answer instanceof CommandExecuted replied) {
             return SessionCommandTranslator.seen(replied.reply(), request instanceof BackendRequest.CloseSession);
@@ -181,15 +138,7 @@ public final class ServiceMessageTranslator {
                         : new OutcomeUnknownException("The lock server sent an unexpected response.", null));
     }
 
-    /**
-     * Returns the response to a call that lists the names in use.
-     *
-     * @param id the id of the call
-     * @param prefix the prefix of the names
-     * @param after the exclusive lower bound of the names
-     * @param limit the maximum number of names
-     * @return the response
-     */
+    /** Returns the response to a call that lists the names in use. */
     public NamesListed listed(long id, String prefix, String after, int limit) {
         return new NamesListed(id, table.names(prefix, after, limit));
     }

@@ -66,8 +66,6 @@ public final class JucLock implements ReentrantDistributedLock {
     /**
      * Creates an unlocked view.
      *
-     * @param lock the lock to acquire
-     * @param options the options for the hold
      * @param isCallbackThread whether the caller is the thread that completes the futures of the lock's client
      */
     public JucLock(DistributedLock lock, AcquireOptions options, BooleanSupplier isCallbackThread) {
@@ -87,7 +85,6 @@ public final class JucLock implements ReentrantDistributedLock {
      *
      * @param exclusive the lock that writers acquire
      * @param isCallbackThread whether the caller is the thread that completes the futures of the lock's client
-     * @return the views
      */
     public static ReadWriteLock readWrite(DistributedLock exclusive, BooleanSupplier isCallbackThread) {
         JucLock write = new JucLock(exclusive, AcquireOptions.defaults(), isCallbackThread);

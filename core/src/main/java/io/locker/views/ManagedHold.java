@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * has returned. A batch counts only if its hold outlasts it, so a worker that could end the hold would get the same
  * operations again indefinitely.
  *
- * @param delegate the real hold
  * @param leadership the leadership that a release gives up; null for a worker, whose release does nothing
  */
 public record ManagedHold(Hold delegate, @Nullable Leadership leadership) implements ForwardingHold {

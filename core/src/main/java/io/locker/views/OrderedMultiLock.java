@@ -36,7 +36,6 @@ public final class OrderedMultiLock implements MultiLock {
      * Creates a multi-lock.
      *
      * @param names at least one name; a name given twice counts once
-     * @param lock the function that returns the lock for a name
      * @param time the clock that measures the total wait
      * @throws IllegalArgumentException if there is no name
      */

@@ -11,11 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class Uninterruptibly {
     private Uninterruptibly() {}
 
-    /**
-     * A wait that can be repeated after an interrupt.
-     *
-     * @param <T> the type of its result
-     */
+    /** A wait that can be repeated after an interrupt. */
     @FunctionalInterface
     public interface TimedWait<T extends @Nullable Object> {
         /** Waits for at most the given number of nanoseconds, which may be zero. */

@@ -34,9 +34,7 @@ public final class Authority {
     /**
      * Splits an address.
      *
-     * @param uri the address
      * @param example a valid address of this backend, for error messages
-     * @return the parts of the address
      * @throws IllegalArgumentException if {@code //} is missing, or the credentials have an invalid escape
      */
     public static Authority of(BackendUri uri, String example) {
@@ -46,11 +44,7 @@ public final class Authority {
         return new Authority(uri, example);
     }
 
-    /**
-     * Returns the credentials as given in the address.
-     *
-     * @return the credentials, of which one part may be missing; empty if the address has none
-     */
+    /** Returns the credentials as given in the address, of which one part may be missing; empty if it has none. */
     public Optional<Credentials> credentials() {
         boolean hasNone =
                 credentials.user().isEmpty() && credentials.fixedPassword() == null && credentials.source() == null;
@@ -93,10 +87,8 @@ public final class Authority {
     }
 
     /**
-     * Returns the hosts.
+     * Returns at least one host, in the given order and without duplicates. A host without a port gets the default.
      *
-     * @param defaultPort the port of a host that has none
-     * @return at least one host, in the given order and without duplicates
      * @throws IllegalArgumentException if there is no host, or a host or port is invalid
      */
     public List<HostPort> hosts(int defaultPort) {
@@ -107,27 +99,21 @@ public final class Authority {
     }
 
     /**
-     * Returns the hosts as they are written, for a backend whose driver supplies a default host or port.
-     *
-     * @return the unchecked, comma-separated list; may be empty
+     * Returns the comma-separated hosts as they are written, unchecked and possibly empty, for a backend whose driver
+     * supplies a default host or port.
      */
     public String rawHosts() {
         return hosts;
     }
 
-    /**
-     * Returns the path as it is written.
-     *
-     * @return the undecoded path with its leading slash; empty if there is none
-     */
+    /** Returns the undecoded path with its leading slash; empty if there is none. */
     public String rawPath() {
         return path;
     }
 
     /**
-     * Returns the path as a name, such as that of a database.
+     * Returns the decoded path without its leading slash, as a name such as that of a database. It may be empty.
      *
-     * @return the decoded path without its leading slash; may be empty
      * @throws IllegalArgumentException if the path has an invalid escape
      */
     public String pathName() {

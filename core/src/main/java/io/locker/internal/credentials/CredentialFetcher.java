@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If a source is slow, its result also serves further callers for up to a minute, while the next fetch runs.
  * Otherwise each connection would have to wait again. This class is thread-safe.
- *
- * @param <T> the type of the credentials
  */
 public final class CredentialFetcher<T> {
     private static final long SLOW = Duration.ofSeconds(2).toNanos();

@@ -17,30 +17,20 @@ public record Credentials(
     /** Credentials with neither a user name nor a password. */
     public static final Credentials NONE = new Credentials("", null);
 
-    /**
-     * Creates credentials that never change.
-     *
-     * @param user the user name; empty for none
-     * @param password the password; null for none
-     */
+    /** Creates credentials that never change. An empty user name or a null password stands for none. */
     public Credentials(String user, @Nullable String password) {
         this(user, password, null);
     }
 
     /**
-     * Returns the password for a new connection. With a source, this method {@linkplain PasswordSource#read reads} it.
-     *
-     * @return the current password; null if there is none
+     * Returns the password for a new connection, or null if there is none. With a source, this method
+     * {@linkplain PasswordSource#read reads} it.
      */
     public @Nullable String password() {
         return source == null ? fixedPassword : source.read();
     }
 
-    /**
-     * Returns what to add to the message of a refused login.
-     *
-     * @return the source's {@linkplain PasswordSource#hint hint}, or an empty string
-     */
+    /** Returns the source's {@linkplain PasswordSource#hint hint} for a refused login, or an empty string. */
     public String hint() {
         return source == null ? "" : source.hint();
     }

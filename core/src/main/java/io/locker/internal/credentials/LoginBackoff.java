@@ -40,11 +40,7 @@ public final class LoginBackoff {
         }
     }
 
-    /**
-     * Creates a back-off that lets the first login through.
-     *
-     * @param time the clock of the delays
-     */
+    /** Creates a back-off that lets the first login through. */
     public LoginBackoff(TimeSource time) {
         this.time = time;
     }
@@ -89,7 +85,6 @@ public final class LoginBackoff {
      * back-off, so that the client does not report it as a refusal.
      *
      * @param password the password or token that the login used; null for none
-     * @param failure the failure that the caller will throw
      */
     public void failed(@Nullable String password, LockException failure) {
         if (!RetryPolicy.isRefusal(failure)) {

@@ -20,8 +20,6 @@ public final class PasswordFile {
     /**
      * Reads a file.
      *
-     * @param file the file
-     * @return its contents
      * @throws IOException if {@link UserFile} refuses the file; the message gives the reason
      */
     public static PasswordFile read(Path file) throws IOException {
@@ -54,11 +52,7 @@ public final class PasswordFile {
         return hasMoreText ? "The password file has several lines, and only the first one is the password." : "";
     }
 
-    /**
-     * Returns the first line, exactly as it is written.
-     *
-     * @return the password; may be empty
-     */
+    /** Returns the first line, exactly as it is written. It may be empty. */
     public String password() {
         return password;
     }

@@ -34,7 +34,6 @@ public final class PasswordSource {
     /**
      * Returns the source for a request, without reading it. A supplier takes precedence over a file.
      *
-     * @param request the request to open a backend
      * @return the source, or null if the request has neither a supplier nor a file
      */
     public static @Nullable PasswordSource of(OpenRequest request) {
@@ -46,22 +45,16 @@ public final class PasswordSource {
         return new PasswordSource(source -> source.last == null ? shared.get() : shared.renew());
     }
 
-    /**
-     * Returns the source for an address, without reading it.
-     *
-     * @param uri the address
-     * @return the source, or null if the address names no file
-     */
+    /** Returns the source for an address, without reading it; null if the address names no file. */
     public static @Nullable PasswordSource of(BackendUri uri) {
         Path file = uri.file(PARAMETER).orElse(null);
         return file == null ? null : new PasswordSource(source -> source.readFile(file));
     }
 
     /**
-     * Reads the current password, which can take up to the request timeout. While the source fails, as in the middle of
-     * a rotation, this method returns the last password and logs one warning.
+     * Reads the current password, which is never empty. This can take up to the request timeout. While the source
+     * fails, as in the middle of a rotation, this method returns the last password and logs one warning.
      *
-     * @return the password; not empty
      * @throws BackendUnavailableException if the source fails and has never returned a password
      */
     public String read() {
@@ -100,8 +93,6 @@ public final class PasswordSource {
     /**
      * Returns whether the last password came from a file with a byte order mark, which earlier versions sent as part of
      * the password. No I/O.
-     *
-     * @return true if the file began with a mark
      */
     public boolean hadByteOrderMark() {
         PasswordFile file = lastFile;

@@ -12,8 +12,6 @@ import java.util.function.Consumer;
 /**
  * Passes credentials from an attempt to open a client, which did not reach its server, to the next attempt. So an
  * outage of the server does not run a login program again and again. This class is thread-safe.
- *
- * @param <T> the type of the credentials
  */
 public final class SpareCredentials<T> {
     /** Longer than the pauses between the attempts of the command and the starter. */

@@ -13,21 +13,12 @@ public final class BackendBugException extends RuntimeException {
     /** The maximum number of causes to examine, because a chain of causes may be cyclic. */
     private static final int MAX_DEPTH = 20;
 
-    /**
-     * Creates the marker.
-     *
-     * @param bug what the backend threw
-     */
+    /** Creates the marker for what the backend threw. */
     public BackendBugException(Throwable bug) {
         super(bug.toString(), bug, false, false);
     }
 
-    /**
-     * Returns whether a bug in a backend caused a failure.
-     *
-     * @param failure the failure; null for none
-     * @return true if this marker is among its causes
-     */
+    /** Returns whether this marker is among the causes of a failure, which may be null. */
     public static boolean isCauseOf(@Nullable Throwable failure) {
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < MAX_DEPTH; depth++) {

@@ -20,7 +20,6 @@ public final class FallenTokens extends Exception {
      *
      * @param message a sentence and its fields
      * @param floor the token that a grant must exceed
-     * @return the exception to throw
      */
     public static BackendUnavailableException error(String message, long floor) {
         return new BackendUnavailableException(message, new FallenTokens(floor));
@@ -29,7 +28,6 @@ public final class FallenTokens extends Exception {
     /**
      * Returns the token that a grant must exceed, if a failure is due to an {@link #error}.
      *
-     * @param failure any exception, or null
      * @return empty unless it has such a cause, directly or through other errors of the same type
      */
     public static Optional<Long> floorOf(@Nullable Throwable failure) {

@@ -10,12 +10,7 @@ import io.locker.spi.StoreBackend;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * The backend that granted a hold, as far as a guard needs to know it.
- *
- * @param backend the backend as the client got it
- * @param reader reads a lock from it
- */
+/** The backend that granted a hold, as the client got it, and how a guard reads a lock from it. */
 public record HoldOrigin(Backend backend, Function<LockName, LockInfo> reader) {
 
     /** A hold that knows its origin. */

@@ -7,7 +7,6 @@ import io.locker.spi.Guarantee;
 /**
  * A limit on the connections of a server, a database or an account.
  *
- * @param setting the name of the limit
  * @param used the connections that count towards it, including the one that asked
  * @param limit the number beyond which the server refuses logins
  */
@@ -17,11 +16,7 @@ public record ConnectionLimit(String setting, long used, long limit) {
     /** About what one busy client opens. */
     private static final int PER_CLIENT = 5;
 
-    /**
-     * Records a finding if the limit is nearly reached, or has no room for a busy client.
-     *
-     * @param checkup the checkup that receives the result
-     */
+    /** Records a finding if the limit is nearly reached, or has no room for a busy client. */
     public void examine(Checkup checkup) {
         long others = used - 1;
         if (used * 100 >= limit * FULL_PERCENT || limit - others < PER_CLIENT) {
@@ -34,11 +29,7 @@ public record ConnectionLimit(String setting, long used, long limit) {
         }
     }
 
-    /**
-     * Describes the limit for a sound result.
-     *
-     * @return fields that begin with a space
-     */
+    /** Describes the limit for a sound result, in fields that begin with a space. */
     public String fields() {
         return " connections=" + used + " " + setting + "=" + limit;
     }

@@ -67,32 +67,21 @@ public final class HostRotation<H> {
         this.clock = clock;
     }
 
-    /**
-     * Returns the hosts in the order in which the next round tries them.
-     *
-     * @return an immutable list that is never empty
-     */
+    /** Returns the hosts in the order in which the next round tries them. The list is immutable and never empty. */
     public List<H> order() {
         return Objects.requireNonNull(order.get());
     }
 
     /**
      * Moves a host to the end, because an established connection to it has stopped responding. The caller should also
-     * discard its other connections to that host. Reporting the same host twice does not skip another host.
-     *
-     * @param host the silent host; ignored if it is not in this rotation
+     * discard its other connections to that host. Reporting the same host twice does not skip another host. A host that
+     * is not in this rotation is ignored.
      */
     public void reportSilent(H host) {
         move(host, Integer.MAX_VALUE);
     }
 
-    /**
-     * Starts a pass over the hosts.
-     *
-     * @param <E> the type of an attempt's error
-     * @param deadline when the whole round must end
-     * @return a round, positioned before its first attempt
-     */
+    /** Starts a pass over the hosts that must end by the deadline. It is positioned before its first attempt. */
     public <E extends Exception> Round<H, E> round(long deadline) {
         return new Round<>(this, deadline);
     }
@@ -131,7 +120,6 @@ public final class HostRotation<H> {
      * leaves time for the others. The first host that was slow to fail gets a second attempt, with the time that the
      * others did not need. The caller may abandon a round, for example after a write with an unknown outcome.
      *
-     * @param <H> the type of a host
      * @param <E> the type of an attempt's error
      */
     public static final class Round<H, E extends Exception> {
@@ -153,9 +141,7 @@ public final class HostRotation<H> {
         }
 
         /**
-         * Advances to the next attempt. The first call always succeeds, even after the deadline.
-         *
-         * @return false if no host or no time is left
+         * Advances to the next attempt, unless no host or no time is left. The first call succeeds even if it is late.
          */
         public boolean next() {
             attemptStart = rotation.clock.getAsLong();
@@ -173,20 +159,12 @@ public final class HostRotation<H> {
             return true;
         }
 
-        /**
-         * Returns the host of the current attempt.
-         *
-         * @return the host
-         */
+        /** Returns the host of the current attempt. */
         public H host() {
             return Objects.requireNonNull(host, "next() must be called first.");
         }
 
-        /**
-         * Returns when the current attempt must end.
-         *
-         * @return a value of the rotation's clock
-         */
+        /** Returns when the current attempt must end, on the rotation's clock. */
         public long deadline() {
             return attemptStart + share;
         }
@@ -196,12 +174,7 @@ public final class HostRotation<H> {
             rotation.move(host(), 0);
         }
 
-        /**
-         * Records that the current attempt failed, and moves its host to the end.
-         *
-         * @param cause the attempt's error
-         * @param kind why the attempt failed
-         */
+        /** Records that the current attempt failed, and moves its host to the end. */
         public void failed(E cause, Failure kind) {
             rotation.reportSilent(host());
             if (error == null || kind.compareTo(errorKind) > 0 || (kind == errorKind && errorIsOfUnusedAddress)) {
@@ -216,9 +189,8 @@ public final class HostRotation<H> {
         }
 
         /**
-         * Returns the error to report after all attempts have failed.
-         *
-         * @return the first error of the most useful {@link Failure kind}
+         * Returns the error to report after all attempts have failed: the first of the most useful
+         * {@link Failure kind}.
          */
         public E error() {
             return Objects.requireNonNull(error, "No attempt has failed.");

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * what the hosts report about themselves, and writes nothing.
  *
  * @param <H> the type of a host, whose string form may be logged
- * @param hosts the hosts of the address
  * @param identity asks a host for a text that is the same for all hosts that share their locks. It returns nothing, or
  *     throws a {@link LockException}, if the host grants no locks or does not say.
  * @param addresses returns the host at each of its IP addresses; null if each host is asked only once
@@ -60,11 +59,7 @@ public record SeparateServers<H>(
         }
     }
 
-    /**
-     * Records a finding if the hosts are separate.
-     *
-     * @param checkup the receiver of the finding
-     */
+    /** Records a finding if the hosts are separate. */
     public void examine(Checkup checkup) {
         find().ifPresent(separate ->
                 checkup.finding(Check.EXCLUSION, PROBLEM + ". hosts=" + separate, Guarantee.LINEARIZABLE, FIX));

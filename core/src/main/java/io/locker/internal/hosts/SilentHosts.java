@@ -16,7 +16,6 @@ public final class SilentHosts {
     /**
      * Connects to each host, if there are several.
      *
-     * @param hosts the hosts
      * @param timeout the time limit of each connection
      * @return the silent hosts; none if all are silent, because the client then takes another route or fails by itself
      */

@@ -20,11 +20,7 @@ public record Voters(int count, List<String> down, List<String> notConfirming, i
     /** Stands for the addressed members if SRV records list them, which only the store's driver reads. */
     public static final int BY_SRV = -1;
 
-    /**
-     * Records whether the store survives the loss of any one member.
-     *
-     * @param checkup the checkup that receives the result
-     */
+    /** Records whether the store survives the loss of any one member. */
     public void examine(Checkup checkup) {
         if (!down.isEmpty() || count <= 2) {
             checkup.majority(count, down);

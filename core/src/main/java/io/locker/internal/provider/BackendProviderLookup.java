@@ -41,10 +41,8 @@ public final class BackendProviderLookup {
     private BackendProviderLookup() {}
 
     /**
-     * Returns the provider for an address.
+     * Returns the provider for an address, wrapped so that it explains a missing library.
      *
-     * @param uri the address
-     * @return a provider that explains a missing library
      * @throws IllegalArgumentException if there is none; the message names the dependency, if it is one of Locker's
      */
     public static BackendProvider forScheme(BackendUri uri) {
@@ -55,12 +53,7 @@ public final class BackendProviderLookup {
         return provider.get();
     }
 
-    /**
-     * Looks for the provider of a scheme.
-     *
-     * @param scheme a scheme in lower case
-     * @return a provider that explains a missing library; empty if there is none
-     */
+    /** Looks for the provider of a scheme in lower case, and wraps it so that it explains a missing library. */
     public static Optional<BackendProvider> find(String scheme) {
         Optional<BackendProvider> declared = MixedVersions.explaining(() -> find(scheme, declaredProviders()));
         if (declared.isPresent()) {
@@ -80,11 +73,9 @@ public final class BackendProviderLookup {
     }
 
     /**
-     * Returns the message for an address that no provider opens.
+     * Returns the message, a sentence and its fields, for an address that no provider opens.
      *
-     * @param uri the address
      * @param howToAdd the hint for a scheme that does not look like a typo
-     * @return a sentence and its fields
      */
     public static String describeUnknown(BackendUri uri, String howToAdd) {
         Set<String> known = new TreeSet<>();

@@ -46,20 +46,13 @@ public final class Dependencies {
     private Dependencies() {}
 
     /**
-     * Returns the schemes of Locker's own backends outside the core, whether or not the program has them.
-     *
-     * @return schemes in lower case
+     * Returns the lower-case schemes of Locker's own backends outside the core, whether or not the program has them.
      */
     public static Set<String> schemes() {
         return SCHEMES_BY_ARTIFACT.values().stream().flatMap(List::stream).collect(Collectors.toUnmodifiableSet());
     }
 
-    /**
-     * Returns the module of Locker that opens a scheme.
-     *
-     * @param scheme a scheme in lower case
-     * @return {@code group:artifact}; empty if the scheme is not one of {@link #schemes}
-     */
+    /** Returns the {@code group:artifact} that opens a lower-case scheme; empty unless it is in {@link #schemes}. */
     public static Optional<String> ofScheme(String scheme) {
         return SCHEMES_BY_ARTIFACT.entrySet().stream()
                 .filter(module -> module.getValue().contains(scheme))
@@ -68,9 +61,8 @@ public final class Dependencies {
     }
 
     /**
-     * Returns the vendor's driver for a JDBC URL.
+     * Returns the vendor's driver for a JDBC URL such as {@code jdbc:sqlserver://db}.
      *
-     * @param url a URL such as {@code jdbc:sqlserver://db}
      * @return {@code group:artifact} of each jar, separated by commas; empty for an unknown vendor
      */
     public static Optional<String> ofJdbcUrl(String url) {

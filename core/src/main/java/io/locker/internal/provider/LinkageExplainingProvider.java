@@ -13,11 +13,7 @@ import java.util.function.Supplier;
 public final class LinkageExplainingProvider implements BackendProvider {
     private final BackendProvider provider;
 
-    /**
-     * Wraps a provider.
-     *
-     * @param provider the backend's own provider
-     */
+    /** Wraps a backend's own provider. */
     public LinkageExplainingProvider(BackendProvider provider) {
         this.provider = provider;
     }

@@ -14,8 +14,6 @@ import java.util.jar.Manifest;
 /**
  * What the manifest of one of Locker's jars says. Several releases have the same version, and differ in their commit.
  *
- * @param module the name of the jar's module
- * @param version the Maven version
  * @param commit the abbreviated commit; empty if the manifest names none
  */
 public record LockerJar(String module, String version, String commit) {

@@ -18,10 +18,9 @@ public final class ProcessProxy {
     private ProcessProxy() {}
 
     /**
-     * Returns the routes to a server, in the order in which to try them. The direct route is always among them, because
-     * such a proxy is often meant for other hosts or other programs. This method does no I/O.
-     *
-     * @param scheme the server's protocol: {@code http} or {@code https}
+     * Returns the routes to an {@code http} or {@code https} server, in the order in which to try them. The direct
+     * route is always among them, because such a proxy is often meant for other hosts or other programs. This method
+     * does no I/O.
      */
     public static List<Route> routesTo(String scheme, HostPort server, Map<String, String> environment) {
         // The AWS SDK takes an entry for a whole domain, where the JDK takes it for one host.

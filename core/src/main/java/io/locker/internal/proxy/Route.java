@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param proxy the proxy; null for a direct connection
  * @param isSocks whether the proxy speaks SOCKS 5, and not HTTP
  * @param user the user at an HTTP proxy; empty for none
- * @param password that user's password
  */
 public record Route(@Nullable HostPort proxy, boolean isSocks, String user, String password) {
     public static final Route DIRECT = new Route(null, false, "", "");

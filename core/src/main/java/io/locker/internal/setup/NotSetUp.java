@@ -14,28 +14,17 @@ public final class NotSetUp extends Exception {
      * Returns the error. It may pass, because the first client that acquires a lock sets the backend up.
      *
      * @param fields {@code key=value} fields that say where the client looked, without secrets
-     * @return the exception to throw
      */
     public static BackendUnavailableException error(String fields) {
         return withMessage("Locker has not been used at this address; check the address. " + fields);
     }
 
-    /**
-     * Returns an {@link #error} with a backend's own wording.
-     *
-     * @param message a sentence and its fields
-     * @return the exception to throw
-     */
+    /** Returns an {@link #error} with a backend's own sentence and fields. */
     public static BackendUnavailableException withMessage(String message) {
         return new BackendUnavailableException(message, new NotSetUp());
     }
 
-    /**
-     * Returns whether a failure is due to an {@link #error}.
-     *
-     * @param failure any exception
-     * @return true if it has such a cause, directly or through other errors of the same type
-     */
+    /** Returns whether a failure is due to an {@link #error}, directly or through other errors of the same type. */
     public static boolean caused(Throwable failure) {
         Throwable cause = failure;
         while (cause instanceof BackendUnavailableException) {

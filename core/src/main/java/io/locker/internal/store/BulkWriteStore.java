@@ -35,7 +35,6 @@ public interface BulkWriteStore extends VersionedStore {
      * Performs writes to different keys.
      *
      * @param writes 1 to {@value #MAX_KEYS} writes, whose values together are at most twice as large as one may be
-     * @param timeout the maximum time for the call
      * @return the result of each write, in the same order
      * @throws BackendUnavailableException if nothing but a placeholder was written; a retry is safe
      * @throws OutcomeUnknownException if any value may have been written, or may be written later
@@ -46,14 +45,12 @@ public interface BulkWriteStore extends VersionedStore {
      * Deletes each key that has its expected version. After a failure, any of them may have been deleted.
      *
      * @param versions 1 to {@value #MAX_KEYS} keys with their expected versions
-     * @param timeout the maximum time for the call
      */
     void deleteAll(Map<String, String> versions, Duration timeout);
 
     /**
      * A {@linkplain #creation creation} or a {@linkplain #replacement replacement}.
      *
-     * @param put the value and its condition
      * @param placeholder the value with which a creation begins; null for a replacement
      * @param revision the number that must exceed the revision floor; 0 for a replacement
      */
@@ -103,7 +100,6 @@ public interface BulkWriteStore extends VersionedStore {
     /**
      * The result of a write.
      *
-     * @param outcome what became of it
      * @param version the version of the value or of the placeholder; empty for the other outcomes
      * @param failure the server's error behind an unknown outcome; null if there was none
      */

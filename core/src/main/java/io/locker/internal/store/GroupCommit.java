@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A virtual thread lets one of a few platform threads send its batch, because an interrupt would close its socket.
  *
- * @param <W> a write
  * @param <R> its result
  */
 public final class GroupCommit<W extends GroupCommit.Write, R> {

@@ -34,7 +34,6 @@ public final class RevisionCatchUp {
      *
      * @param address the store, for messages
      * @param remedy a sentence that tells an operator how to raise the revision
-     * @param time the clock of deadlines
      */
     public RevisionCatchUp(String address, String remedy, TimeSource time) {
         this.address = address;
@@ -52,7 +51,6 @@ public final class RevisionCatchUp {
      *
      * @param highestBefore the result of {@link #highest} before the request was sent; needed because responses can
      *     arrive out of order
-     * @param revision the revision in the response
      */
     public void observe(long highestBefore, long revision) {
         long seen = highest.accumulateAndGet(revision, Math::max);

@@ -15,7 +15,6 @@ public interface ValueSwap {
     /**
      * A lock that was just read.
      *
-     * @param lock its state
      * @param swap the write that replaces its value; empty unless the lock is free and has a value
      */
     record Reading(LockInfo lock, Optional<ValueSwap> swap) {}

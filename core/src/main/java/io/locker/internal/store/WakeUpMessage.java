@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * lock's name. A message carries no record of over 4,000 bytes, and none that a batch has written. Nor does it carry
  * one if writes wait for replicas, because the message can precede their confirmation.
  *
- * @param name the lock
  * @param record the record that the swap left; null if the message has none with a valid signature
  */
 public record WakeUpMessage(LockName name, @Nullable LockRecord record) {
@@ -36,10 +35,8 @@ public record WakeUpMessage(LockName name, @Nullable LockRecord record) {
     /**
      * Parses a message.
      *
-     * @param text the message
      * @param key the key of the signature; null to ignore any record
      * @param digest the store's digest, in lower-case hexadecimal digits
-     * @return the wake-up
      * @throws IllegalArgumentException if the message does not begin with the name of a lock
      */
     public static WakeUpMessage parse(String text, @Nullable String key, Function<byte[], String> digest) {
@@ -83,11 +80,7 @@ public record WakeUpMessage(LockName name, @Nullable LockRecord record) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /**
-     * Delivers this wake-up to a listener.
-     *
-     * @param listener the listener of the woken session
-     */
+    /** Delivers this wake-up to a listener. */
     public void deliverTo(WakeListener listener) {
         if (record == null) {
             listener.wake(name);

@@ -7,12 +7,7 @@ import java.util.Optional;
 public final class BooleanText {
     private BooleanText() {}
 
-    /**
-     * Parses {@code true} or {@code false}, in any letter case.
-     *
-     * @param text the text
-     * @return the value; empty for any other text
-     */
+    /** Parses {@code true} or {@code false}, in any letter case. Returns empty for any other text. */
     public static Optional<Boolean> parse(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "true" -> Optional.of(true);

@@ -20,18 +20,12 @@ public final class UnusableFileException extends IOException {
      *
      * @param message a sentence, and fields that name the file
      * @param cause the reader's error; null if there is none, or if it may quote a secret
-     * @return the exception to throw
      */
     public static BackendUnavailableException error(String message, @Nullable Throwable cause) {
         return BackendUnavailableException.lasting(message, new UnusableFileException(message, cause));
     }
 
-    /**
-     * Returns whether a failure is due to an {@link #error}.
-     *
-     * @param failure any exception
-     * @return true if it has such a cause
-     */
+    /** Returns whether a failure is due to an {@link #error}. */
     public static boolean caused(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)

@@ -74,10 +74,8 @@ public final class UserFile {
     private UserFile() {}
 
     /**
-     * Reads a file as text.
+     * Reads a file as text, as {@link #decode} returns it.
      *
-     * @param file the file
-     * @return the text, as {@link #decode} returns it
      * @throws IOException if {@link #bytes} or {@link #decode} fails
      */
     public static String text(Path file) throws IOException {
@@ -92,8 +90,6 @@ public final class UserFile {
      * Reads a file. Blocks until the writer of a pipe has closed it. A pipe that has no further data keeps the contents
      * that this process last read from it.
      *
-     * @param file the file
-     * @return its contents
      * @throws IOException if the file is unreadable, too large, a directory or a device
      */
     public static byte[] bytes(Path file) throws IOException {
@@ -112,8 +108,6 @@ public final class UserFile {
     /**
      * Checks a file without reading it, for a library that accepts only a path.
      *
-     * @param file the file
-     * @return its attributes
      * @throws IOException if the file is missing, too large, a directory or a device
      */
     public static BasicFileAttributes check(Path file) throws IOException {
@@ -158,7 +152,6 @@ public final class UserFile {
     /**
      * Decodes the contents of a file: UTF-8, or the UTF-16 or UTF-32 that a byte order mark announces.
      *
-     * @param bytes the contents
      * @return the text without the mark, in which each line break is a line feed
      * @throws IllegalArgumentException if the contents are not text in one of these encodings, or have too many words
      */
@@ -202,12 +195,7 @@ public final class UserFile {
         return words;
     }
 
-    /**
-     * Returns the encoding that a byte order mark announces.
-     *
-     * @param bytes the contents of a file
-     * @return the encoding, or empty if the contents do not begin with a mark
-     */
+    /** Returns the encoding that a byte order mark announces; empty if the bytes do not begin with a mark. */
     public static Optional<Charset> markedCharset(byte[] bytes) {
         String start = HexFormat.of().formatHex(bytes, 0, Math.min(4, bytes.length));
         if (start.equals("fffe0000") || start.equals("0000feff")) {
@@ -229,11 +217,8 @@ public final class UserFile {
     }
 
     /**
-     * Returns whether a character is white space or invisible. Unlike {@link Character#isWhitespace(int)}, this
+     * Returns whether a code point is white space or invisible. Unlike {@link Character#isWhitespace(int)}, this
      * includes no-break and zero-width spaces.
-     *
-     * @param character a code point
-     * @return true for white space of any kind
      */
     public static boolean isBlank(int character) {
         return Character.isWhitespace(character)

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
  *
  * <p>The history is the value of the lock {@code NAME~runs}. {@link JobHistoryCodec} describes the value.
  *
- * @param job the name of the job's lock
  * @param runs the finished runs, the most recently finished first
  * @param running the unfinished runs, the oldest first; {@link JobReader} moves those that have died to {@code runs}
  * @param schedule how often the job is expected to run, if that is known

@@ -37,11 +37,7 @@ public final class JobRecord {
     private final JobRecordKind kind;
     private final DistributedLock lock;
 
-    /**
-     * What a client makes of a record. It is applied again if another client has written the record meanwhile.
-     *
-     * @param <T> the result
-     */
+    /** What a client makes of a record. It is applied again if another client has written the record meanwhile. */
     public interface Change<T> {
         /** Reads the record from the draft, and may give it a new text. */
         T apply(RecordDraft draft);

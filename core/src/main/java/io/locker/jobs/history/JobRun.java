@@ -14,8 +14,6 @@ import java.util.Optional;
  * @param holder the name of the client that ran it
  * @param token the token of its grant; that of the history's lock if the run never had the job's lock
  * @param exitCode 0 only for a success, because scripts and earlier versions judge a run by this number alone
- * @param timing when the command ran
- * @param ending how the run ended
  * @param exception the class name of the exception that failed a Java job
  */
 public record JobRun(
@@ -43,7 +41,6 @@ public record JobRun(
      *
      * @param startedAt the start, by the wall clock of the host that ran it
      * @param age the time since the start, by the backend's clock if it has one
-     * @param duration how long the command ran
      */
     public record Timing(Instant startedAt, Duration age, Duration duration) {
         /** Returns the time since the end, which is negative if it comes from a host's clock that was ahead. */

@@ -12,7 +12,6 @@ import java.util.Optional;
  * A run of a job that has started, and has not recorded its end.
  *
  * @param holder the name of the client that runs it
- * @param token the token of its grant
  * @param startedAt the start, by the wall clock of the host that runs it
  * @param age the time since the start, by the backend's clock if it has one
  * @param liveness what the backend knows about the run's session; not stored, and set by {@link JobReader}

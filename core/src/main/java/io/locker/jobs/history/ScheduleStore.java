@@ -88,8 +88,6 @@ public final class ScheduleStore {
      * @param now the time on the record's clock
      * @param pending the announced ticks whose fate is open, the earliest first
      * @param interval the fixed rate or delay
-     * @param paused whether the job is paused
-     * @param history the runs
      */
     public record Outlook(
             Instant now, List<Tick> pending, Optional<Duration> interval, boolean paused, JobHistory history) {}

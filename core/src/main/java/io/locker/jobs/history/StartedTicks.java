@@ -35,12 +35,7 @@ public final class StartedTicks {
     private final List<Range> ranges = new ArrayList<>();
     private @Nullable Claim claim;
 
-    /**
-     * The taking of a tick.
-     *
-     * @param tick the tick
-     * @param token the token with which its claimant held the job's lock
-     */
+    /** The taking of a tick, and the token with which its claimant held the job's lock. */
     public record Claim(long tick, long token) {}
 
     private record Range(long first, long last, long next) {}

@@ -5,12 +5,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 
-/**
- * A time for which a run is scheduled.
- *
- * @param at the time
- * @param gap the time until the following tick
- */
+/** A time for which a run is scheduled, and the time until the following tick. */
 public record Tick(Instant at, Duration gap) {
     /** No tick is offered again for longer. */
     public static final Duration LONGEST_DELAY = Duration.ofHours(1);

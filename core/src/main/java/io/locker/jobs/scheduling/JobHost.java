@@ -7,7 +7,6 @@ import java.util.stream.Collectors;
 /**
  * The application that schedules a job.
  *
- * @param name its name, if it has one
  * @param poolSetting the setting that limits its scheduler's threads
  * @param calls the calls that its shutdown waits for
  */

@@ -69,9 +69,8 @@ public final class ScheduledRun {
     }
 
     /**
-     * Records the end, and releases the lock. May block.
+     * Records the end, and releases the lock. May block. The failure is null unless the work has thrown it.
      *
-     * @param failure what the work has thrown, or null
      * @throws LockLostException if a loss is known to have hit the work
      */
     public void end(@Nullable Throwable failure) {
