@@ -21,8 +21,10 @@ import io.locker.api.ShardGroup;
 import io.locker.api.SingleFlight;
 import io.locker.api.TextCodec;
 import io.locker.client.LockClient;
+import io.locker.driver.ClientPolicies;
 import io.locker.driver.ClientSettings;
 import io.locker.internal.credentials.PasswordSupplier;
+import io.locker.internal.failure.SlowStart;
 import io.locker.internal.provider.BackendProviderLookup;
 import io.locker.merging.ClientMergePoint;
 import io.locker.merging.ClientSingleFlight;
@@ -46,6 +48,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client of one backend, and the entry point of the library.
@@ -167,18 +170,25 @@ public final class Locker implements AutoCloseable {
     private static Locker using(Backend backend, LockerOptions options, BooleanSupplier renewsPassword) {
         Objects.requireNonNull(backend, "backend");
         Objects.requireNonNull(options, "options");
-        boolean keepsLocks = options.keepsLocks() && options.time().followsRealTime();
+        return using(backend, options, renewsPassword, Startup.on(options.time()));
+    }
+
+    /** Creates a client whose first calls get the extra time of the given start, or none if that is null. */
+    static Locker using(
+            Backend backend, LockerOptions options, BooleanSupplier renewsPassword, @Nullable SlowStart start) {
+        ClientPolicies policies = ClientPolicies.of(options.time(), backend);
         ClientSettings settings = new ClientSettings(
                 options.lease(),
                 options.requestTimeout(),
                 options.holder(),
                 options.time(),
-                keepsLocks,
+                options.keepsLocks() && policies.mayKeepLocks(),
                 options.unrenewedLease(),
                 options.workers(),
                 options.maxClaims(),
                 renewsPassword,
-                Startup.prepareClient(options.time(), backend.getClass()));
+                start == null ? null : start.firstCalls(backend.getClass().getName()),
+                policies);
         if (backend instanceof StoreBackend store) {
             return new Locker(new LockClient(store, settings));
         }

@@ -149,14 +149,14 @@ final class ClientBackend {
     }
 
     /**
-     * Returns whether the client has reached a backend that can recover from an outage. Joining a long log can take
-     * many request timeouts, so progress counts before any session is open.
+     * Returns whether the client has reached a backend whose outages it retries. Joining a long log can take many
+     * request timeouts, so progress counts before any session is open.
      */
     boolean wasReached() {
         if (!reached && router.hasBegunToJoin()) {
             reached = true;
         }
-        return reached && router.any().recoversFromOutages();
+        return reached && client.policies().retriesOutages();
     }
 
     /** Logs a failure that a waiter retries. All waiters of the client share one rate limit. */

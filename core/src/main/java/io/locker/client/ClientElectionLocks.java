@@ -9,6 +9,7 @@ import io.locker.driver.ClientContext;
 import io.locker.election.ElectionLocks;
 import io.locker.hold.LeakDetectingHold;
 import io.locker.protocol.LockOperation;
+import io.locker.spi.TimeSource;
 import io.locker.statemachine.Demand;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +37,11 @@ record ClientElectionLocks(ClientContext client, ClientBackend backend, Acquirer
     @Override
     public List<LockInfo> inspectAll(List<LockName> names) {
         return names.size() == 1 ? List.of(backend.inspect(names.get(0))) : backend.inspectAll(names);
+    }
+
+    @Override
+    public TimeSource threadTime() {
+        return client.policies().threadTime();
     }
 
     @Override

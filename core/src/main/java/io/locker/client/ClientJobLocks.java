@@ -18,8 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Gives jobs access to the locks of a client. */
-record ClientJobLocks(LockClient client, ClientBackend backend, boolean recoversFromOutages, JobBacklog backlog)
-        implements JobClient {
+record ClientJobLocks(LockClient client, ClientBackend backend, JobBacklog backlog) implements JobClient {
 
     @Override
     public DistributedLock lock(LockName name) {
@@ -70,9 +69,12 @@ record ClientJobLocks(LockClient client, ClientBackend backend, boolean recovers
     /** A wait with a limit would sit out an outage that only a test can end, whereas one without fails at once. */
     @Override
     public AcquireOptions briefWait() {
-        return recoversFromOutages
-                ? AcquireOptions.within(client.context().requestTimeout())
-                : AcquireOptions.defaults();
+        return retriesOutages() ? AcquireOptions.within(requestTimeout()) : AcquireOptions.defaults();
+    }
+
+    @Override
+    public boolean retriesOutages() {
+        return client.context().policies().retriesOutages();
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.locker.client;
 import io.locker.driver.PartitionRouter;
 import io.locker.driver.SessionDriver;
 import io.locker.driver.SessionPool;
-import io.locker.internal.concurrent.ThreadTime;
 import io.locker.internal.concurrent.Uninterruptibly;
 import io.locker.spi.TimeSource;
 
@@ -19,15 +18,14 @@ final class ClientSuspension {
 
     private ClientSuspension() {}
 
-    /** Returns whether the backend was suspended. It pauses in real time, because a test clock may never advance. */
-    static boolean suspend(SessionPool sessions, PartitionRouter router, TimeSource clientTime) {
-        TimeSource time = ThreadTime.of(clientTime);
+    /** Returns whether the backend was suspended. */
+    static boolean suspend(SessionPool sessions, PartitionRouter router, TimeSource threadTime) {
         for (int check = 0; check < CHECKS; check++) {
             sessions.closeAllIdleSessions();
             if (router.suspendIfIdle(() -> !sessions.sessions().stream().allMatch(SessionDriver::isOver))) {
                 return true;
             }
-            Uninterruptibly.pause(time, CHECK_INTERVAL);
+            Uninterruptibly.pause(threadTime, CHECK_INTERVAL);
         }
         return false;
     }

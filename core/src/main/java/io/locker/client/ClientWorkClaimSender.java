@@ -75,6 +75,11 @@ final class ClientWorkClaimSender implements WorkClaimSender {
     }
 
     @Override
+    public TimeSource threadTime() {
+        return client.policies().threadTime();
+    }
+
+    @Override
     public boolean hasReachedBackend() {
         return backend.wasReached();
     }

@@ -190,10 +190,7 @@ public final class LockClient implements AutoCloseable {
 
     /** Returns a job. No I/O. */
     public DistributedJob job(LockName name) {
-        return new LockJob(
-                new ClientJobLocks(this, backend, router.any().recoversFromOutages(), jobBacklog),
-                name,
-                AcquireOptions.defaults());
+        return new LockJob(new ClientJobLocks(this, backend, jobBacklog), name, AcquireOptions.defaults());
     }
 
     /** Returns a shard group. No I/O. */
@@ -272,7 +269,7 @@ public final class LockClient implements AutoCloseable {
 
     /** Ends idle sessions, and returns whether the client has closed its connections to a store. */
     public boolean suspend() {
-        return context.isClosed() || ClientSuspension.suspend(sessions, router, context.time());
+        return context.isClosed() || ClientSuspension.suspend(sessions, router, context.policies().threadTime());
     }
 
     /** Closes the client, and leaves its sessions to expire. */

@@ -110,11 +110,6 @@ public interface BackendAdapter {
         return true;
     }
 
-    /** Returns whether an outage of the backend can end by itself. */
-    default boolean recoversFromOutages() {
-        return true;
-    }
-
     /** Returns one page of the names in use. */
     List<LockName> names(String prefix, String after, int limit);
 

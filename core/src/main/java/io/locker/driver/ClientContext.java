@@ -71,6 +71,10 @@ public final class ClientContext {
         return capabilities;
     }
 
+    public ClientPolicies policies() {
+        return settings.policies();
+    }
+
     public WorkerOptions workerOptions() {
         return settings.workers();
     }

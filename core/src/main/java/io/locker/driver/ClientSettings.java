@@ -29,12 +29,13 @@ public record ClientSettings(
         WorkerOptions workers,
         int maxClaims,
         BooleanSupplier renewsPassword,
-        SlowStart.@Nullable Phase firstCalls) {
+        SlowStart.@Nullable Phase firstCalls,
+        ClientPolicies policies) {
 
     /** The default limit on the claims of one client of a store. */
     public static final int DEFAULT_MAX_CLAIMS = 150_000;
 
-    /** Creates settings with one lease for all holds. */
+    /** Creates settings with one lease for all holds, for a backend whose outages end by themselves. */
     public ClientSettings(Duration lease, Duration requestTimeout, String holder, TimeSource time, boolean keepsLocks) {
         this(
                 lease,
@@ -46,6 +47,7 @@ public record ClientSettings(
                 WorkerOptions.defaults(),
                 DEFAULT_MAX_CLAIMS,
                 () -> false,
-                null);
+                null,
+                ClientPolicies.of(time, true));
     }
 }

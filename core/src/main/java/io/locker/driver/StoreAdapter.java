@@ -60,12 +60,8 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
 
     private static final int LOCKS_PER_READ = 250;
 
-    /** Up to this many locks poll by themselves, which spares them the wait for a batch. */
-    private static final int MAX_UNBATCHED_LOCKS = 8;
-
     private final ClientContext client;
     private final StoreBackend store;
-    private final boolean recoversFromOutages;
     private final AtomicBoolean sweeping = new AtomicBoolean();
     private final DeadSessionCleanup sweep;
     private final Map<LockName, StoreLockDriver> drivers = new ConcurrentHashMap<>();
@@ -88,7 +84,6 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
     StoreAdapter(ClientContext client, StoreBackend store) {
         this.client = client;
         this.store = store;
-        recoversFromOutages = store.recoversFromOutages();
         tokenFloor = new TokenFloor(store.hasGlobalRevisions());
         poller = new BatchPoller(client, store);
         closeProgressAt = client.time().nanos();
@@ -133,9 +128,8 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
         return idleDrivers;
     }
 
-    /** A batch waits for a timer, so a test clock would have to advance further for the same result. */
     boolean batchesPolls() {
-        return drivers.size() > MAX_UNBATCHED_LOCKS && client.time().followsRealTime();
+        return drivers.size() > client.policies().maxUnbatchedLocks();
     }
 
     @Override
@@ -146,11 +140,6 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
     @Override
     public boolean hasLockTable() {
         return false;
-    }
-
-    @Override
-    public boolean recoversFromOutages() {
-        return recoversFromOutages;
     }
 
     boolean hasSessions() {

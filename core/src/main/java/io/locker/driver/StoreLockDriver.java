@@ -278,7 +278,7 @@ final class StoreLockDriver implements ClaimDriver {
 
     @Override
     public CompletableFuture<ClaimUpdate> endOrOutage(ClaimHandle handle) {
-        if (adapter.recoversFromOutages()) {
+        if (client.policies().retriesOutages()) {
             return handle.end();
         }
         return mutex.with(() -> {

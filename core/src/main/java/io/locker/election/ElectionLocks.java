@@ -4,6 +4,7 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
+import io.locker.spi.TimeSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +17,9 @@ public interface ElectionLocks {
 
     /** Inspects several locks, and returns the results in the same order. */
     List<LockInfo> inspectAll(List<LockName> names);
+
+    /** Returns the clock by which the client's threads wait for each other. */
+    TimeSource threadTime();
 
     boolean isClosed();
 

@@ -3,7 +3,6 @@ package io.locker.election;
 import io.locker.api.Election;
 import io.locker.api.Leader;
 import io.locker.api.LockName;
-import io.locker.internal.concurrent.ThreadTime;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.List;
@@ -68,7 +67,7 @@ final class ElectionObserver implements Election.Observation {
         reported = state;
         CompletableFuture<?> call = CompletableFuture.runAsync(
                 () -> report(leader), election.runtime().listeners());
-        TimeSource realTime = ThreadTime.of(election.settings().time());
+        TimeSource realTime = election.runtime().locks().threadTime();
         boolean unused = realTime.await(realTime.nanos() + LISTENER_WAIT, call);
     }
 

@@ -141,7 +141,7 @@ public final class ClaimWaits {
     static void tellOfWaiting(ClientThreads threads, Supplier<LockInfo> seen, @Nullable ClientHold upgraded) {
         Thread waiting = Thread.currentThread();
         threads.log(() -> find(seen.get(), upgraded)
-                .filter(own -> !own.isNewerThan(LONG.dividedBy(2)))
+                .filter(own -> !own.isRecent())
                 .ifPresent(own -> own.log().awaitedBy(waiting)));
     }
 

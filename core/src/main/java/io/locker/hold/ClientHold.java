@@ -212,9 +212,8 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         return Duration.ofMillis((time.nanos() - lifecycle().grantedAt()) / 1_000_000);
     }
 
-    /** Returns false on a test clock, which says nothing about real age. */
-    boolean isNewerThan(Duration age) {
-        return time.followsRealTime() && heldFor().compareTo(age) < 0;
+    boolean isRecent() {
+        return heldFor().compareTo(client.policies().recentHoldAge()) < 0;
     }
 
     public long lingerMicros() {

@@ -5,7 +5,6 @@ import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.api.Loss;
 import io.locker.api.WorkerOptions;
-import io.locker.internal.concurrent.ThreadTime;
 import io.locker.spi.TimeSource;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -31,12 +30,8 @@ public interface WorkClaimSender {
     /** Returns the client's clock. */
     TimeSource time();
 
-    /**
-     * Returns the clock by which the client's threads wait for each other. It advances even if {@link #time} does not.
-     */
-    default TimeSource threadTime() {
-        return ThreadTime.of(time());
-    }
+    /** Returns the clock by which the client's threads wait for each other. It always advances by itself. */
+    TimeSource threadTime();
 
     /**
      * Waits for a future on a worker's thread, without a time limit. Merging waits only here, in {@link #await} and on

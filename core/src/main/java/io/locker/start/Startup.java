@@ -19,16 +19,15 @@ public final class Startup {
 
     /** Opens a backend with an opener that leaves nothing behind if it fails. */
     public static <T> T open(OpenRequest request, Function<OpenRequest, T> opener) {
-        return open(request.time(), request.uri().scheme(), request.requestTimeout(), () -> opener.apply(request));
+        return open(on(request.time()), request.uri().scheme(), request.requestTimeout(), () -> opener.apply(request));
     }
 
     /** Opens a backend that has no address and uses the system's clock. The opener's class stands for its kind. */
     public static <T> T open(Duration requestTimeout, Supplier<T> opener) {
-        return open(TimeSource.system(), opener.getClass().getName(), requestTimeout, opener);
+        return open(JVM, opener.getClass().getName(), requestTimeout, opener);
     }
 
-    private static <T> T open(TimeSource time, String kind, Duration timeout, Supplier<T> opener) {
-        SlowStart jvm = on(time);
+    static <T> T open(@Nullable SlowStart jvm, String kind, Duration timeout, Supplier<T> opener) {
         SlowStart.Phase phase = jvm == null ? null : jvm.opening(kind);
         T backend = ColdCall.run(phase == null ? null : phase.begin(timeout, Runnable::run), opener);
         if (phase != null) {
@@ -37,22 +36,13 @@ public final class Startup {
         return backend;
     }
 
-    /** Loads the code of a new client, and returns the phase of its first calls; null on a test's clock. */
-    public static SlowStart.@Nullable Phase prepareClient(TimeSource time, Class<?> backend) {
-        SlowStart jvm = on(time);
-        return jvm == null ? null : jvm.firstCalls(backend.getName());
-    }
-
     /** Loads the code of a client ahead of time, for a program that has a spare thread while it opens its backend. */
     public static void rehearse() {
         long unused = Rehearsal.nanos();
     }
 
-    /** A run on a test's clock must not depend on the speed of the JVM. */
-    private static @Nullable SlowStart on(TimeSource time) {
-        if (time instanceof SlowStart.Simulated simulated) {
-            return simulated.slowStart();
-        }
+    /** Returns the start of this JVM; null on a test's clock, where a run must not depend on the speed of the JVM. */
+    public static @Nullable SlowStart on(TimeSource time) {
         return time.equals(TimeSource.system()) ? JVM : null;
     }
 

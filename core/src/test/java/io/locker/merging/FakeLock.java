@@ -251,6 +251,11 @@ final class FakeLock {
         }
 
         @Override
+        public TimeSource threadTime() {
+            return time.followsRealTime() ? time : TimeSource.system();
+        }
+
+        @Override
         public boolean hasReachedBackend() {
             return !works.isEmpty();
         }

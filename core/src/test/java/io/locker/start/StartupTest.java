@@ -6,10 +6,14 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.locker.Locker;
-import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
+import io.locker.api.LockMode;
+import io.locker.api.LockName;
+import io.locker.api.WorkerOptions;
+import io.locker.client.LockClient;
+import io.locker.driver.ClientPolicies;
+import io.locker.driver.ClientSettings;
 import io.locker.internal.failure.ColdCall;
 import io.locker.internal.failure.SlowStart;
 import io.locker.memory.MemoryBackendProvider;
@@ -25,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,16 +50,11 @@ final class StartupTest {
     private volatile boolean silent = true;
 
     /** A clock on which the pause between two attempts ends at once. */
-    private final class Jvm implements SlowStart.Simulated {
+    private final class Jvm implements TimeSource {
         private final SlowStart slowStart;
 
         Jvm(Duration loading, Duration limit) {
             slowStart = new SlowStart(this, loading::toNanos, () -> limit);
-        }
-
-        @Override
-        public SlowStart slowStart() {
-            return slowStart;
         }
 
         @Override
@@ -80,10 +80,17 @@ final class StartupTest {
         return new OpenRequest(BackendUri.parse(address), timeout, clock);
     }
 
+    /** Opens a backend in the JVM that the clock simulates, if it simulates one. */
+    private static <T> T open(OpenRequest request, Function<OpenRequest, T> opener) {
+        return request.time() instanceof Jvm jvm
+                ? Startup.open(jvm.slowStart, request.uri().scheme(), request.requestTimeout(), () -> opener.apply(request))
+                : Startup.open(request, opener);
+    }
+
     /** Returns how often a failing opening is attempted, given how long each attempt lasts. */
     private int attempts(OpenRequest request, IntFunction<Duration> duration, LockException failure) {
         AtomicInteger attempts = new AtomicInteger();
-        assertThatThrownBy(() -> Startup.open(request, unused -> {
+        assertThatThrownBy(() -> open(request, unused -> {
                     time.advance(duration.apply(attempts.incrementAndGet()));
                     throw failure;
                 }))
@@ -165,7 +172,7 @@ final class StartupTest {
 
     @Test
     void onlyTheFirstOpeningOfAKindIsCold() {
-        Startup.open(request("a:", TIMEOUT, slow), request -> "open");
+        open(request("a:", TIMEOUT, slow), request -> "open");
 
         assertThat(attemptsToOpen("a:other", slow)).isOne();
         assertThat(attemptsToOpen("b:", slow)).isEqualTo(ATTEMPTS_IF_COLD);
@@ -174,7 +181,7 @@ final class StartupTest {
     @Test
     void onlyTheFirstExtensionIsLogged() {
         List<Runnable> logged = new ArrayList<>();
-        ColdCall call = slow.slowStart().opening("a").begin(TIMEOUT, logged::add);
+        ColdCall call = slow.slowStart.opening("a").begin(TIMEOUT, logged::add);
 
         assertThatThrownBy(() -> ColdCall.run(call, () -> {
                     time.advance(TIMEOUT);
@@ -210,7 +217,7 @@ final class StartupTest {
     @Test
     void aClientIsColdLongAfterItsOpening() {
         AtomicInteger attempts = new AtomicInteger();
-        try (Locker client = open("a:", attempts)) {
+        try (LockClient client = open("a:", attempts)) {
             time.advance(Duration.ofHours(1));
 
             assertThat(attemptsToRead(client, attempts)).isEqualTo(ATTEMPTS_IF_COLD);
@@ -220,7 +227,7 @@ final class StartupTest {
     @Test
     void aClientThatHasReadIsWarm() {
         AtomicInteger attempts = new AtomicInteger();
-        try (Locker client = open("a:", attempts)) {
+        try (LockClient client = open("a:", attempts)) {
             silent = false;
             assertThat(client.names("", "", 1)).isEmpty();
             silent = true;
@@ -233,27 +240,27 @@ final class StartupTest {
     @CsvSource({"a:, 1", "b:, " + ATTEMPTS_IF_COLD})
     void aLaterClientIsColdOnlyOnAnotherKindOfBackend(String address, int expected) {
         AtomicInteger attempts = new AtomicInteger();
-        try (Locker first = open("a:", attempts)) {
-            first.lock("x").tryAcquire().orElseThrow().close();
+        try (LockClient first = open("a:", attempts)) {
+            first.lock(new LockName("x"), LockMode.EXCLUSIVE).tryAcquire().orElseThrow().close();
         }
 
-        try (Locker later = open(address, attempts)) {
+        try (LockClient later = open(address, attempts)) {
             assertThat(attemptsToRead(later, attempts)).isEqualTo(expected);
         }
     }
 
-    private int attemptsToRead(Locker client, AtomicInteger attempts) {
+    private int attemptsToRead(LockClient client, AtomicInteger attempts) {
         attempts.set(0);
         assertThatThrownBy(() -> client.names("", "", 1)).isInstanceOf(BackendUnavailableException.class);
         return attempts.get();
     }
 
     /** Opens a client whose listings time out. All its backends have one type, as all versioned stores have. */
-    private Locker open(String address, AtomicInteger attempts) {
-        Backend store = Startup.open(
+    private LockClient open(String address, AtomicInteger attempts) {
+        Backend store = open(
                 request(address, TIMEOUT, slow),
                 unused -> new MemoryBackendProvider().open(request("memory:", TIMEOUT, slow)));
-        Backend wrapper = (Backend) Proxy.newProxyInstance(
+        StoreBackend wrapper = (StoreBackend) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {StoreBackend.class}, (self, method, arguments) -> {
                     if (!silent || !method.getName().equals("names")) {
                         return method.invoke(store, arguments);
@@ -262,6 +269,7 @@ final class StartupTest {
                     time.advance(TIMEOUT);
                     throw outage;
                 });
-        return Locker.using(wrapper, LockerOptions.defaults().withTime(slow));
+        Duration lease = ofSeconds(30);
+        return new LockClient(wrapper, new ClientSettings(lease, TIMEOUT, "me", slow, false, lease, WorkerOptions.defaults(), ClientSettings.DEFAULT_MAX_CLAIMS, () -> false, slow.slowStart.firstCalls(wrapper.getClass().getName()), ClientPolicies.of(slow, wrapper)));
     }
 }

@@ -44,12 +44,6 @@ public final class SlowStart {
     private final Map<String, Phase> openings = new ConcurrentHashMap<>();
     private final Map<String, Phase> clients = new ConcurrentHashMap<>();
 
-    /** A test's clock that also simulates the start of a JVM. */
-    public interface Simulated extends TimeSource {
-        /** Returns the same instance each time. */
-        SlowStart slowStart();
-    }
-
     /**
      * Creates the start of a JVM that has made no call.
      *

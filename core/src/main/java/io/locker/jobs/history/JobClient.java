@@ -47,8 +47,8 @@ public interface JobClient {
     /** Returns the options for a lock that is held only briefly. */
     AcquireOptions briefWait();
 
-    /** Returns false for a backend whose outages only a test can end. */
-    boolean recoversFromOutages();
+    /** Returns whether what an outage has interrupted goes on in the background, instead of failing at once. */
+    boolean retriesOutages();
 
     /** Returns the backlog that all jobs of the client share. */
     JobBacklog backlog();
@@ -61,7 +61,7 @@ public interface JobClient {
 
     /** Releases a hold after a request has failed. The caller does not wait for the backend a second time. */
     default void releaseInOutage(Hold hold) {
-        if (recoversFromOutages()) {
+        if (retriesOutages()) {
             CompletableFuture<?> unused = hold.releaseAsync();
         } else {
             hold.close();

@@ -55,7 +55,7 @@ public final class RunOffer {
         this.scheduler = scheduler;
         backlog = scheduled.job().client().backlog();
         // A backend whose outages only a test can end fails at once, and that test may run the scheduler itself.
-        usesBackground = scheduler.sharesThreads() && scheduled.job().client().recoversFromOutages();
+        usesBackground = scheduler.sharesThreads() && scheduled.job().client().retriesOutages();
         lifecycle = new OfferLifecycle(condition instanceof TickCondition, terms.deadline, usesBackground);
     }
 

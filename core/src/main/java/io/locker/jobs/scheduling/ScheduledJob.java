@@ -124,7 +124,7 @@ public final class ScheduledJob {
 
     /** Keeps a shutdown from dropping the records that an outage has delayed. */
     private void protectBacklog() {
-        if (job.client().recoversFromOutages()) {
+        if (job.client().retriesOutages()) {
             calls.awaitAtShutdown(job.client().backlog().whenSent());
         }
     }

@@ -6,6 +6,7 @@ import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.locker.SlowJvm;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
@@ -38,7 +39,7 @@ final class ColdStartTest {
         private final DistributedLock lock;
 
         TheFirstCall(Kind kind) {
-            backend = new InterceptedBackend(kind, StartingJvm::slow);
+            backend = new InterceptedBackend(kind, SlowJvm::client);
             lock = backend.client.lock("a");
         }
 
@@ -120,7 +121,7 @@ final class ColdStartTest {
 
     @Nested
     final class AGrantWhoseResponseTimesOut {
-        private final InterceptedBackend backend = new InterceptedBackend(Kind.STORE, StartingJvm::slow);
+        private final InterceptedBackend backend = new InterceptedBackend(Kind.STORE, SlowJvm::client);
 
         @AfterEach
         void close() {

@@ -13,7 +13,6 @@ import io.locker.spi.BackendUri;
 import io.locker.spi.LogBackend;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions;
-import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.locker.testkit.service.MemoryService;
 import java.lang.reflect.InvocationTargetException;
@@ -25,8 +24,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A backend in memory on a test clock, with one client whose requests a test intercepts, and one ordinary client. */
@@ -61,11 +60,11 @@ final class InterceptedBackend implements AutoCloseable {
     private final MemoryService service = new MemoryService(time);
 
     InterceptedBackend(Kind kind) {
-        this(kind, clock -> clock);
+        this(kind, Locker::using);
     }
 
-    /** Gives the intercepted client its own view of the test clock. */
-    InterceptedBackend(Kind kind, Function<VirtualTime, TimeSource> view) {
+    /** Creates the intercepted client with the given factory. */
+    InterceptedBackend(Kind kind, BiFunction<Backend, LockerOptions, Locker> factory) {
         LockerOptions options = LockerOptions.defaults()
                 .withLease(Duration.ofHours(1))
                 .withRequestTimeout(TIMEOUT)
@@ -75,7 +74,7 @@ final class InterceptedBackend implements AutoCloseable {
             case LOG -> LogBackend.class;
             case SERVICE -> ServiceConnector.class;
         };
-        client = Locker.using(intercepted(type, open(kind)), options.withTime(view.apply(time)));
+        client = factory.apply(intercepted(type, open(kind)), options);
         other = Locker.using(open(kind), options);
     }
 

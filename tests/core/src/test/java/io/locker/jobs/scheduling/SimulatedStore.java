@@ -329,7 +329,7 @@ final class SimulatedStore {
         }
 
         @Override
-        public boolean recoversFromOutages() {
+        public boolean retriesOutages() {
             return true;
         }
 
