@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
     private final PendingRequests requests;
-    private final TokenFloor tokens = new TokenFloor();
+    private final RevisionWatermark tokens = new RevisionWatermark();
     private ClaimStatusSource statusSource;
 
     TableClaims(ParticipantSettings settings, PendingRequests requests, List<ClaimUpdate> updates) {
@@ -341,7 +341,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
 
     // Detection of tokens that have decreased because the backend lost data.
 
-    TokenFloor tokens() {
+    RevisionWatermark tokens() {
         return tokens;
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The highest revision that this client has seen. A later grant at or below it shows that the backend lost data. */
-final class TokenFloor {
+final class RevisionWatermark {
     /**
      * How far above the highest known revision to raise the counter, because other clients may have received grants
      * that this one never saw.
