@@ -408,7 +408,6 @@ final class AcquireAttempt {
         fail(failure, !client.isClosed());
     }
 
-    /** Fails without a retry. */
     void failWithoutRetry(RuntimeException failure) {
         fail(failure, false);
     }
@@ -564,7 +563,6 @@ final class AcquireAttempt {
         }
     }
 
-    /** Waits for a hold. */
     ClientHold awaitHold() throws InterruptedException {
         Optional<ClientHold> hold = await();
         if (hold.isEmpty()) {

@@ -238,7 +238,6 @@ public final class LockClient implements AutoCloseable {
         return backend.repeatIfCold(() -> router.names(prefix, after, limit));
     }
 
-    /** Returns the capabilities of the backend. */
     public Capabilities capabilities() {
         return context.capabilities();
     }
@@ -269,7 +268,8 @@ public final class LockClient implements AutoCloseable {
 
     /** Ends idle sessions, and returns whether the client has closed its connections to a store. */
     public boolean suspend() {
-        return context.isClosed() || ClientSuspension.suspend(sessions, router, context.policies().threadTime());
+        return context.isClosed()
+                || ClientSuspension.suspend(sessions, router, context.policies().threadTime());
     }
 
     /** Closes the client, and leaves its sessions to expire. */

@@ -58,7 +58,6 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     /** Dispatches the state machine's responses to pending requests. */
     abstract void dispatchResponses();
 
-    /** Fails the pending requests. */
     abstract void failPendingRequests(LockException why);
 
     /** Returns when the state machine must run again. */

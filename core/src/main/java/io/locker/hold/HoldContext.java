@@ -29,7 +29,6 @@ public record HoldContext(
         return actor.isEmpty() || client.capabilities().has(Capability.DEADLOCK_SEARCH) ? "" : actor;
     }
 
-    /** Returns a copy with another listener. */
     public HoldContext with(GrantListener other) {
         return new HoldContext(client, sessions, origin, deadlocks, other);
     }

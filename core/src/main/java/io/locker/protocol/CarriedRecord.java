@@ -30,7 +30,6 @@ public record CarriedRecord(LockRecord record, Inbox inbox) {
         this(record, hasInbox ? Inbox.INCLUDED : Inbox.OMITTED);
     }
 
-    /** Returns whether the record includes the inbox. */
     public boolean hasInbox() {
         return inbox == Inbox.INCLUDED;
     }

@@ -47,7 +47,6 @@ interface ClaimBackend<C extends ProcessWideClaim> {
     /** Returns the last known number of claims ahead of a claim at the backend. */
     int inFrontOf(C claim);
 
-    /** Returns the details of a claim's lock. */
     LockDetails lockDetails(C claim, long now);
 
     /** Whether others wait at the backend for the lock of a claim. */

@@ -9,7 +9,6 @@ public enum ClaimPhase {
     /** No further update follows. */
     ENDED;
 
-    /** Returns the phase after the given update. */
     public ClaimPhase after(ClaimUpdate update) {
         if (this == ENDED || update instanceof ClaimUpdate.Queued || update instanceof ClaimUpdate.Contended) {
             return this;

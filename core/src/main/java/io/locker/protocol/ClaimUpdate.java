@@ -13,7 +13,6 @@ import io.locker.statemachine.Reply.Refusal;
 /** The result of a {@link LockOperation}, or a later change to a hold. */
 public sealed interface ClaimUpdate {
 
-    /** Returns the id of the claim that this update concerns. */
     ClaimId id();
 
     /**

@@ -14,7 +14,6 @@ import java.util.TreeMap;
  */
 public sealed interface LockOperation {
 
-    /** Returns the id of the claim that this operation concerns. */
     ClaimId id();
 
     /** The way in which a claim waits. */

@@ -68,7 +68,6 @@ public final class WaitQueue<K, W> {
         return waiting.get(key);
     }
 
-    /** Returns whether the queue is empty. */
     public boolean isEmpty() {
         return waiting.isEmpty();
     }

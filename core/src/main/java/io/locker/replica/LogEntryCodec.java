@@ -34,7 +34,6 @@ public final class LogEntryCodec {
 
     private LogEntryCodec() {}
 
-    /** Encodes an entry. */
     public static String encode(LogEntry entry) {
         StringBuilder text = new StringBuilder(200);
         text.append(head(entry.writer(), entry.number()));

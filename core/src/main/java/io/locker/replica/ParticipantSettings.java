@@ -26,7 +26,6 @@ public record ParticipantSettings(
      */
     public record RequestPacing(int commands, int characters, int maxFailures, HandOverLimits handOvers) {}
 
-    /** Returns the default settings. */
     public static ParticipantSettings of(String writer) {
         return new ParticipantSettings(
                 writer,

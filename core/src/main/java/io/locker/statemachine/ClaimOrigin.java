@@ -48,7 +48,6 @@ public record ClaimOrigin(String holder, String purpose, String actor) {
         return new ClaimOrigin(holder, purpose, claim + CANDIDATE);
     }
 
-    /** Returns whether the claim is that of a candidate in an election. */
     public boolean isCandidate() {
         return actor.endsWith(CANDIDATE);
     }

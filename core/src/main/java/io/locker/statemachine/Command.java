@@ -19,7 +19,6 @@ public sealed interface Command {
 
     /** A command that a client sends on behalf of a session. */
     sealed interface ClientCommand extends Command {
-        /** Returns the id of the request. */
         RequestId request();
     }
 

@@ -38,7 +38,6 @@ public record Demand(LockMode mode, int permits, int limit) {
         return EXCLUSIVE;
     }
 
-    /** Returns the demand for a lock in the given mode. */
     public static Demand of(LockMode mode) {
         if (mode == LockMode.SHARED) {
             return SHARED;
@@ -58,7 +57,6 @@ public record Demand(LockMode mode, int permits, int limit) {
         return new Demand(LockMode.SHARED, permits, limit);
     }
 
-    /** Returns whether this is the demand for exclusive mode. */
     public boolean isExclusive() {
         return mode == LockMode.EXCLUSIVE;
     }

@@ -9,10 +9,8 @@ public sealed interface Event {
 
     /** A change to a claim. */
     sealed interface ClaimEvent extends Event {
-        /** Returns the lock concerned. */
         LockName lock();
 
-        /** Returns the claim concerned. */
         ClaimId claim();
 
         @Override

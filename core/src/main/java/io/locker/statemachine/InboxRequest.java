@@ -5,7 +5,6 @@ package io.locker.statemachine;
  * conflicts, and the request may wait. It is encoded as one line of text.
  */
 public sealed interface InboxRequest {
-    /** Returns the id of the claim that this request concerns. */
     ClaimId id();
 
     /** Returns the request as one line without a line terminator, in the format that {@link #decode} reads. */

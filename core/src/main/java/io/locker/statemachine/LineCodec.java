@@ -158,7 +158,6 @@ public final class LineCodec {
             return this;
         }
 
-        /** Ends the line. */
         void end() {
             endOfLine.accept(out);
         }
@@ -239,12 +238,10 @@ public final class LineCodec {
             return parseNumber(line, from, passField(key));
         }
 
-        /** Reads the id of a claim. */
         public ClaimId id() {
             return ClaimId.parse(word());
         }
 
-        /** Reads a demand. */
         public Demand demand() {
             return Demand.parse(word());
         }

@@ -51,7 +51,6 @@ public abstract sealed class LockView permits LockState {
         drawn = other.drawn;
     }
 
-    /** Returns the name of the lock. */
     public final LockName name() {
         return name;
     }
@@ -194,7 +193,6 @@ public abstract sealed class LockView permits LockState {
         return notes;
     }
 
-    /** Stores a note for a claim. */
     final void note(ClaimId id, Reply note) {
         if (notes.isEmpty()) {
             notes = new LinkedHashMap<>();

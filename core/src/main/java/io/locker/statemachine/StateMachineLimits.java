@@ -57,27 +57,22 @@ public record StateMachineLimits(LockLimits lock, SessionLimits session, TableLi
      */
     public record SizeLimits(int payload, int text, int names) {}
 
-    /** Returns the default limits. */
     public static StateMachineLimits defaults() {
         return DEFAULTS;
     }
 
-    /** Returns a copy with the given lock limits. */
     public StateMachineLimits with(LockLimits changed) {
         return new StateMachineLimits(changed, session, table, sizes);
     }
 
-    /** Returns a copy with the given session limits. */
     public StateMachineLimits with(SessionLimits changed) {
         return new StateMachineLimits(lock, changed, table, sizes);
     }
 
-    /** Returns a copy with the given table limits. */
     public StateMachineLimits with(TableLimits changed) {
         return new StateMachineLimits(lock, session, changed, sizes);
     }
 
-    /** Returns a copy with the given size limits. */
     public StateMachineLimits with(SizeLimits changed) {
         return new StateMachineLimits(lock, session, table, changed);
     }

@@ -12,7 +12,6 @@ public final class CatchUpReporter {
     private long toldAt;
     private long told;
 
-    /** Creates a reporter. */
     public CatchUpReporter() {}
 
     /** Returns a log message with the progress and its rate; null if one was returned recently, or none is needed. */

@@ -83,7 +83,8 @@ final class StartupTest {
     /** Opens a backend in the JVM that the clock simulates, if it simulates one. */
     private static <T> T open(OpenRequest request, Function<OpenRequest, T> opener) {
         return request.time() instanceof Jvm jvm
-                ? Startup.open(jvm.slowStart, request.uri().scheme(), request.requestTimeout(), () -> opener.apply(request))
+                ? Startup.open(
+                        jvm.slowStart, request.uri().scheme(), request.requestTimeout(), () -> opener.apply(request))
                 : Startup.open(request, opener);
     }
 
@@ -241,7 +242,10 @@ final class StartupTest {
     void aLaterClientIsColdOnlyOnAnotherKindOfBackend(String address, int expected) {
         AtomicInteger attempts = new AtomicInteger();
         try (LockClient first = open("a:", attempts)) {
-            first.lock(new LockName("x"), LockMode.EXCLUSIVE).tryAcquire().orElseThrow().close();
+            first.lock(new LockName("x"), LockMode.EXCLUSIVE)
+                    .tryAcquire()
+                    .orElseThrow()
+                    .close();
         }
 
         try (LockClient later = open(address, attempts)) {
@@ -270,6 +274,19 @@ final class StartupTest {
                     throw outage;
                 });
         Duration lease = ofSeconds(30);
-        return new LockClient(wrapper, new ClientSettings(lease, TIMEOUT, "me", slow, false, lease, WorkerOptions.defaults(), ClientSettings.DEFAULT_MAX_CLAIMS, () -> false, slow.slowStart.firstCalls(wrapper.getClass().getName()), ClientPolicies.of(slow, wrapper)));
+        return new LockClient(
+                wrapper,
+                new ClientSettings(
+                        lease,
+                        TIMEOUT,
+                        "me",
+                        slow,
+                        false,
+                        lease,
+                        WorkerOptions.defaults(),
+                        ClientSettings.DEFAULT_MAX_CLAIMS,
+                        () -> false,
+                        slow.slowStart.firstCalls(wrapper.getClass().getName()),
+                        ClientPolicies.of(slow, wrapper)));
     }
 }

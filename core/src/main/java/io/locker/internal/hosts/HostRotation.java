@@ -141,7 +141,7 @@ public final class HostRotation<H> {
         }
 
         /**
-         * Advances to the next attempt, unless no host or no time is left. The first call succeeds even if it is late.
+         * Advances to the next attempt, unless no host or no time is left. The first call succeeds even after the deadline.
          */
         public boolean next() {
             attemptStart = rotation.clock.getAsLong();
@@ -189,8 +189,8 @@ public final class HostRotation<H> {
         }
 
         /**
-         * Returns the error to report after all attempts have failed: the first of the most useful
-         * {@link Failure kind}.
+         * Returns the error to report after all attempts have failed: the first of the most useful {@link Failure
+         * kind}.
          */
         public E error() {
             return Objects.requireNonNull(error, "No attempt has failed.");

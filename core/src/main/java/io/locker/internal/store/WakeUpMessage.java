@@ -80,7 +80,6 @@ public record WakeUpMessage(LockName name, @Nullable LockRecord record) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Delivers this wake-up to a listener. */
     public void deliverTo(WakeListener listener) {
         if (record == null) {
             listener.wake(name);

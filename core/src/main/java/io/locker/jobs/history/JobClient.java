@@ -38,7 +38,6 @@ public interface JobClient {
     /** Waits until each session of a lock is known to be alive or dead, and returns whether one was dead. */
     boolean expireDeadSessions(LockName name) throws InterruptedException;
 
-    /** Returns the capabilities of the backend. */
     Capabilities capabilities();
 
     /** Returns the name of the client, as shown to other clients. */

@@ -165,7 +165,6 @@ public record JobHistory(
         return JobRecordKind.RUNS.lockOf(job);
     }
 
-    /** Returns a copy with the given schedule. */
     public JobHistory with(JobSchedule expected) {
         return new JobHistory(job, runs, running, Optional.of(expected));
     }

@@ -95,7 +95,6 @@ public record JobRun(
         return (client.contains(" on ") ? "in " : "on ") + client;
     }
 
-    /** Returns a copy of this run with the given age. */
     public JobRun withAge(Duration age) {
         return new JobRun(
                 holder, token, exitCode, new Timing(timing.startedAt(), age, timing.duration()), ending, exception);

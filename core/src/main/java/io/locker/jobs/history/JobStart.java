@@ -20,7 +20,6 @@ public record JobStart(String holder, FencingToken token, Instant startedAt, Dur
     /** The exit code that a shell reports for a killed process. */
     private static final int KILLED = 137;
 
-    /** Returns a copy with the given age. */
     public JobStart withAge(Duration otherAge) {
         return new JobStart(holder, token, startedAt, otherAge, liveness);
     }
