@@ -21,7 +21,6 @@ import io.locker.statemachine.Demand;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -242,7 +241,6 @@ final class AtomicMultiLock implements MultiLock {
                 release();
             } catch (LockException e) {
                 // The end of the session frees it: there is nothing that a caller of close could do.
-                Objects.requireNonNull(e);
             }
         }
     }

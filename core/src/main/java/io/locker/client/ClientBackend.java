@@ -116,7 +116,7 @@ final class ClientBackend {
     /** Reads a lock that another client has just used, if that makes the next claim cheaper. */
     void prepareClaim(LockName name) {
         if (router.of(name).guessesVersions()) {
-            LockInfo unused = inspect(name);
+            inspect(name);
         }
     }
 

@@ -250,7 +250,7 @@ final class ClientWorkClaimSender implements WorkClaimSender {
 
         @Override
         public void settle(Map<String, String> results) {
-            ClaimUpdate unused = settle(results, false);
+            settle(results, false);
         }
 
         private ClaimUpdate settle(Map<String, String> results, boolean unlessOthersWait) {

@@ -37,7 +37,7 @@ final class HoldBreaker {
     /** Returns the lock as it was before. */
     LockInfo breakHolds(LockName name, String reason) {
         LockInfo before = backend.inspect(name);
-        boolean unused = send(before, reason, 0);
+        send(before, reason, 0);
         return before;
     }
 

@@ -316,7 +316,7 @@ final class KeptLock {
     void awaitReturn(long deadline) {
         ClientHold last = grant;
         if (last != null && !isInUse() && !last.handle().session().isOver()) {
-            boolean unused = time.await(deadline, last.handle().end());
+            time.await(deadline, last.handle().end());
         }
     }
 }

@@ -66,7 +66,7 @@ final class BatchPoller {
             }
         } catch (RuntimeException | Error e) {
             if (!(e instanceof LockException)) {
-                LockException unused = client.bugs().unavailable("ReadAll", e);
+                client.bugs().unavailable("ReadAll", e);
             }
             // Each driver polls by itself, and so encounters the failure if it affects its lock.
             round.subList(done, round.size()).forEach(poll -> poll.driver.onBatchPoll(null, 0));

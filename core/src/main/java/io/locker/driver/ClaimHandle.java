@@ -109,7 +109,7 @@ public final class ClaimHandle {
     /** Sends the queued operations, and waits until the claim ends or the deadline passes. */
     public void awaitEnd(CallDeadline deadline) {
         driver.drive(end::isDone, deadline::isTooLateToSend);
-        boolean unused = deadline.await(end);
+        deadline.await(end);
     }
 
     /**

@@ -194,7 +194,7 @@ public final class ClientThreads {
                 throw e;
             }
             // Tasks may have queued behind the thread that was being made for this one, and the pool starts no other.
-            boolean unused = pool.prestartCoreThread();
+            pool.prestartCoreThread();
             return false;
         }
     }
@@ -212,7 +212,7 @@ public final class ClientThreads {
         mergeSteps.setKeepAliveTime(1, TimeUnit.MILLISECONDS);
         reports.setKeepAliveTime(1, TimeUnit.MILLISECONDS);
         try {
-            boolean unused = logs.awaitTermination(1, TimeUnit.SECONDS);
+            logs.awaitTermination(1, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

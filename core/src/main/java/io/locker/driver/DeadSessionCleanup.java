@@ -86,9 +86,8 @@ final class DeadSessionCleanup {
             clearUnchecked();
         } catch (LockException | UnreadableDataException e) {
             // A read-only user can still inspect locks. Other operations report the store's failures.
-            Objects.requireNonNull(e);
         } catch (RuntimeException | Error e) {
-            LockException unused = client.bugs().unavailable("CleanUp", e);
+            client.bugs().unavailable("CleanUp", e);
         } finally {
             checking.set(false);
         }
@@ -143,7 +142,7 @@ final class DeadSessionCleanup {
         } catch (LockException | UnreadableDataException e) {
             after = "";
         } catch (RuntimeException | Error e) {
-            LockException unused = client.bugs().unavailable("CleanUp", e);
+            client.bugs().unavailable("CleanUp", e);
             after = "";
         }
         scheduleSweep(found ? NO_PAUSE : PAUSE);

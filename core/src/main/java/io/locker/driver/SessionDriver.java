@@ -265,7 +265,7 @@ public final class SessionDriver {
         try {
             hangs = busy;
             if (hangs) {
-                BackendRequest unused = nextRequest(); // none while one is under way, and the mutex keeps it so
+                nextRequest(); // none while one is under way, and the mutex keeps it so
             }
         } finally {
             mutex.unlock();
@@ -307,7 +307,7 @@ public final class SessionDriver {
         } else {
             drive();
         }
-        boolean unused = closeBy.await(ended);
+        closeBy.await(ended);
     }
 
     /** Ends the session without telling the backend, where it expires with its lease. */

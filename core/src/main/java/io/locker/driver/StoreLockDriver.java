@@ -175,7 +175,7 @@ final class StoreLockDriver implements ClaimDriver {
         drive(late);
         CompletableFuture<Boolean> answer = pendingResponse();
         while (answer != null && !late.getAsBoolean()) {
-            boolean unused = time.await(giveUpAt, answer);
+            time.await(giveUpAt, answer);
             drive(late);
             answer = pendingResponse();
         }

@@ -68,7 +68,7 @@ final class ElectionObserver implements Election.Observation {
         CompletableFuture<?> call = CompletableFuture.runAsync(
                 () -> report(leader), election.runtime().listeners());
         TimeSource realTime = election.runtime().locks().threadTime();
-        boolean unused = realTime.await(realTime.nanos() + LISTENER_WAIT, call);
+        realTime.await(realTime.nanos() + LISTENER_WAIT, call);
     }
 
     private void report(Optional<Leader> leader) {

@@ -76,7 +76,7 @@ final class HeldLeadership implements Leadership {
         bodiless = true;
         try {
             notes.takeOver();
-            boolean unused = begin(null);
+            begin(null);
         } catch (RuntimeException failure) {
             if (end().isEmpty()) {
                 resign();
@@ -121,7 +121,7 @@ final class HeldLeadership implements Leadership {
         } finally {
             mutex.unlock();
         }
-        boolean unused = Thread.interrupted(); // it was for the body
+        Thread.interrupted(); // it was for the body
         if (end().isEmpty()) {
             resign();
         }
@@ -147,7 +147,7 @@ final class HeldLeadership implements Leadership {
     /** To interrupt a thread that uses a file channel waits for its I/O. The timer must not wait for that. */
     private void endInBackground() {
         if (bodiless) {
-            Optional<LeadershipEnd> unused = end();
+            end();
         } else {
             DaemonThreads.start("locker-election-end", this::end);
         }
@@ -258,7 +258,7 @@ final class HeldLeadership implements Leadership {
 
     private void forgetInterrupt() {
         if (Thread.currentThread().equals(body)) {
-            boolean unused = Thread.interrupted();
+            Thread.interrupted();
         }
     }
 

@@ -246,7 +246,7 @@ final class LockCandidate implements Candidate {
         if (!Thread.currentThread().equals(bodyThread)) {
             LockElection.Settings settings = election.settings();
             long atMost = settings.lease().plus(settings.requestTimeout()).toNanos();
-            boolean unused = time.await(time.nanos() + atMost, gone);
+            time.await(time.nanos() + atMost, gone);
         }
     }
 

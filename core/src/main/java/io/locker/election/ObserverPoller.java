@@ -41,7 +41,7 @@ final class ObserverPoller {
         idle.add(observer);
         if (timerSet.compareAndSet(false, true)) {
             TimeSource time = settings.time();
-            var unused = time.at(time.nanos() + settings.lookAgain().toNanos(), this::pollIdle);
+            time.at(time.nanos() + settings.lookAgain().toNanos(), this::pollIdle);
         }
     }
 
@@ -81,8 +81,7 @@ final class ObserverPoller {
         }
         if (RetryPolicy.isRefusal(failure)) {
             TimeSource time = settings.time();
-            var unused =
-                    time.at(time.nanos() + RetryPolicy.PAUSE_AFTER_REFUSAL.toNanos(), () -> pollLater(batch.get(0)));
+            time.at(time.nanos() + RetryPolicy.PAUSE_AFTER_REFUSAL.toNanos(), () -> pollLater(batch.get(0)));
         } else {
             pollLater(batch.get(0));
         }

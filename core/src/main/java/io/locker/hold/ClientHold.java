@@ -469,7 +469,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
             return Release.RELEASED;
         }
         ClaimDriver driver = handle.driver();
-        ClaimUpdate unused = ClaimWaits.awaitUpdate(client.deadline(), driver.endOrOutage(handle), driver);
+        ClaimWaits.awaitUpdate(client.deadline(), driver.endOrOutage(handle), driver);
         return releaseOutcome();
     }
 
@@ -574,7 +574,6 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
             release();
         } catch (LockException | IllegalStateException e) {
             // The client keeps retrying and the lease expires anyway, so the caller of close could do nothing.
-            Objects.requireNonNull(e);
         }
     }
 

@@ -125,7 +125,7 @@ final class LockModeConversion {
             }
             return ClaimWaits.awaitInterruptibly(giveUpAt, client.time(), pending);
         } catch (InterruptedException e) {
-            ClaimUpdate unused = ClaimWaits.awaitUpdate(client.deadline(), cancelUpgrade(), handle.driver());
+            ClaimWaits.awaitUpdate(client.deadline(), cancelUpgrade(), handle.driver());
             throw e;
         }
     }

@@ -108,7 +108,7 @@ public final class IntervalCondition implements RunCondition {
     @Override
     public void runEnded() throws InterruptedException {
         if (countsFromEnd) {
-            boolean unused = record.readAndChange(draft -> {
+            record.readAndChange(draft -> {
                 write(draft);
                 return true;
             });

@@ -175,7 +175,7 @@ public final class JobExecution {
         if (outage != null || client.backlog().isInOutage()) {
             client.releaseInOutage(hold);
         } else {
-            RuntimeException unused = send(hold::release);
+            send(hold::release);
         }
     }
 
@@ -226,7 +226,7 @@ public final class JobExecution {
     private @Nullable RuntimeException send(JobWrite write) {
         outage = null;
         try {
-            boolean unused = Uninterruptibly.until(client.time(), client.time().nanos(), time -> {
+            Uninterruptibly.until(client.time(), client.time().nanos(), time -> {
                 write.send();
                 return true;
             });

@@ -143,7 +143,7 @@ public final class RunAttempt {
 
     /** Begins a run at once, and returns the step that records its start, which must precede the end. No I/O. */
     public Runnable beginUnrecorded() {
-        Hold unused = begin();
+        begin();
         return execution().beginUnrecorded();
     }
 

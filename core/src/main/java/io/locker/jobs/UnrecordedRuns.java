@@ -60,7 +60,7 @@ public final class UnrecordedRuns {
         }
         if (due.isEmpty() && schedule.interval().isPresent()) {
             // The other instances then wait for an interval. The caller keeps its own rhythm in any case.
-            boolean unused = job.every(schedule.interval().get(), false).claim();
+            job.every(schedule.interval().get(), false).claim();
         }
         // Without a further announced tick, only this note shows that the job goes on.
         if (schedule.interval().isPresent() || due.stream().toList().equals(schedule.pending())) {

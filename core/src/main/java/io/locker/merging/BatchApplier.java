@@ -107,7 +107,7 @@ final class BatchApplier {
                     : new IllegalStateException("The hold was lost.");
             timer.cancel();
             boolean inTime = end(() -> {});
-            boolean unused = Thread.interrupted();
+            Thread.interrupted();
             if (!inTime) {
                 throw new AbandonedException();
             }

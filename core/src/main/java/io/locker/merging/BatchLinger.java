@@ -41,7 +41,7 @@ final class BatchLinger {
         long now = time.nanos();
         long delay = Math.min(LONGEST_NANOS, (now - roundBegan) / 2);
         if (delay > 0 && expected.get() > 0) {
-            boolean unused = time.await(now + delay, allBack);
+            time.await(now + delay, allBack);
         }
         expected.set(0);
         roundBegan = time.nanos();

@@ -23,7 +23,7 @@ final class CallerMailbox {
         try {
             while (!done.isDone()) {
                 CompletableFuture<Runnable> next = slot;
-                Object unused = claims.await(CompletableFuture.anyOf(done, next), seen);
+                claims.await(CompletableFuture.anyOf(done, next), seen);
                 if (next.isDone()) {
                     slot = new CompletableFuture<>();
                     next.join().run();

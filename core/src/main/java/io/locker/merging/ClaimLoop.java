@@ -136,7 +136,7 @@ final class ClaimLoop {
         claim = sent;
         withdrawIfUnused();
         // Keeping the permit until the first response stops a client from taking more locks than it can serve.
-        Object unusedResponse = claims.join(CompletableFuture.anyOf(sent.outcome(), sent.queued()));
+        claims.join(CompletableFuture.anyOf(sent.outcome(), sent.queued()));
         if (sent.outcome().isDone()) {
             onOutcome(sent.outcome().join(), operations, permit);
         } else {
@@ -193,7 +193,7 @@ final class ClaimLoop {
 
     private void afterStartTimeout(Runnable task) {
         TimeSource time = claims.threadTime();
-        TimeSource.Timer unused = time.at(time.nanos() + START_TIMEOUT_NANOS, task);
+        time.at(time.nanos() + START_TIMEOUT_NANOS, task);
     }
 
     private void startTurn(Turn granted, List<Submission> operations, Permit permit) {
@@ -247,7 +247,7 @@ final class ClaimLoop {
         }
         if (failures > 1 && !queue.isEmpty()) {
             TimeSource time = claims.time();
-            TimeSource.Timer unused = time.at(
+            time.at(
                     time.nanos() + BACKOFF.delay(failures - 1),
                     () -> context.pool().submit(claimJob()));
         } else if (permit == null) {

@@ -91,7 +91,7 @@ public final class MergePointRegistry {
         long lastBatchAt = giveUpAt - (giveUpAt - claims.time().nanos()) / 2;
         loops.values().forEach(loop -> loop.close(lastBatchAt));
         for (ClaimLoop loop : loops.values()) {
-            boolean unused = claims.time().await(giveUpAt, loop.released());
+            claims.time().await(giveUpAt, loop.released());
         }
     }
 

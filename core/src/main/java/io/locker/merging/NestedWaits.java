@@ -87,8 +87,7 @@ final class NestedWaits {
         void schedule() {
             steps++;
             TimeSource time = claims.threadTime();
-            TimeSource.Timer unused =
-                    time.at(time.nanos() + SEARCH_DELAY.delay(cycles.hasSuspect() ? 1 : steps), () -> {
+            time.at(time.nanos() + SEARCH_DELAY.delay(cycles.hasSuspect() ? 1 : steps), () -> {
                         if (!answer.isDone()) {
                             claims.workers().execute(this::step);
                         }

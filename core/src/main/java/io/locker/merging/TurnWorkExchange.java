@@ -83,7 +83,7 @@ final class TurnWorkExchange {
     /** Waits until no request is under way. */
     void finish() {
         if (exchange != null) {
-            Map<String, String> unused = waiting();
+            waiting();
         }
     }
 
@@ -169,7 +169,7 @@ final class TurnWorkExchange {
                     return Delivery.REFUSED;
                 }
                 TimeSource time = claims.time();
-                boolean unused = time.await(
+                time.await(
                         time.nanos() + BACKOFF.delay(failures), turn.hold().lost());
             }
         }

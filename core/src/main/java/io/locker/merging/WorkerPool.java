@@ -152,7 +152,7 @@ final class WorkerPool {
         } catch (OutOfMemoryError e) {
             // The operating system has refused another thread. The job keeps its permit.
             TimeSource time = claims.threadTime();
-            TimeSource.Timer unused = time.at(time.nanos() + START_RETRY_NANOS, () -> start(job));
+            time.at(time.nanos() + START_RETRY_NANOS, () -> start(job));
         }
     }
 

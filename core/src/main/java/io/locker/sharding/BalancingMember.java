@@ -197,7 +197,7 @@ final class BalancingMember implements ShardMember {
     private void pause(long nanos) {
         wakeUp = new CompletableFuture<>(); // A reused future would retain a callback from every pause.
         if (!isLeaving()) {
-            boolean unused = client.time().await(client.time().nanos() + nanos, wakeUp);
+            client.time().await(client.time().nanos() + nanos, wakeUp);
         }
     }
 

@@ -192,7 +192,7 @@ final class HeldShards {
     }
 
     void awaitReleases(Duration timeout) {
-        boolean unused = time.await(
+        time.await(
                 time.nanos() + timeout.toNanos(),
                 CompletableFuture.allOf(releases.values().toArray(CompletableFuture<?>[]::new)));
     }

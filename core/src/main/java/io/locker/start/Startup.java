@@ -38,7 +38,7 @@ public final class Startup {
 
     /** Loads the code of a client ahead of time, for a program that has a spare thread while it opens its backend. */
     public static void rehearse() {
-        long unused = Rehearsal.nanos();
+        Rehearsal.nanos();
     }
 
     /** Returns the start of this JVM; null on a test's clock, where a run must not depend on the speed of the JVM. */

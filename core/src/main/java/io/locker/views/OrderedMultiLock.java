@@ -124,10 +124,9 @@ public final class OrderedMultiLock implements MultiLock {
 
     private static void closeAll(List<Hold> holds) {
         try {
-            Release unused = releaseAll(holds);
+            releaseAll(holds);
         } catch (OutcomeUnknownException e) {
             // The client keeps retrying the releases, so the caller of close could do nothing.
-            Objects.requireNonNull(e);
         }
     }
 

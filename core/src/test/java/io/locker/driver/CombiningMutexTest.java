@@ -50,7 +50,7 @@ class CombiningMutexTest {
         List<Integer> done = new ArrayList<>();
 
         guard.post(() -> done.add(1));
-        boolean unused = guard.with(() -> done.add(2));
+        guard.with(() -> done.add(2));
         guard.post(() -> done.add(3));
 
         assertThat(done).containsExactly(1, 2, 3);
@@ -65,7 +65,7 @@ class CombiningMutexTest {
             posting.add(threads.submit(() -> postMany(sum)));
         }
         for (Future<?> one : posting) {
-            Object unused = one.get();
+            one.get();
         }
 
         // Nobody has the guard any more, and nobody posts: what is left would be left for ever.
@@ -76,7 +76,7 @@ class CombiningMutexTest {
         for (int i = 0; i < 50_000; i++) {
             guard.post(() -> sum[0]++);
             if (i % 7 == 0) {
-                int unused = guard.with(() -> sum[0]);
+                guard.with(() -> sum[0]);
             }
         }
     }

@@ -107,7 +107,7 @@ class SessionLifecycleTest {
         beat();
         keeper.answer(new BackendResponse.Failed(new BackendUnavailableException("The line was cut.", null)), now);
         now = keeper.deadline() + 1;
-        var unused = keeper.next(now);
+        keeper.next(now);
 
         assertThat(keeper.lostBy()).isEqualTo(Loss.Reason.BACKEND_DOWN);
     }

@@ -99,7 +99,7 @@ public final class CredentialFetcher<T> {
     public void prefetch(Duration requestTimeout) {
         limit = FetchLimit.nanos(requestTimeout);
         Fetch fetch = choose();
-        T unused = fetch.await(FetchLimit.openingDeadline(time, fetch.startedAt, requestTimeout));
+        fetch.await(FetchLimit.openingDeadline(time, fetch.startedAt, requestTimeout));
     }
 
     /** Returns the credentials, or throws {@link #late} at the deadline. */
@@ -144,7 +144,7 @@ public final class CredentialFetcher<T> {
             return joinOrStart();
         }
         if (last.isUsed && time.nanos() - last.endedAt >= took) {
-            Fetch unused = joinOrStart();
+            joinOrStart();
         }
         return last;
     }

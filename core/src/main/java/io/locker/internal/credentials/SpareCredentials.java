@@ -33,7 +33,7 @@ public final class SpareCredentials<T> {
             discard.accept(credentials);
             return;
         }
-        TimeSource.Timer unused = time.at(time.nanos() + KEEP, () -> {
+        time.at(time.nanos() + KEEP, () -> {
             if (spares.remove(key, entry)) {
                 DaemonThreads.start("locker-credentials", () -> discard.accept(credentials));
             }

@@ -223,7 +223,7 @@ public final class RunningCalls {
                         + Duration.ofNanos(end - now).toSeconds());
             }
             meanwhile.accept(left.stream().<Class<?>>map(call -> call.bean).toList());
-            boolean unused = time.await(
+            time.await(
                     now + Math.min(end - now, POLL_INTERVAL),
                     CompletableFuture.allOf(
                             left.stream().map(call -> call.ended).toArray(CompletableFuture<?>[]::new)));

@@ -71,7 +71,7 @@ public final class AddressRotation {
         }
         for (LookUp lookUp : lookUps.values()) {
             long wait = Math.min(maxWait.toNanos(), lookUp.startedAt + MAX_WAIT - now);
-            boolean unused = TimeSource.system().await(now + wait, lookUp.done);
+            TimeSource.system().await(now + wait, lookUp.done);
         }
     }
 

@@ -30,7 +30,7 @@ public final class LinkageExplainingProvider implements BackendProvider {
 
     @Override
     public void examine(OpenRequest request, Checkup checkup) {
-        Checkup unused = explaining(request, () -> {
+        explaining(request, () -> {
             provider.examine(request, checkup);
             return checkup;
         });

@@ -65,7 +65,7 @@ public final class JobHistoryStore {
      */
     void addEnd(Function<FencingToken, JobRun> run, Optional<JobSchedule> schedule) throws InterruptedException {
         long calledAt = client.time().nanos();
-        boolean unused = record.readAndChange(draft -> {
+        record.readAndChange(draft -> {
             JobHistory history = scheduled(current(draft), schedule);
             JobRun ended = run.apply(draft.token());
             if (history.running().stream().anyMatch(start -> !start.holder().equals(ended.holder()))) {

@@ -141,7 +141,7 @@ public final class JobRecord {
 
     /** Applies a change that has no result, under the record's lock. */
     public void update(Consumer<RecordDraft> change) throws InterruptedException {
-        boolean unused = change(draft -> {
+        change(draft -> {
             change.accept(draft);
             return true;
         });

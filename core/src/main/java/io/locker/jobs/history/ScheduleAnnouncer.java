@@ -99,7 +99,7 @@ public final class ScheduleAnnouncer {
                 if (isCurrent.test(schedule)) {
                     return false;
                 }
-                boolean unused = adopt(schedule, evidence, from, from.plus(client.since(calledAt)));
+                adopt(schedule, evidence, from, from.plus(client.since(calledAt)));
                 return true;
             });
         };
@@ -128,7 +128,7 @@ public final class ScheduleAnnouncer {
             return true;
         });
         return () -> {
-            boolean unused = store.updateAfterRun(witness, change);
+            store.updateAfterRun(witness, change);
             agreedAt = client.time().nanos();
         };
     }
@@ -137,7 +137,7 @@ public final class ScheduleAnnouncer {
     public JobWrite coverage(Optional<Instant> tick) {
         return () -> update((schedule, evidence) -> {
             tick.ifPresent(schedule::started);
-            boolean unused = adopt(schedule, evidence, timetable.now(), timetable.now());
+            adopt(schedule, evidence, timetable.now(), timetable.now());
             tick.ifPresent(schedule::started);
             schedule.ranUnrecorded(schedule.now);
             return true;
@@ -180,7 +180,7 @@ public final class ScheduleAnnouncer {
     }
 
     private void update(BiPredicate<AnnouncedSchedule, TickEvidence> change) throws InterruptedException {
-        boolean unused = store.update(witness, signed(change));
+        store.update(witness, signed(change));
         agreedAt = client.time().nanos();
     }
 

@@ -108,7 +108,7 @@ public final class ScheduleStore {
 
     /** Notes a run that is not in the history and has no announced tick. It may be early by the given time. */
     public void noteUnrecordedRun(Duration skew) throws InterruptedException {
-        boolean unused = update(Witness.SILENT, (schedule, evidence) -> {
+        update(Witness.SILENT, (schedule, evidence) -> {
             schedule.settle(evidence);
             Duration halfGap =
                     schedule.horizon == null ? skew : schedule.horizon.gap().dividedBy(2);

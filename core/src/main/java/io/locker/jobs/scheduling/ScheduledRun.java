@@ -41,7 +41,7 @@ public final class ScheduledRun {
         if (patience == Patience.NONE) {
             startRecorded = CompletableFuture.runAsync(attempt.beginUnrecorded(), backlog.threads());
         } else {
-            Hold unused = attempt.begin();
+            attempt.begin();
             startRecorded = CompletableFuture.allOf();
         }
     }

@@ -101,7 +101,9 @@ final class BackendBugTest {
         backend.interceptor = (method, request) -> {
             backend.interceptor = InterceptedBackend.NONE;
             // A log or a service could deliver the grant before the bug is thrown.
-            Object unused = method.equals("compareAndSet") ? request.call() : null;
+            if (method.equals("compareAndSet")) {
+                request.call();
+            }
             throw bug;
         };
 

@@ -136,7 +136,7 @@ final class TimeLimitsTest {
             failAfter(TIMEOUT);
             requests.incrementAndGet();
             boolean unused = backend.time.await(end, new CompletableFuture<>());
-            Object unusedResponse = request.call();
+            request.call();
             throw new OutcomeUnknownException("The response was lost.", null);
         };
         Future<?> result = runFor(TIMEOUT, () -> lock.tryAcquire().map(Hold::releaseAsync));

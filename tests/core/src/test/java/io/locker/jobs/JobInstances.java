@@ -98,7 +98,7 @@ final class JobInstances implements AutoCloseable {
     /** Runs a call on a thread of its own after a delay. */
     void call(Duration delay, Callable<?> call) {
         openCalls.incrementAndGet();
-        TimeSource.Timer unused = time.at(
+        time.at(
                 time.nanos() + delay.toNanos(),
                 () -> DaemonThreads.start("job-call", () -> {
                     try {
@@ -213,7 +213,7 @@ final class JobInstances implements AutoCloseable {
             }
             downUntil = time.nanos() + planted.outage.toNanos();
             if (planted.takesEffect) {
-                Object unused = request.call();
+                request.call();
             }
             throw WRITES.contains(name)
                     ? new OutcomeUnknownException("The test has dropped a write.", null)

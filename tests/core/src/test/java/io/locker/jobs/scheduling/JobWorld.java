@@ -105,7 +105,7 @@ final class JobWorld {
     }
 
     void after(Duration delay, Runnable event) {
-        TimeSource.Timer unused = time.at(time.nanos() + delay.toNanos(), event);
+        time.at(time.nanos() + delay.toNanos(), event);
     }
 
     SimulatedInstance newInstance() {

@@ -62,7 +62,7 @@ final class SimulatedStore {
     void fail(Outage next, int afterWrites) {
         outage = next;
         requestsBeforeOutage = afterWrites;
-        TimeSource.Timer unused = time.at(time.nanos() + LEASE.toNanos(), () -> {
+        time.at(time.nanos() + LEASE.toNanos(), () -> {
             if (outage == next) {
                 requestsBeforeOutage = 0;
                 grants.clear();
@@ -218,7 +218,7 @@ final class SimulatedStore {
 
         private final String name;
         private final JobBacklog backlog = new JobBacklog(time, task -> {
-            TimeSource.Timer unused = time.at(time.nanos(), task);
+            time.at(time.nanos(), task);
         });
 
         Client(String name) {
@@ -228,7 +228,7 @@ final class SimulatedStore {
         /** Ends the process. Its grants last for one more lease. */
         void kill() {
             backlog.close();
-            TimeSource.Timer unused = time.at(
+            time.at(
                     time.nanos() + LEASE.toNanos(), () -> grants.values().removeIf(grant -> equals(grant.client)));
         }
 
