@@ -19,7 +19,6 @@ import io.locker.internal.holding.ForwardingHold;
 import io.locker.protocol.LockOperation;
 import io.locker.statemachine.Demand;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,15 +30,10 @@ final class AtomicMultiLock implements MultiLock {
     private final Acquirer acquirer;
     private final List<LockName> names;
 
+    /** The names must be distinct and sorted. */
     AtomicMultiLock(Acquirer acquirer, List<LockName> names) {
-        if (names.isEmpty()) {
-            throw new IllegalArgumentException("A multi-lock must have at least one name.");
-        }
         this.acquirer = acquirer;
-        this.names = names.stream()
-                .distinct()
-                .sorted(Comparator.comparing(LockName::value))
-                .toList();
+        this.names = names;
     }
 
     @Override

@@ -43,6 +43,7 @@ import io.locker.views.JucLock;
 import io.locker.views.OrderedMultiLock;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -159,8 +160,15 @@ public final class LockClient implements AutoCloseable {
         return new ClientSemaphore(acquirer, backend, name, limit);
     }
 
-    /** Returns a multi-lock of at least one lock. No I/O. */
-    public MultiLock all(List<LockName> names) {
+    /** Returns a multi-lock of at least one lock. A name given twice counts once. No I/O. */
+    public MultiLock all(List<LockName> given) {
+        if (given.isEmpty()) {
+            throw new IllegalArgumentException("A multi-lock must have at least one name.");
+        }
+        List<LockName> names = given.stream()
+                .distinct()
+                .sorted(Comparator.comparing(LockName::value))
+                .toList();
         return router.grantsAtomically(names)
                 ? new AtomicMultiLock(acquirer, names)
                 : new OrderedMultiLock(names, name -> lock(name, LockMode.EXCLUSIVE), context.time());

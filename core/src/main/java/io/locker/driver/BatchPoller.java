@@ -49,8 +49,7 @@ final class BatchPoller {
 
     private void schedule() {
         if (!client.isClosed() && scheduled.compareAndSet(false, true)) {
-            client.time()
-                    .at(client.time().nanos() + PAUSE, () -> client.threads().request(this::runRound));
+            client.requestAfter(PAUSE, this::runRound);
         }
     }
 

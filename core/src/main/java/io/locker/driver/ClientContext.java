@@ -58,6 +58,11 @@ public final class ClientContext {
         return new CallDeadline(time, start, requestTimeoutNanos);
     }
 
+    /** Runs a task on a request thread after a delay, because the clock's own thread must do no I/O. */
+    TimeSource.Timer requestAfter(long delayNanos, Runnable task) {
+        return time.at(time.nanos() + delayNanos, () -> threads.request(task));
+    }
+
     BackendBugReporter bugs() {
         return bugs;
     }

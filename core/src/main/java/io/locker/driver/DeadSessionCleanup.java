@@ -112,8 +112,7 @@ final class DeadSessionCleanup {
 
     private void scheduleSweep(long pause) {
         long varied = pause + ThreadLocalRandom.current().nextLong(1 + pause / 5);
-        next.set(client.time()
-                .at(client.time().nanos() + varied, () -> client.threads().request(this::sweepPage)));
+        next.set(client.requestAfter(varied, this::sweepPage));
         if (client.isClosed()) {
             close();
         }

@@ -55,10 +55,7 @@ final class IdleDrivers {
         mutex.lock();
         try {
             if (timer == null && !client.isClosed()) {
-                timer = client.time()
-                        .at(
-                                client.time().nanos() + interval,
-                                () -> client.threads().request(this::check));
+                timer = client.requestAfter(interval, this::check);
             }
         } finally {
             mutex.unlock();

@@ -45,10 +45,7 @@ final class IdleStoreSuspender {
     @GuardedBy("mutex")
     private void scheduleCheck() {
         if (!client.isClosed()) {
-            timer = client.time()
-                    .at(
-                            client.time().nanos() + CHECK_INTERVAL,
-                            () -> client.threads().request(this::suspendIfIdle));
+            timer = client.requestAfter(CHECK_INTERVAL, this::suspendIfIdle);
         }
     }
 

@@ -147,10 +147,7 @@ public final class SessionPool {
     @GuardedBy("guard")
     private void scheduleIdleCheck() {
         if (idleCheck == null && !closed) {
-            idleCheck = client.time()
-                    .at(
-                            client.time().nanos() + IDLE_CHECK_INTERVAL,
-                            () -> client.threads().request(() -> closeIdleSessions(this::closesWhenIdle)));
+            idleCheck = client.requestAfter(IDLE_CHECK_INTERVAL, () -> closeIdleSessions(this::closesWhenIdle));
         }
     }
 

@@ -107,10 +107,6 @@ public final class AcquireLifecycle {
         this.traits = traits;
     }
 
-    public Phase phase() {
-        return phase;
-    }
-
     /** Returns the latest failure, or null if the backend has responded since. */
     public @Nullable RuntimeException failure() {
         return failure;

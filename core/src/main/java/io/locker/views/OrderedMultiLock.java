@@ -14,7 +14,6 @@ import io.locker.api.Release;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,23 +31,11 @@ public final class OrderedMultiLock implements MultiLock {
     private final TimeSource time;
     private final List<LockName> names;
 
-    /**
-     * Creates a multi-lock.
-     *
-     * @param names at least one name; a name given twice counts once
-     * @param time the clock that measures the total wait
-     * @throws IllegalArgumentException if there is no name
-     */
+    /** Creates a multi-lock of distinct, sorted names. The clock measures the total wait. */
     public OrderedMultiLock(List<LockName> names, Function<LockName, DistributedLock> lock, TimeSource time) {
-        if (names.isEmpty()) {
-            throw new IllegalArgumentException("A multi-lock must have at least one name.");
-        }
         this.lock = lock;
         this.time = time;
-        this.names = names.stream()
-                .distinct()
-                .sorted(Comparator.comparing(LockName::value))
-                .toList();
+        this.names = names;
     }
 
     @Override
