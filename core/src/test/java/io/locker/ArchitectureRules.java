@@ -34,10 +34,10 @@ final class ArchitectureRules {
     private static Map<String, List<String>> rooms() {
         Map<String, List<String>> rooms = new LinkedHashMap<>();
         rooms.put("api", List.of());
-        rooms.put("spi", List.of("api"));
-        rooms.put("internal", List.of("api", "spi"));
         rooms.put("queue", List.of());
         rooms.put("statemachine", List.of("api", "queue"));
+        rooms.put("spi", List.of("api", "statemachine"));
+        rooms.put("internal", List.of("api", "spi"));
         rooms.put("memory", List.of("api", "spi", "internal"));
         rooms.put("service", List.of("api", "spi", "statemachine"));
         rooms.put("protocol", List.of("api", "spi", "internal", "statemachine", "service"));

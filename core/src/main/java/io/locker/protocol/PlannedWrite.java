@@ -288,13 +288,8 @@ final class PlannedWrite {
         PendingOperation only = steps.get(0).pending;
         return only.operation instanceof LockOperation.Release
                         && decoded.written().hasOnlyHoldOf(only.at)
-                ? new UncontendedRelease(state.name(), record.revision(), only.at.session(), asWord(only.at))
+                ? new UncontendedRelease(state.name(), record.revision(), only.at.session(), LockDocumentCodec.markerOf(only.at))
                 : null;
-    }
-
-    /** Returns a claim's id between blanks, which a document has only between its words. */
-    private static String asWord(ClaimId id) {
-        return " ".concat(id.toString()).concat(" ");
     }
 
     /**

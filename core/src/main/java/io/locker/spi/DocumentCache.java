@@ -3,6 +3,7 @@ package io.locker.spi;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.statemachine.LockDocumentCodec;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -101,7 +102,7 @@ public final class DocumentCache {
 
     private void remember(LockName name, LockRecord record) {
         String text = record.document();
-        boolean hasQueue = text != null && text.length() >= shortest && text.contains(KnownDocument.WAITER);
+        boolean hasQueue = text != null && text.length() >= shortest && text.contains(LockDocumentCodec.WAITER);
         if (!hasQueue && !cached.contains(name)) {
             return;
         }

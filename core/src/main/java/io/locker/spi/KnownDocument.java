@@ -1,5 +1,8 @@
 package io.locker.spi;
 
+import static io.locker.statemachine.LockDocumentCodec.WAITER;
+import static io.locker.statemachine.LockDocumentCodec.afterWaiterId;
+
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
@@ -24,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class KnownDocument {
-    static final String WAITER = "\nwait ";
     private static final Pattern DELTA = Pattern.compile("\\+([0-9]{1,9}) ([0-9]{1,9}) ([0-9a-f]+) ");
 
     private final long revision;
@@ -73,12 +75,7 @@ public final class KnownDocument {
     }
 
     private int anchorEnd() {
-        return afterId(text, text.lastIndexOf(WAITER));
-    }
-
-    private static int afterId(String document, int waiter) {
-        int blank = document.indexOf(' ', waiter + WAITER.length());
-        return blank < 0 ? document.length() : blank + 1;
+        return afterWaiterId(text, text.lastIndexOf(WAITER));
     }
 
     /**
@@ -94,7 +91,7 @@ public final class KnownDocument {
         if (next == null || first < 0 || swap.expected() != revision) {
             return null;
         }
-        int from = text.indexOf(next.substring(first, afterId(next, first)));
+        int from = text.indexOf(next.substring(first, afterWaiterId(next, first)));
         if (from < 0) {
             return null;
         }

@@ -30,6 +30,9 @@ import java.util.function.UnaryOperator;
  * holders. So a new kind of line needs a new version, which all clients must understand before any of them writes it.
  */
 public final class LockDocumentCodec {
+    /** What each line of a waiting claim begins with, including the line break before it. */
+    public static final String WAITER = "\nwait ";
+
     private static final String FIRST_LINE = "locker 1";
 
     /** An excerpt lists no further claims after this many characters of work. */
@@ -140,6 +143,32 @@ public final class LockDocumentCodec {
     /** Returns whether a document has an attached value, even one whose time has ended, without decoding it. */
     public static boolean hasValue(String document) {
         return document.contains("\nvalue ");
+    }
+
+    /** Returns whether a claim or an upgrade waits in a document, without decoding it. */
+    public static boolean hasWaiter(String document) {
+        return document.contains(WAITER) || document.contains("\nupgrade ");
+    }
+
+    /** Returns the index after the id and its space in the {@link #WAITER} line that begins at an index. */
+    public static int afterWaiterId(String document, int line) {
+        int blank = document.indexOf(' ', line + WAITER.length());
+        return blank < 0 ? document.length() : blank + 1;
+    }
+
+    /** Returns whether a document mentions a session, other than for a released hold that lingers. */
+    public static boolean mentions(String document, String session) {
+        for (int at = document.indexOf(session); at >= 0; at = document.indexOf(session, at + 1)) {
+            if (!document.startsWith("linger ", document.lastIndexOf('\n', at) + 1)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns a claim's id between spaces, which a document has only between its words. */
+    public static String markerOf(ClaimId id) {
+        return " ".concat(id.toString()).concat(" ");
     }
 
     /**
