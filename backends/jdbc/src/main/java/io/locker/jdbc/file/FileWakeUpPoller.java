@@ -6,6 +6,7 @@ import io.locker.internal.failure.Backoff;
 import io.locker.jdbc.connection.WakeUpPoller;
 import io.locker.spi.LockRecord;
 import io.locker.spi.StoreSessions.WakeListener;
+import io.locker.statemachine.LockDocumentCodec;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,7 +89,7 @@ final class FileWakeUpPoller extends WakeUpPoller {
      */
     void onRead(LockRecord record) {
         String document = record.document();
-        boolean hasWaiter = document != null && (document.contains("\nwait ") || document.contains("\nupgrade "));
+        boolean hasWaiter = document != null && LockDocumentCodec.hasWaiter(document);
         if (hasWaiter || !record.inbox().isEmpty() || isActive(System.nanoTime())) {
             markActive();
         }

@@ -2,6 +2,7 @@ package io.locker.jdbc.mysql;
 
 import io.locker.api.LockName;
 import io.locker.spi.LockRecord;
+import io.locker.statemachine.LockDocumentCodec;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,12 +21,8 @@ final class ClaimTracker {
     /** Returns whether the record mentions a session, other than for a released hold that lingers. */
     static boolean mentions(LockRecord record, String session) {
         String document = Objects.requireNonNullElse(record.document(), "");
-        for (int at = document.indexOf(session); at >= 0; at = document.indexOf(session, at + 1)) {
-            if (!document.startsWith("linger ", document.lastIndexOf('\n', at) + 1)) {
-                return true;
-            }
-        }
-        return record.inbox().stream().anyMatch(entry -> entry.request().contains(session));
+        return LockDocumentCodec.mentions(document, session)
+                || record.inbox().stream().anyMatch(entry -> entry.request().contains(session));
     }
 
     void add(LockName name, long now) {
