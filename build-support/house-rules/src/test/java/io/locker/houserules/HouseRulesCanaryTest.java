@@ -88,6 +88,11 @@ class HouseRulesCanaryTest {
                         type.formatted("    void waits() { synchronized (this) {} }\n"),
                         "A.java:4: has a synchronized block"),
                 arguments(
+                        "only the codec knows documents",
+                        "backends/a/src/main/java/A.java",
+                        type.formatted("    String line = \"\\nwait \";\n"),
+                        "A.java:4: has the start of a line"),
+                arguments(
                         "tests start processes in one way",
                         "core/src/test/java/io/locker/A.java",
                         type.formatted("    Object builder = new ProcessBuilder();\n"),

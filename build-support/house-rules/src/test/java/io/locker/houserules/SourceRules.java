@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.type.TypeKind;
 
@@ -21,6 +22,8 @@ final class SourceRules {
 
     private static final int TEST_NAME_LENGTH = 60;
     private static final Set<TypeKind> FLOATING = Set.of(TypeKind.FLOAT, TypeKind.DOUBLE);
+    private static final Pattern DOCUMENT_LINE =
+            Pattern.compile("\n?(drawn|hold|upgrade|linger|wait|result|broken|value) ");
 
     private SourceRules() {}
 
@@ -47,6 +50,21 @@ final class SourceRules {
                         })
                         .stream())
                 .toList();
+    }
+
+    /** A search for a line of a lock's document would silently find nothing after a change of the codec. */
+    static List<String> onlyTheCodecKnowsDocuments(Repository repository) {
+        List<Path> files = repository.javaFiles().stream()
+                .filter(file -> repository.name(file).matches("(core|backends|server)/(.*/)?src/main/.*"))
+                .filter(file -> !file.endsWith("LockDocumentCodec.java"))
+                .toList();
+        return JavaSource.scan(repository, files, (source, tree, found) -> {
+            if (tree instanceof LiteralTree literal
+                    && literal.getValue() instanceof String text
+                    && DOCUMENT_LINE.matcher(text).matches()) {
+                found.add("has the start of a line of a lock's document; ask LockDocumentCodec");
+            }
+        });
     }
 
     /** A process that is started by hand easily lacks a deadline, or outlives its test. */
