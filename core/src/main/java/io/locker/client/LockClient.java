@@ -207,11 +207,7 @@ public final class LockClient implements AutoCloseable {
         return LockShardGroup.of(new ClientShardLocks(context, lockServices), name, shards);
     }
 
-    /**
-     * Returns the merge points of this client. No I/O.
-     *
-     * @param name the name to report if the backend does not support merging
-     */
+    /** Returns the merge points of this client. The name is reported if the backend cannot merge. No I/O. */
     public MergePointRegistry mergePoints(LockName name) {
         context.requireQueue("Merge points and single flights are not supported", name);
         return mergePoints();

@@ -25,11 +25,7 @@ public final class ElectionRuntime {
     private final LogThrottle campaignWarnings = new LogThrottle();
     private final ObserverPoller poller;
 
-    /**
-     * Creates the runtime without starting a thread.
-     *
-     * @param readsInBatches whether the backend can inspect many locks in one request
-     */
+    /** Creates the runtime, but no thread. A backend {@code readsInBatches} if one request can inspect many locks. */
     public ElectionRuntime(ElectionLocks locks, LockElection.Settings defaults, boolean readsInBatches) {
         this.locks = locks;
         this.defaults = defaults;

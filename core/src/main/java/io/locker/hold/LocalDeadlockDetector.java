@@ -32,11 +32,7 @@ public final class LocalDeadlockDetector {
     @GuardedBy("mutex")
     private final Map<String, List<Wait>> waits = new HashMap<>();
 
-    /**
-     * A claim that waits.
-     *
-     * @param upgraded the hold that waits to become exclusive; null for a new claim
-     */
+    /** A claim that waits: an upgrade of the given hold, or a new claim if that is null. */
     public record Wait(
             String actor,
             LockName name,

@@ -9,9 +9,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The timetable that a caller of {@code runOnceFor} reveals. Its clock shows the first tick at the time of the call.
- *
- * @param calledAt the time of the call, on the client's clock
+ * The timetable that a caller of {@code runOnceFor} reveals. Its clock shows the first tick at the time of the call,
+ * which is {@code calledAt} on the client's clock.
  */
 record TwoTicks(JobClient client, Tick first, long calledAt) implements Timetable {
 

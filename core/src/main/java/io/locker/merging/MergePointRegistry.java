@@ -83,9 +83,8 @@ public final class MergePointRegistry {
     }
 
     /**
-     * Waits for the running batches to finish, so that their callers receive the results.
-     *
-     * @param giveUpAt the deadline, on the client's clock
+     * Waits for the running batches to finish, so that their callers receive the results. The deadline is on the
+     * client's clock.
      */
     public void close(long giveUpAt) {
         long lastBatchAt = giveUpAt - (giveUpAt - claims.time().nanos()) / 2;

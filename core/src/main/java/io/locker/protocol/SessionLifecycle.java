@@ -112,19 +112,14 @@ public final class SessionLifecycle {
     }
 
     /**
-     * Returns the time before which the backend cannot have granted the session's locks to other clients.
-     *
-     * @return the time; in the past unless the session is alive
+     * Returns the time before which the backend cannot have granted the session's locks to other clients. It is in the
+     * past unless the session is alive.
      */
     public long deadline() {
         return deadline;
     }
 
-    /**
-     * Checks the deadline, and returns the next request to send.
-     *
-     * @return the request; null if a response is pending or no request is due yet
-     */
+    /** Checks the deadline, and returns the next request; null if a response is pending or none is due yet. */
     public @Nullable BackendRequest next(long now) {
         checkDeadline(now);
         lastActiveAt = now;

@@ -363,11 +363,7 @@ public final class StoreLockClient {
 
     // The driver's timer, and other queries.
 
-    /**
-     * Returns when to call {@link #next} again if nothing else happens.
-     *
-     * @return the time; arbitrary and far in the future while a request is in flight
-     */
+    /** Returns when to call {@link #next} again if nothing else happens; far ahead while a request is in flight. */
     public long due(long now) {
         if (slot.isInFlight()) {
             return now + settings.pace().holding();

@@ -19,11 +19,7 @@ public final class WaitQueue<K, W> {
     private Map<K, W> waiting = Collections.emptyMap();
     private @Nullable PositionIndex numbers;
 
-    /**
-     * Creates an empty queue.
-     *
-     * @param number returns a waiter's number, which must exceed those of all waiters ahead of it
-     */
+    /** Creates an empty queue, in which a waiter's number must exceed those of all waiters ahead of it. */
     public WaitQueue(ToLongFunction<W> number) {
         this.number = number;
     }

@@ -45,10 +45,8 @@ public final class Replica {
     private @Nullable Snapshot made;
 
     /**
-     * The result of applying an entry.
-     *
-     * @param replies the reply to each command
-     * @param events the resulting events in order, including those that were due by the time of the entry
+     * An applied entry, with the reply to each command and the resulting events in order. These include the events that
+     * were due by the time of the entry.
      */
     public record AppliedEntry(LogEntry entry, List<Reply> replies, List<Event> events) {}
 

@@ -73,9 +73,8 @@ public sealed interface ServiceMessage {
     record ReleaseAccepted(long id) implements ServiceMessage {}
 
     /**
-     * An event of a session that uses this connection, ordered after all earlier messages.
-     *
-     * @param lock the details of the lock for a grant; null for other events
+     * An event of a session that uses this connection, ordered after all earlier messages. The details of the lock are
+     * null unless it is a grant.
      */
     record SessionEvent(Event event, @Nullable LockDetails lock) implements ServiceMessage {}
 

@@ -171,9 +171,8 @@ final class ActiveLocks implements OperationContext.GrantPolicy {
     }
 
     /**
-     * Keeps a lock of a snapshot, which is not listed before {@link #list}.
-     *
-     * @return whether it is kept: false if it is idle, or there is one of its name
+     * Keeps a lock of a snapshot, which is not listed before {@link #list}. Returns false, and does not keep it, if it
+     * is idle or there is one of its name.
      */
     boolean restore(LockState lock) {
         if (lock.isIdle() || locks.putIfAbsent(lock.name(), lock) != null) {

@@ -49,9 +49,8 @@ public sealed interface Command {
         R raiseTokens(RaiseTokens command);
 
         /**
-         * Requests one lock, or several at once.
-         *
-         * @return Granted, Queued, Busy, Deadlock or Refused; for a claim that is known already, its current status
+         * Requests one lock, or several at once. Replies Granted, Queued, Busy, Deadlock or Refused; for a claim that
+         * is known already, its current status.
          */
         R acquire(Acquire command);
 
@@ -62,16 +61,14 @@ public sealed interface Command {
         R release(Release command);
 
         /**
-         * Ends the hold of one of several locks that are held together. Repeating it has no effect.
-         *
-         * @return Released, even if the claim holds only other locks; Unknown if it holds nothing; Refused
+         * Ends the hold of one of several locks that are held together. Repeating it has no effect. Replies Released,
+         * even if the claim holds only other locks; Unknown if it holds nothing; or Refused.
          */
         R releaseOne(ReleaseOne command);
 
         /**
-         * Changes the mode of a hold.
-         *
-         * @return the result of {@link LockState#convert} or {@link LockState#tryConvert}, or Deadlock or Refused
+         * Changes the mode of a hold. Replies as {@link LockState#convert} or {@link LockState#tryConvert} does, or
+         * Deadlock or Refused.
          */
         R convert(Convert command);
 
@@ -183,12 +180,7 @@ public sealed interface Command {
         }
     }
 
-    /**
-     * Requests a lock.
-     *
-     * @param claim the claim, with the other locks if it requests several at once
-     * @param mayWait whether to queue if the lock is not available
-     */
+    /** Requests a lock and any others that the claim names. If it may wait, it queues while they are unavailable. */
     record Acquire(RequestId request, LockName lock, Claim claim, boolean mayWait) implements ClientCommand {
         /**
          * Validates the components.
@@ -216,10 +208,8 @@ public sealed interface Command {
     }
 
     /**
-     * Releases a hold.
-     *
-     * @param atLeast how long the lock stays held, counted from the grant, in microseconds, even if the session ends; 0
-     *     for no minimum
+     * Releases a hold. The lock stays held for {@code atLeast} microseconds from the grant, even if the session ends; 0
+     * for no minimum.
      */
     record Release(RequestId request, ClaimId claim, long atLeast) implements ClientCommand {
         /**
@@ -248,10 +238,8 @@ public sealed interface Command {
     }
 
     /**
-     * Changes the mode of a hold.
-     *
-     * @param mayWait true to wait for the mode if necessary; false to keep the current mode instead, which also cancels
-     *     a pending upgrade
+     * Changes the mode of a hold. If that is not possible at once and it may not wait, the hold keeps its mode, and a
+     * pending upgrade is cancelled.
      */
     record Convert(RequestId request, ClaimId claim, LockMode mode, boolean mayWait) implements ClientCommand {
         @Override

@@ -20,9 +20,8 @@ public sealed interface Event {
     }
 
     /**
-     * A claim was granted. Every grant has an event, even if the reply also reports it.
-     *
-     * @param waiting how many claims still wait behind it
+     * A claim was granted, and {@code waiting} claims still wait behind it. Every grant has an event, even if the reply
+     * also reports it.
      */
     record Granted(LockName lock, Grant grant, int waiting) implements ClaimEvent {
         @Override

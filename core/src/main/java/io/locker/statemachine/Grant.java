@@ -31,9 +31,8 @@ public record Grant(Claim claim, long token, long since) {
     }
 
     /**
-     * A grant that was released but keeps excluding others until a given time, even if its session ends.
-     *
-     * @param until the store time at which it ends, in microseconds
+     * A grant that was released but keeps excluding others until a store time in microseconds, even if its session
+     * ends.
      */
     public record LingeringGrant(Grant grant, long until) {
         /**

@@ -66,12 +66,7 @@ public final class LockTable {
         term = atTerm;
     }
 
-    /**
-     * Applies one command.
-     *
-     * @param timeMicros the time of the log entry in microseconds; a time before that of an earlier entry counts as
-     *     that time
-     */
+    /** Applies one command at the time of its log entry. A time before that of an earlier entry counts as that time. */
     public CommandResult apply(long timeMicros, Command command) {
         time = Math.max(time, timeMicros);
         OperationContext context = new OperationContext(time, limits, locks);

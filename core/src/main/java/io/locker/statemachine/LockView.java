@@ -159,10 +159,8 @@ public abstract sealed class LockView permits LockState {
     }
 
     /**
-     * Returns the current status of a claim.
-     *
-     * @return Granted, Queued, Settled or Broken; Released while its hold lingers; Unknown if the lock has no such
-     *     claim
+     * Returns the current status of a claim: Granted, Queued, Settled or Broken; Released while its hold lingers;
+     * Unknown if the lock has no such claim.
      */
     public final Reply standing(ClaimId id) {
         Grant grant = holders.grant(id);

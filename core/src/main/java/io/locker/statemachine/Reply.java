@@ -21,10 +21,8 @@ public sealed interface Reply {
     Reply UNKNOWN = new Unknown();
 
     /**
-     * The claim holds the lock.
-     *
-     * @param number the claim's queue number, if it was granted at once; otherwise 0, because the number is not stored
-     *     once a claim holds the lock
+     * The claim holds the lock. The number is its queue number if it was granted at once; otherwise 0, because the
+     * number is not stored once a claim holds the lock.
      */
     record Granted(Grant grant, long number) implements Reply {
 
@@ -78,10 +76,8 @@ public sealed interface Reply {
     record Unknown() implements Reply {}
 
     /**
-     * The claim was refused because waiting would cause a deadlock.
-     *
-     * @param cycle the actors and the locks that they wait for; each actor waits for the next, and the last for the
-     *     first
+     * The claim was refused because waiting would cause a deadlock. Each actor of the cycle waits for the next, and the
+     * last for the first.
      */
     record Deadlock(List<DeadlockStep> cycle) implements Reply {
         /** Creates an instance with a copy of the given list. */

@@ -53,11 +53,8 @@ public final class TableSnapshot {
     }
 
     /**
-     * Captures the current state of a table. That is faster than writing it, and the snapshot can be written while
-     * further commands are applied.
-     *
-     * @param table the table, which must not change during this call
-     * @return the snapshot, which any one thread may write
+     * Captures the current state of a table, which must not change during this call. That is faster than writing it,
+     * and any one thread may write the snapshot while further commands are applied.
      */
     public static TableSnapshot of(LockTable table) {
         return new TableSnapshot(table, Session::copy, TableSnapshot::held);

@@ -74,10 +74,8 @@ public final class LogParticipant {
     public record Answer(long ticket, BackendResponse seen) {}
 
     /**
-     * The progress of a participant in catching up with the log.
-     *
-     * @param applied the index of the entry that was applied last
-     * @param target the index that the participant must reach to catch up; 0 if it is not known
+     * How far a participant has caught up with the log: the index of the last applied entry, and the index that it must
+     * reach, which is 0 if it is not known.
      */
     public record Progress(Phase phase, long applied, long target) {}
 
@@ -154,9 +152,8 @@ public final class LogParticipant {
 
     /**
      * Stops following the log. The next request makes this participant subscribe again, as it does after a lost
-     * connection. The caller must have no open session.
-     *
-     * @return false if I/O is in progress or due, in which case nothing has changed
+     * connection. The caller must have no open session. Returns false, and changes nothing, if I/O is in progress or
+     * due.
      */
     public boolean suspendIfIdle(long now) {
         if (sync.hasTask() || outbox.isAppending() || outbox.hasWork()) {

@@ -162,9 +162,8 @@ public final class ServiceClient {
     }
 
     /**
-     * Releases the connection until the next call needs one. The caller must have no open session.
-     *
-     * @return false if a connection is needed or being opened, in which case nothing has changed
+     * Releases the connection until the next call needs one. The caller must have no open session. Returns false, and
+     * changes nothing, if a connection is needed or being opened.
      */
     public boolean suspendIfIdle() {
         if (needsConnection() || !connection.release()) {
@@ -402,9 +401,8 @@ public final class ServiceClient {
     }
 
     /**
-     * Returns when the caller must next open a connection, close it or send calls, if nothing else happens.
-     *
-     * @return the time; far in the future if there is nothing to do
+     * Returns when the caller must next open a connection, close it or send calls, if nothing else happens; far in the
+     * future if there is nothing to do.
      */
     public long due(long now) {
         if (connection.isMissing()) {
@@ -416,9 +414,8 @@ public final class ServiceClient {
     }
 
     /**
-     * Returns the waiting claims that carry work, except those whose results are already being sent.
-     *
-     * @return the claims in order; only the first ones if the service has truncated the list
+     * Returns, in order, the waiting claims that carry work, except those whose results are already being sent. If the
+     * service has truncated the list, these are only the first ones.
      */
     public List<Claim> waitingWork(LockName name, LockInspected looked) {
         return requests.unsettledWork(ServiceMessageTranslator.lock(name, looked));

@@ -81,10 +81,9 @@ public final class LoginBackoff {
     }
 
     /**
-     * Records a failed login. Only a {@linkplain RetryPolicy#isRefusal refusal} delays the next one. An outage ends the
-     * back-off, so that the client does not report it as a refusal.
-     *
-     * @param password the password or token that the login used; null for none
+     * Records a failed login with its password or token, which is null for none. Only a
+     * {@linkplain RetryPolicy#isRefusal refusal} delays the next one. An outage ends the back-off, so that the client
+     * does not report it as a refusal.
      */
     public void failed(@Nullable String password, LockException failure) {
         if (!RetryPolicy.isRefusal(failure)) {

@@ -58,9 +58,8 @@ public final class PasswordFile {
     }
 
     /**
-     * Returns what to add to the message of a refused login, if the password looks as if it was saved by mistake.
-     *
-     * @return {@code key=value} fields with a leading space, or an empty string
+     * Returns fields with a leading space for the message of a refused login, if the password looks as if it was saved
+     * by mistake. Otherwise returns an empty string.
      */
     public String hint() {
         return hint;

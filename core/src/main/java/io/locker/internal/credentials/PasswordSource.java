@@ -31,11 +31,7 @@ public final class PasswordSource {
         this.reader = reader;
     }
 
-    /**
-     * Returns the source for a request, without reading it. A supplier takes precedence over a file.
-     *
-     * @return the source, or null if the request has neither a supplier nor a file
-     */
+    /** Returns the source for a request, without reading it: its supplier, else its file, else null. */
     public static @Nullable PasswordSource of(OpenRequest request) {
         Supplier<String> supplier = request.password();
         if (supplier == null) {
@@ -80,10 +76,8 @@ public final class PasswordSource {
     }
 
     /**
-     * Returns what to add to the message of a refused login. No I/O.
-     *
-     * @return the {@linkplain PasswordFile#hint hint} for the password that was last read from a file, or an empty
-     *     string
+     * Returns the {@linkplain PasswordFile#hint hint} for the last password from a file, or an empty string. It is for
+     * the message of a refused login. No I/O.
      */
     public String hint() {
         PasswordFile file = lastFile;

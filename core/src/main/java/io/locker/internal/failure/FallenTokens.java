@@ -16,19 +16,16 @@ public final class FallenTokens extends Exception {
     }
 
     /**
-     * Returns the error. It may pass, because a client or an operator can raise the tokens.
-     *
-     * @param message a sentence and its fields
-     * @param floor the token that a grant must exceed
+     * Returns the error, with a sentence and its fields, for grants that must exceed the token {@code floor}. It may
+     * pass, because a client or an operator can raise the tokens.
      */
     public static BackendUnavailableException error(String message, long floor) {
         return new BackendUnavailableException(message, new FallenTokens(floor));
     }
 
     /**
-     * Returns the token that a grant must exceed, if a failure is due to an {@link #error}.
-     *
-     * @return empty unless it has such a cause, directly or through other errors of the same type
+     * Returns the token that a grant must exceed, if a failure is due to an {@link #error}, directly or through other
+     * errors of the same type.
      */
     public static Optional<Long> floorOf(@Nullable Throwable failure) {
         Throwable cause = failure;

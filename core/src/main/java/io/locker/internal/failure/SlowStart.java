@@ -47,7 +47,6 @@ public final class SlowStart {
     /**
      * Creates the start of a JVM that has made no call.
      *
-     * @param time the clock
      * @param loading loads Locker's code when it is first called, and always returns how many nanoseconds that took
      * @param limit returns the user's limit on the length of a phase
      */

@@ -7,10 +7,8 @@ import java.util.concurrent.CompletableFuture;
 public abstract class PendingHold extends CompletableFuture<Hold> {
 
     /**
-     * Returns a future that completes when the claim has to wait, for another holder or for a retry. It may complete
-     * under a mutex of the client, so its stages must not block.
-     *
-     * @return the future, which never completes if the first response ends the claim
+     * Returns a future that completes when the claim has to wait, for another holder or for a retry, and never if the
+     * first response ends the claim. It may complete under a mutex of the client, so its stages must not block.
      */
     public abstract CompletableFuture<?> waiting();
 }

@@ -242,9 +242,8 @@ public final class RunningCalls {
     }
 
     /**
-     * Refuses further calls, and gives the running ones a last second.
-     *
-     * @return true if the client may be closed; false if a call still runs, so that the client must be abandoned
+     * Refuses further calls, and gives the running ones a last second. Returns true if the client may be closed, and
+     * false if a call still runs, so that the client must be abandoned.
      */
     public boolean finish() {
         finished = true;

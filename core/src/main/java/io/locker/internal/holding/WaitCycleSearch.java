@@ -18,10 +18,8 @@ public final class WaitCycleSearch<W> {
     private List<W> previous = List.of();
 
     /**
-     * Creates a search, without I/O.
-     *
-     * @param own the wait at which each cycle begins and ends
-     * @param blockers reads the waits of those who hold what a wait is for
+     * Creates a search, without I/O, for cycles that begin and end at {@code own}. The function reads the waits of
+     * those who hold what a wait is for.
      */
     public WaitCycleSearch(W own, Function<W, List<W>> blockers) {
         this.own = own;

@@ -61,9 +61,8 @@ public final class Dependencies {
     }
 
     /**
-     * Returns the vendor's driver for a JDBC URL such as {@code jdbc:sqlserver://db}.
-     *
-     * @return {@code group:artifact} of each jar, separated by commas; empty for an unknown vendor
+     * Returns the vendor's driver for a JDBC URL such as {@code jdbc:sqlserver://db}, as the {@code group:artifact} of
+     * each jar, separated by commas; empty for an unknown vendor.
      */
     public static Optional<String> ofJdbcUrl(String url) {
         String lower = url.toLowerCase(Locale.ROOT);

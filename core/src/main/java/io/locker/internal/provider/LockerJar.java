@@ -12,9 +12,8 @@ import java.util.jar.Attributes;
 import java.util.jar.Manifest;
 
 /**
- * What the manifest of one of Locker's jars says. Several releases have the same version, and differ in their commit.
- *
- * @param commit the abbreviated commit; empty if the manifest names none
+ * What the manifest of one of Locker's jars says. Several releases have the same version, and differ in their commit,
+ * which is abbreviated, and empty if the manifest names none.
  */
 public record LockerJar(String module, String version, String commit) {
 

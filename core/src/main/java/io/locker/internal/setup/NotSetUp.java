@@ -11,9 +11,8 @@ public final class NotSetUp extends Exception {
     }
 
     /**
-     * Returns the error. It may pass, because the first client that acquires a lock sets the backend up.
-     *
-     * @param fields {@code key=value} fields that say where the client looked, without secrets
+     * Returns the error, with fields that say where the client looked, without secrets. It may pass, because the first
+     * client that acquires a lock sets the backend up.
      */
     public static BackendUnavailableException error(String fields) {
         return withMessage("Locker has not been used at this address; check the address. " + fields);

@@ -42,9 +42,8 @@ public interface BulkWriteStore extends VersionedStore {
     List<Result> writeAll(List<Write> writes, Duration timeout);
 
     /**
-     * Deletes each key that has its expected version. After a failure, any of them may have been deleted.
-     *
-     * @param versions 1 to {@value #MAX_KEYS} keys with their expected versions
+     * Deletes each of 1 to {@value #MAX_KEYS} keys that has its expected version. After a failure, any of them may have
+     * been deleted.
      */
     void deleteAll(Map<String, String> versions, Duration timeout);
 

@@ -30,10 +30,8 @@ public final class RevisionCatchUp {
     private final AtomicLong target = new AtomicLong();
 
     /**
-     * Creates an instance for one client.
-     *
-     * @param address the store, for messages
-     * @param remedy a sentence that tells an operator how to raise the revision
+     * Creates an instance for one client. Messages name the store by its address, and quote the remedy: a sentence that
+     * tells an operator how to raise the revision.
      */
     public RevisionCatchUp(String address, String remedy, TimeSource time) {
         this.address = address;

@@ -12,11 +12,7 @@ import java.util.Optional;
  */
 public interface ValueSwap {
 
-    /**
-     * A lock that was just read.
-     *
-     * @param swap the write that replaces its value; empty unless the lock is free and has a value
-     */
+    /** A lock that was just read and, only if it is free and has a value, the write that replaces that value. */
     record Reading(LockInfo lock, Optional<ValueSwap> swap) {}
 
     /** Returns a token that no hold of the lock has, and no other swap that succeeds. No I/O. */

@@ -4,12 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 
-/**
- * How often a job is expected to run.
- *
- * @param period the time of {@code --once-per}, or zero
- * @param overdueAfter how long the job may go without a run
- */
+/** How often a job should run: the time of {@code --once-per} or zero, and how long it may go without a run. */
 public record JobSchedule(Duration period, Duration overdueAfter) {
     /** No scheduler starts a job more often, so a shorter period only says that no run is to be skipped. */
     public static final Duration SHORTEST_PERIOD = Duration.ofMillis(100);
