@@ -64,7 +64,6 @@ public interface BackendAdapter {
     /** Stops all background work until the next request, unless some is in progress; returns whether it did. */
     boolean suspendIfIdle();
 
-    /** Returns the current state of a lock. */
     LockInfo inspect(LockName name);
 
     /** Reads a lock for a change of its value. A backend without swaps returns empty, and sends no request. */

@@ -37,7 +37,7 @@ final class EncodedOperation {
         return leastOpen;
     }
 
-    /** The client has said that it was answered up to here. */
+    /** Records that the operation's client awaits no operation with a lesser number. */
     void raiseLeastOpen(long least) {
         leastOpen = Math.max(leastOpen, least);
     }
@@ -63,7 +63,7 @@ final class EncodedOperation {
         outcome = told;
     }
 
-    /** Settles it with a result, unless that is too long to travel. */
+    /** Settles it with a result, unless that is too long for the backend. */
     void settleWith(String result) {
         if (result.length() > longestResult) {
             throw new LimitReachedException(

@@ -88,10 +88,10 @@ final class NestedWaits {
             steps++;
             TimeSource time = claims.threadTime();
             time.at(time.nanos() + SEARCH_DELAY.delay(cycles.hasSuspect() ? 1 : steps), () -> {
-                        if (!answer.isDone()) {
-                            claims.workers().execute(this::step);
-                        }
-                    });
+                if (!answer.isDone()) {
+                    claims.workers().execute(this::step);
+                }
+            });
         }
 
         private void step() {

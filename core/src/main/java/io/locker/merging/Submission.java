@@ -19,11 +19,6 @@ final class Submission {
     /** The failure after which it is being retried. */
     volatile @Nullable RuntimeException lastFailure;
 
-    /**
-     * Makes an operation.
-     *
-     * @param hasLimit whether its caller waits for a limited time, which is also for reaching the backend
-     */
     Submission(OperationId id, String text, MergeWorkerConfig work, boolean hasLimit) {
         this.id = id;
         this.text = text;
@@ -43,11 +38,12 @@ final class Submission {
         return work;
     }
 
+    /** Returns whether its caller waits for a limited time, which includes the time to reach the backend. */
     boolean hasLimit() {
         return hasLimit;
     }
 
-    /** Completes on a thread that others need; for the program it goes on elsewhere. */
+    /** Completes on a thread that other callers need, so the program's stages must run on another. */
     CompletableFuture<OperationOutcome> answer() {
         return answer;
     }

@@ -169,8 +169,7 @@ final class TurnWorkExchange {
                     return Delivery.REFUSED;
                 }
                 TimeSource time = claims.time();
-                time.await(
-                        time.nanos() + BACKOFF.delay(failures), turn.hold().lost());
+                time.await(time.nanos() + BACKOFF.delay(failures), turn.hold().lost());
             }
         }
         return Delivery.HOLD_LOST;

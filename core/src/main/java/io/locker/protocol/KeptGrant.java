@@ -49,7 +49,6 @@ public final class KeptGrant {
         takenAt = now;
     }
 
-    /** Returns the state of the period. */
     public Phase phase() {
         return phase;
     }

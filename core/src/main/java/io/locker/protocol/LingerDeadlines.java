@@ -23,9 +23,6 @@ public final class LingerDeadlines {
     @GuardedBy("guard")
     private int pruneAt = FEW;
 
-    /** Creates an empty set of deadlines. */
-    public LingerDeadlines() {}
-
     void add(ClaimId claim, long lingerMicros, long now) {
         guard.lock();
         try {

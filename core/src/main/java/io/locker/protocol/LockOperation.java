@@ -107,11 +107,6 @@ public sealed interface LockOperation {
         public Settle {
             results = Collections.unmodifiableSortedMap(new TreeMap<>(results));
         }
-
-        /** Creates an operation that delivers the results unconditionally. */
-        public Settle(ClaimId id, Map<ClaimId, String> results) {
-            this(id, results, false);
-        }
     }
 
     /**
@@ -121,11 +116,6 @@ public sealed interface LockOperation {
      * @param token the token that one of the grants must have; 0 for any
      */
     record BreakHolds(ClaimId id, String by, String reason, long token) implements LockOperation {
-        /** Creates an operation that breaks the lock regardless of its tokens. */
-        public BreakHolds(ClaimId id, String by, String reason) {
-            this(id, by, reason, 0);
-        }
-
         /** Returns the update that completes this operation, given whether the backend found a grant to end. */
         public ClaimUpdate done(boolean found) {
             return new ClaimUpdate.Done(id, token != 0 && !found);

@@ -9,7 +9,6 @@ import io.locker.spi.Swap;
 import io.locker.spi.Swap.Taken;
 import io.locker.spi.UncontendedRelease;
 import io.locker.statemachine.Claim;
-import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.Event;
 import io.locker.statemachine.Grant;
 import io.locker.statemachine.LockDocumentCodec;
@@ -288,7 +287,8 @@ final class PlannedWrite {
         PendingOperation only = steps.get(0).pending;
         return only.operation instanceof LockOperation.Release
                         && decoded.written().hasOnlyHoldOf(only.at)
-                ? new UncontendedRelease(state.name(), record.revision(), only.at.session(), LockDocumentCodec.markerOf(only.at))
+                ? new UncontendedRelease(
+                        state.name(), record.revision(), only.at.session(), LockDocumentCodec.markerOf(only.at))
                 : null;
     }
 

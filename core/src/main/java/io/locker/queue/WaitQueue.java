@@ -68,7 +68,6 @@ public final class WaitQueue<K, W> {
         return waiting.isEmpty();
     }
 
-    /** Returns the number of waiters. */
     public int size() {
         return waiting.size();
     }

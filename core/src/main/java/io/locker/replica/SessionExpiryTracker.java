@@ -33,9 +33,6 @@ public final class SessionExpiryTracker {
     private final Map<String, Long> silentSince = new HashMap<>();
     private final PriorityQueue<ExpiryCheck> checks = new PriorityQueue<>();
 
-    /** Creates a tracker without sessions. */
-    public SessionExpiryTracker() {}
-
     /** Resets the tracker, and restarts the lease of every session. */
     public void begin(LockTable table, long now) {
         silentSince.clear();

@@ -33,7 +33,6 @@ public record Demand(LockMode mode, int permits, int limit) {
         }
     }
 
-    /** Returns the demand for a lock in exclusive mode. */
     public static Demand exclusive() {
         return EXCLUSIVE;
     }

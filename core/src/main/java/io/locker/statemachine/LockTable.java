@@ -112,7 +112,6 @@ public final class LockTable {
         return locks.names(prefix, after, limit);
     }
 
-    /** Returns how many sessions are open. */
     public int openSessions() {
         return sessions.size();
     }

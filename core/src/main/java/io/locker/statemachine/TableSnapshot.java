@@ -134,9 +134,6 @@ public final class TableSnapshot {
     public static final class Digest implements Consumer<String> {
         private long hash = FNV_BASIS;
 
-        /** Creates an empty digest. */
-        public Digest() {}
-
         @Override
         public void accept(String line) {
             long next = hash;

@@ -12,8 +12,6 @@ public final class CatchUpReporter {
     private long toldAt;
     private long told;
 
-    public CatchUpReporter() {}
-
     /** Returns a log message with the progress and its rate; null if one was returned recently, or none is needed. */
     public @Nullable String report(Progress progress, long now) {
         if (progress.phase() != Phase.CATCHING_UP) {

@@ -462,7 +462,6 @@ public final class LogParticipant {
                 .orElse(observed.hasExpired(session) ? Liveness.DEAD : Liveness.ALIVE);
     }
 
-    /** Returns the progress in catching up with the log. */
     public Progress progress() {
         return sync.progress();
     }

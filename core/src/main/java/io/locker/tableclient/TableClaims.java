@@ -176,7 +176,6 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         return lockDetails(claim, now).waiting() > 0;
     }
 
-    /** Handles the table's reply to a request. */
     void finish(PendingRequest pending, Reply reply, long now) {
         TableClaim claim = at(pending.at);
         LockOperation operation = pending.operation;
@@ -237,7 +236,6 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         }
     }
 
-    /** Handles an event for a claim of this process. */
     void onEvent(Event.ClaimEvent event, long now) {
         TableClaim claim = at(event.claim());
         if (claim == null) {

@@ -113,7 +113,7 @@ class WaitingWorkTest {
     /** Hands results over, and returns the work that waited before. */
     private static List<String> settles(ClaimHandle own, Map<ClaimId, String> results) throws Exception {
         List<Claim> waiting = own.driver().waitingWork(own);
-        CompletableFuture<ClaimUpdate> settled = own.change(new LockOperation.Settle(own.id(), results));
+        CompletableFuture<ClaimUpdate> settled = own.change(new LockOperation.Settle(own.id(), results, false));
         own.driver().drive(settled::isDone);
         assertThat(settled.get(20, TimeUnit.SECONDS)).isEqualTo(new ClaimUpdate.Done(own.id()));
         return waiting.stream().map(Claim::payload).toList();

@@ -218,7 +218,7 @@ class ClaimWithWorkTest {
 
     private void aSettles() {
         a.looks();
-        a.wants(new LockOperation.Settle(HOLDER, Map.of(WAITER, "3")));
+        a.wants(new LockOperation.Settle(HOLDER, Map.of(WAITER, "3"), false));
     }
 
     private void isClean() {
@@ -263,7 +263,7 @@ class ClaimWithWorkTest {
         @Test
         void onlyReadsIfItHasNoResultsToHandOver() {
             bWaits();
-            a.wants(new LockOperation.Settle(HOLDER, Map.of()));
+            a.wants(new LockOperation.Settle(HOLDER, Map.of(), false));
 
             assertThat(a.asks()).isInstanceOf(BackendRequest.Read.class);
         }
@@ -326,7 +326,7 @@ class ClaimWithWorkTest {
         void settlesNothingAfterItsHoldWasBroken() {
             bWaits();
             aSettles();
-            b.wants(new LockOperation.BreakHolds(new ClaimId("break", 1), "ann", "stuck"));
+            b.wants(new LockOperation.BreakHolds(new ClaimId("break", 1), "ann", "stuck", 0));
             b.runs();
             a.runs();
 

@@ -66,8 +66,8 @@ class DocumentSizeTest {
     @Test
     void theUnreadResultOfADeadClientDoesNotBlockOthers() {
         queue(3, "w");
-        write(new LockOperation.Settle(id(0), Map.of(id(1), SHARED)));
-        LockOperation next = new LockOperation.Settle(id(0), Map.of(id(2), "r"));
+        write(new LockOperation.Settle(id(0), Map.of(id(1), SHARED), false));
+        LockOperation next = new LockOperation.Settle(id(0), Map.of(id(2), "r"), false);
 
         assertThat(plan(next).needsDeadSessionCheck()).isTrue();
         assertThat(plan(next, "s1").need()).isEqualTo(PendingOperation.RequiredStep.WRITE);
@@ -76,7 +76,7 @@ class DocumentSizeTest {
     @Test
     void aSharedResultSurvivesARewriteByAnOlderClient() {
         queue(3, "w");
-        write(new LockOperation.Settle(id(0), Map.of(id(1), SHARED, id(2), SHARED)));
+        write(new LockOperation.Settle(id(0), Map.of(id(1), SHARED, id(2), SHARED), false));
         assertThat(LockDocumentCodec.encode(stored)).containsOnlyOnce(SHARED);
 
         stored.withdraw(id(1), context);

@@ -233,7 +233,7 @@ class WorkInDisorderTest {
                 } else if (update instanceof ClaimUpdate.Released) {
                     holder = null;
                 } else if (update instanceof ClaimUpdate.Failed && id.equals(holder)) {
-                    lockClient.want(new LockOperation.Settle(id, results), world.now);
+                    lockClient.want(new LockOperation.Settle(id, results, false), world.now);
                 } else if (!(update instanceof ClaimUpdate.Queued || update instanceof ClaimUpdate.Contended)
                         && waiting.remove(id)) {
                     world.ends.put(id, update);
@@ -252,7 +252,7 @@ class WorkInDisorderTest {
                 world.does(other.id());
                 results.put(other.id(), "done by " + id);
             }
-            lockClient.want(new LockOperation.Settle(id, results), world.now);
+            lockClient.want(new LockOperation.Settle(id, results, false), world.now);
         }
     }
 }

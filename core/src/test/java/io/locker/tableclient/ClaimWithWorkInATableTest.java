@@ -27,7 +27,7 @@ final class ClaimWithWorkInATableTest {
     private static final ClaimId HOLDER = new ClaimId("a1", 100);
     private static final ClaimId WAITER = new ClaimId("b1", 100);
     private static final ClaimId NEXT = new ClaimId("b1", 101);
-    private static final LockOperation SETTLES = new LockOperation.Settle(HOLDER, Map.of(WAITER, "3"));
+    private static final LockOperation SETTLES = new LockOperation.Settle(HOLDER, Map.of(WAITER, "3"), false);
 
     private static LockOperation acquire(ClaimId id, String work) {
         Claim claim = new Claim(id, Demand.exclusive(), ClaimOrigin.NONE, work, List.of());

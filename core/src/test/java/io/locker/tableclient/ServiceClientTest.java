@@ -331,7 +331,7 @@ final class ServiceClientTest {
         private final ClaimId id = new ClaimId("break", 1);
 
         private void breakHolds() {
-            b.serviceClient.want(LOCK, new LockOperation.BreakHolds(id, "ann", "stuck"), service.now);
+            b.serviceClient.want(LOCK, new LockOperation.BreakHolds(id, "ann", "stuck", 0), service.now);
         }
 
         @Test

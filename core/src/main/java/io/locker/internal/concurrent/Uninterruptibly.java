@@ -20,7 +20,7 @@ public final class Uninterruptibly {
 
     /** Pauses the calling thread until the given time of a clock. */
     public static void pauseUntil(TimeSource time, long atNanos) {
-        boolean unused = time.await(atNanos, new CompletableFuture<>());
+        time.await(atNanos, new CompletableFuture<>());
     }
 
     /** Pauses the calling thread for the given number of nanoseconds of a clock. */

@@ -141,7 +141,8 @@ public final class HostRotation<H> {
         }
 
         /**
-         * Advances to the next attempt, unless no host or no time is left. The first call succeeds even after the deadline.
+         * Advances to the next attempt, unless no host or no time is left. The first call succeeds even after the
+         * deadline.
          */
         public boolean next() {
             attemptStart = rotation.clock.getAsLong();
@@ -159,7 +160,6 @@ public final class HostRotation<H> {
             return true;
         }
 
-        /** Returns the host of the current attempt. */
         public H host() {
             return Objects.requireNonNull(host, "next() must be called first.");
         }

@@ -17,9 +17,6 @@ public final class RotatingResolver {
     /** The address that was last put in front for each name, until it fails. */
     private final Map<String, InetAddress> offered = new ConcurrentHashMap<>();
 
-    /** Creates a resolver that knows no failure. */
-    public RotatingResolver() {}
-
     /** Returns the addresses of a name in the order in which to try them. */
     public List<InetAddress> resolve(String name) throws UnknownHostException {
         return order(name, List.of(InetAddress.getAllByName(name)));

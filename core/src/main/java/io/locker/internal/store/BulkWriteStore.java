@@ -103,12 +103,10 @@ public interface BulkWriteStore extends VersionedStore {
      * @param failure the server's error behind an unknown outcome; null if there was none
      */
     record Result(Outcome outcome, String version, @Nullable LockException failure) {
-        /** Creates a result without a failure. */
         public Result(Outcome outcome, String version) {
             this(outcome, version, null);
         }
 
-        /** Returns a result without a version. */
         public static Result of(Outcome outcome) {
             return new Result(outcome, "");
         }

@@ -52,7 +52,6 @@ public record JobHistory(
         running = List.copyOf(running);
     }
 
-    /** Creates a history without an announced schedule. */
     public JobHistory(LockName job, List<JobRun> runs, List<JobStart> running, Optional<JobSchedule> schedule) {
         this(job, runs, running, schedule, ScheduleStatus.NONE);
     }

@@ -49,7 +49,6 @@ public record JobRun(
         }
     }
 
-    /** Creates a run without an exception. */
     public JobRun(String holder, FencingToken token, int exitCode, Timing timing, Ending ending) {
         this(holder, token, exitCode, timing, ending, Optional.empty());
     }

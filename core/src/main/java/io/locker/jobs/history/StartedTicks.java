@@ -40,9 +40,6 @@ public final class StartedTicks {
 
     private record Range(long first, long last, long next) {}
 
-    /** Creates a record without ticks. */
-    public StartedTicks() {}
-
     public boolean contains(long tick) {
         return endOfRangeWith(tick).isPresent();
     }

@@ -57,7 +57,7 @@ final class ColdStartTest {
                 if (method.equals("send")) {
                     return null;
                 }
-                boolean unused = backend.time.await(end, new CompletableFuture<>());
+                backend.time.await(end, new CompletableFuture<>());
                 throw silence();
             };
             Future<T> result = InterceptedBackend.start(call);

@@ -62,7 +62,7 @@ final class TimeLimitsTest {
             if (method.equals("send")) {
                 return null;
             }
-            boolean unused = backend.time.await(end, new CompletableFuture<>());
+            backend.time.await(end, new CompletableFuture<>());
             throw new BackendUnavailableException("The backend is silent.", null);
         };
     }
@@ -113,7 +113,7 @@ final class TimeLimitsTest {
         backend.interceptor = (method, request) -> {
             failAfter(TIMEOUT);
             requests.incrementAndGet();
-            boolean unused = backend.time.await(respondAt, new CompletableFuture<>());
+            backend.time.await(respondAt, new CompletableFuture<>());
             return request.call();
         };
         Future<?> result = InterceptedBackend.start(lock::tryAcquire);
@@ -135,7 +135,7 @@ final class TimeLimitsTest {
             long end = backend.time.nanos() + TIMEOUT.toNanos();
             failAfter(TIMEOUT);
             requests.incrementAndGet();
-            boolean unused = backend.time.await(end, new CompletableFuture<>());
+            backend.time.await(end, new CompletableFuture<>());
             request.call();
             throw new OutcomeUnknownException("The response was lost.", null);
         };

@@ -10,7 +10,6 @@ import io.locker.api.LockName;
 import io.locker.jobs.LockJob;
 import io.locker.jobs.history.JobHistory;
 import io.locker.memory.VirtualTime;
-import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -228,8 +228,7 @@ final class SimulatedStore {
         /** Ends the process. Its grants last for one more lease. */
         void kill() {
             backlog.close();
-            time.at(
-                    time.nanos() + LEASE.toNanos(), () -> grants.values().removeIf(grant -> equals(grant.client)));
+            time.at(time.nanos() + LEASE.toNanos(), () -> grants.values().removeIf(grant -> equals(grant.client)));
         }
 
         private boolean isCutOff(boolean writes) {

@@ -216,7 +216,7 @@ public final class Caller {
         LockSpec wanted = dice.pick(world.locks());
         if (dice.chance(world.habits().breaks())) {
             ClaimId id = new ClaimId(session.id(), session.nextClaim());
-            client.want(wanted.name(), new LockOperation.BreakHolds(id, "somebody", "chance"), this);
+            client.want(wanted.name(), new LockOperation.BreakHolds(id, "somebody", "chance", 0), this);
             later(world.habits().think(dice), this::begin);
             return;
         }
