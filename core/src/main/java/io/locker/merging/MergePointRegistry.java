@@ -82,10 +82,7 @@ public final class MergePointRegistry {
         }
     }
 
-    /**
-     * Waits for the running batches to finish, so that their callers receive the results. The deadline is on the
-     * client's clock.
-     */
+    /** Waits, until a time on the client's clock, for the running batches, so that their callers get the results. */
     public void close(long giveUpAt) {
         long lastBatchAt = giveUpAt - (giveUpAt - claims.time().nanos()) / 2;
         loops.values().forEach(loop -> loop.close(lastBatchAt));

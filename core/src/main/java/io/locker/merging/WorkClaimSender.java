@@ -113,10 +113,7 @@ public interface WorkClaimSender {
         /** Withdraws the claim, unless it already has an outcome. */
         void withdraw();
 
-        /**
-         * Returns the last known state of the lock, including the hold of this claim. On a service this takes a
-         * request.
-         */
+        /** Returns the last known state of the lock, with this claim's hold. On a service this takes a request. */
         LockInfo seen();
     }
 

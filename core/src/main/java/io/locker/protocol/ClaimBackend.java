@@ -9,9 +9,7 @@ import io.locker.statemachine.ClaimId;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The backend-specific part of a {@link ProcessClaimCoordinator}: sends operations, and reports the status of claims.
- */
+/** The backend-specific part of a {@link ProcessClaimCoordinator}: sends operations, and reports claims' status. */
 interface ClaimBackend<C extends ProcessWideClaim> {
 
     /** Creates a claim with the state that this kind of backend needs. */

@@ -67,10 +67,7 @@ public sealed interface LockOperation {
      */
     record Release(ClaimId id, long lingerMicros) implements LockOperation {}
 
-    /**
-     * An operation that releases one of the locks that a claim holds together; requires a backend that orders all
-     * locks.
-     */
+    /** An operation that releases one of a claim's several locks; requires a backend that orders all locks. */
     record ReleaseOne(ClaimId id, LockName lock) implements LockOperation {}
 
     /**

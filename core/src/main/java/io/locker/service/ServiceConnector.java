@@ -25,9 +25,7 @@ public interface ServiceConnector extends ServiceBackend {
     /** A connection to the service. Everything sent on it arrives in order and exactly once, or the connection ends. */
     interface ServiceConnection extends AutoCloseable {
 
-        /**
-         * Sends calls, whose ids must rise, in order and without blocking. Does nothing once the connection has ended.
-         */
+        /** Sends calls, whose ids must rise, in order and without blocking. Does nothing on an ended connection. */
         void send(List<ServiceCall> calls);
 
         /**

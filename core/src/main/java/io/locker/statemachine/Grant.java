@@ -30,10 +30,7 @@ public record Grant(Claim claim, long token, long since) {
         return isOpen() ? new Grant(claim, revisionToken, writtenAt) : this;
     }
 
-    /**
-     * A grant that was released but keeps excluding others until a store time in microseconds, even if its session
-     * ends.
-     */
+    /** A released grant that excludes others until a store time in microseconds, even if its session ends. */
     public record LingeringGrant(Grant grant, long until) {
         /**
          * Validates the components.

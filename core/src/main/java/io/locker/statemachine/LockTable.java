@@ -162,10 +162,7 @@ public final class LockTable {
         return sessions.claims(session);
     }
 
-    /**
-     * Returns a hash of the whole table. It is equal for equal tables in every process, and almost certainly differs
-     * otherwise.
-     */
+    /** Returns a hash that is equal for equal tables in every process, and almost certainly differs otherwise. */
     public long digest() {
         return TableSnapshot.digest(this);
     }

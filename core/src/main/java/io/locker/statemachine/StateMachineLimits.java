@@ -2,10 +2,7 @@ package io.locker.statemachine;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The size limits of a lock, a session and a table. Reaching a limit results in a refusal, never in an out-of-memory
- * error.
- */
+/** The size limits of a lock, a session and a table. Reaching one causes a refusal, never an out-of-memory error. */
 public record StateMachineLimits(LockLimits lock, SessionLimits session, TableLimits table, SizeLimits sizes) {
     private static final StateMachineLimits DEFAULTS = new StateMachineLimits(
             new LockLimits(100_000, 200_000),

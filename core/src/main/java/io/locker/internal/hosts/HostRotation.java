@@ -188,10 +188,7 @@ public final class HostRotation<H> {
             }
         }
 
-        /**
-         * Returns the error to report after all attempts have failed: the first of the most useful {@link Failure
-         * kind}.
-         */
+        /** Returns the error of a round whose attempts all failed: the first of the most useful {@link Failure}. */
         public E error() {
             return Objects.requireNonNull(error, "No attempt has failed.");
         }

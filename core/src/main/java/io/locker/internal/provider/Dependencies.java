@@ -45,9 +45,7 @@ public final class Dependencies {
 
     private Dependencies() {}
 
-    /**
-     * Returns the lower-case schemes of Locker's own backends outside the core, whether or not the program has them.
-     */
+    /** Returns the lower-case schemes of Locker's backends outside the core, whether or not the program has them. */
     public static Set<String> schemes() {
         return SCHEMES_BY_ARTIFACT.values().stream().flatMap(List::stream).collect(Collectors.toUnmodifiableSet());
     }
