@@ -70,6 +70,18 @@ class ArchitectureTest {
         architecture.classesAreFinalUnlessOpenOnPurpose().check(HOUSE);
     }
 
+    /** The options show their lease before there is a client, and a versioned store opens before its client. */
+    @Test
+    void onlyThePoliciesAskWhetherAClientIsUnderTest() {
+        Set<String> asking = HOUSE.stream()
+                .filter(type -> !architecture.roomOf(type).equals("versioned"))
+                .flatMap(type -> type.getAccessesFromSelf().stream())
+                .filter(call -> call.getName().matches("followsRealTime|recoversFromOutages"))
+                .map(call -> call.getOriginOwner().getSimpleName())
+                .collect(Collectors.toSet());
+        assertThat(asking).containsExactlyInAnyOrder("ClientPolicies", "LockerOptions");
+    }
+
     @Test
     void nobodyUsesThreadLocals() {
         architecture.nobodyUsesThreadLocals().check(HOUSE);

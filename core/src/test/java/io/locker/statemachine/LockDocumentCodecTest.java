@@ -302,4 +302,23 @@ class LockDocumentCodecTest {
             assertThat(lock.isIdle()).isTrue();
         }
     }
+
+    @Test
+    void onlyAQueuedClaimOrAnUpgradeIsAWaiter() {
+        String held = "locker 1\nhold a/1 update purpose=wait\n";
+
+        assertThat(LockDocumentCodec.hasWaiter(held)).isFalse();
+        assertThat(LockDocumentCodec.hasWaiter(held + "upgrade a/1\n")).isTrue();
+        assertThat(LockDocumentCodec.hasWaiter(held + "wait b/1 exclusive 2\n")).isTrue();
+    }
+
+    @Test
+    void aLingeringHoldIsNoMentionOfItsSession() {
+        String lingering = "locker 1\nlinger s7/1 shared token=2048 since=1 until=9\n";
+        String waiting = lingering + "wait s7/2 exclusive 2\n";
+
+        assertThat(LockDocumentCodec.mentions(lingering, "s7")).isFalse();
+        assertThat(LockDocumentCodec.mentions(waiting, "s7")).isTrue();
+        assertThat(LockDocumentCodec.mentions(waiting, "s8")).isFalse();
+    }
 }
