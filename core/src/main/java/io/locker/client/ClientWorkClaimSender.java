@@ -75,6 +75,11 @@ final class ClientWorkClaimSender implements WorkClaimSender {
     }
 
     @Override
+    public TimeSource threadTime() {
+        return client.policies().threadTime();
+    }
+
+    @Override
     public boolean hasReachedBackend() {
         return backend.wasReached();
     }
@@ -245,7 +250,7 @@ final class ClientWorkClaimSender implements WorkClaimSender {
 
         @Override
         public void settle(Map<String, String> results) {
-            ClaimUpdate unused = settle(results, false);
+            settle(results, false);
         }
 
         private ClaimUpdate settle(Map<String, String> results, boolean unlessOthersWait) {

@@ -64,7 +64,6 @@ public interface BackendAdapter {
     /** Stops all background work until the next request, unless some is in progress; returns whether it did. */
     boolean suspendIfIdle();
 
-    /** Returns the current state of a lock. */
     LockInfo inspect(LockName name);
 
     /** Reads a lock for a change of its value. A backend without swaps returns empty, and sends no request. */
@@ -107,11 +106,6 @@ public interface BackendAdapter {
      * dead holders. A store leaves the last two to the client, and reads in batches.
      */
     default boolean hasLockTable() {
-        return true;
-    }
-
-    /** Returns whether an outage of the backend can end by itself. */
-    default boolean recoversFromOutages() {
         return true;
     }
 

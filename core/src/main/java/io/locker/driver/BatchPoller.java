@@ -49,8 +49,7 @@ final class BatchPoller {
 
     private void schedule() {
         if (!client.isClosed() && scheduled.compareAndSet(false, true)) {
-            client.time()
-                    .at(client.time().nanos() + PAUSE, () -> client.threads().request(this::runRound));
+            client.requestAfter(PAUSE, this::runRound);
         }
     }
 
@@ -66,7 +65,7 @@ final class BatchPoller {
             }
         } catch (RuntimeException | Error e) {
             if (!(e instanceof LockException)) {
-                LockException unused = client.bugs().unavailable("ReadAll", e);
+                client.bugs().unavailable("ReadAll", e);
             }
             // Each driver polls by itself, and so encounters the failure if it affects its lock.
             round.subList(done, round.size()).forEach(poll -> poll.driver.onBatchPoll(null, 0));

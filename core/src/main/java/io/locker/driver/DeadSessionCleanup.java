@@ -86,9 +86,8 @@ final class DeadSessionCleanup {
             clearUnchecked();
         } catch (LockException | UnreadableDataException e) {
             // A read-only user can still inspect locks. Other operations report the store's failures.
-            Objects.requireNonNull(e);
         } catch (RuntimeException | Error e) {
-            LockException unused = client.bugs().unavailable("CleanUp", e);
+            client.bugs().unavailable("CleanUp", e);
         } finally {
             checking.set(false);
         }
@@ -113,8 +112,7 @@ final class DeadSessionCleanup {
 
     private void scheduleSweep(long pause) {
         long varied = pause + ThreadLocalRandom.current().nextLong(1 + pause / 5);
-        next.set(client.time()
-                .at(client.time().nanos() + varied, () -> client.threads().request(this::sweepPage)));
+        next.set(client.requestAfter(varied, this::sweepPage));
         if (client.isClosed()) {
             close();
         }
@@ -143,7 +141,7 @@ final class DeadSessionCleanup {
         } catch (LockException | UnreadableDataException e) {
             after = "";
         } catch (RuntimeException | Error e) {
-            LockException unused = client.bugs().unavailable("CleanUp", e);
+            client.bugs().unavailable("CleanUp", e);
             after = "";
         }
         scheduleSweep(found ? NO_PAUSE : PAUSE);

@@ -175,7 +175,7 @@ final class StoreLockDriver implements ClaimDriver {
         drive(late);
         CompletableFuture<Boolean> answer = pendingResponse();
         while (answer != null && !late.getAsBoolean()) {
-            boolean unused = time.await(giveUpAt, answer);
+            time.await(giveUpAt, answer);
             drive(late);
             answer = pendingResponse();
         }
@@ -278,7 +278,7 @@ final class StoreLockDriver implements ClaimDriver {
 
     @Override
     public CompletableFuture<ClaimUpdate> endOrOutage(ClaimHandle handle) {
-        if (adapter.recoversFromOutages()) {
+        if (client.policies().retriesOutages()) {
             return handle.end();
         }
         return mutex.with(() -> {

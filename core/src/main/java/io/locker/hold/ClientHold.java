@@ -212,9 +212,8 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         return Duration.ofMillis((time.nanos() - lifecycle().grantedAt()) / 1_000_000);
     }
 
-    /** Returns false on a test clock, which says nothing about real age. */
-    boolean isNewerThan(Duration age) {
-        return time.followsRealTime() && heldFor().compareTo(age) < 0;
+    boolean isRecent() {
+        return heldFor().compareTo(client.policies().recentHoldAge()) < 0;
     }
 
     public long lingerMicros() {
@@ -470,7 +469,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
             return Release.RELEASED;
         }
         ClaimDriver driver = handle.driver();
-        ClaimUpdate unused = ClaimWaits.awaitUpdate(client.deadline(), driver.endOrOutage(handle), driver);
+        ClaimWaits.awaitUpdate(client.deadline(), driver.endOrOutage(handle), driver);
         return releaseOutcome();
     }
 
@@ -575,7 +574,6 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
             release();
         } catch (LockException | IllegalStateException e) {
             // The client keeps retrying and the lease expires anyway, so the caller of close could do nothing.
-            Objects.requireNonNull(e);
         }
     }
 

@@ -32,14 +32,7 @@ public final class LocalDeadlockDetector {
     @GuardedBy("mutex")
     private final Map<String, List<Wait>> waits = new HashMap<>();
 
-    /**
-     * A claim that waits.
-     *
-     * @param actor the waiting actor
-     * @param name the lock
-     * @param mode the requested mode
-     * @param upgraded the hold that waits to become exclusive; null for a new claim
-     */
+    /** A claim that waits: an upgrade of the given hold, or a new claim if that is null. */
     public record Wait(
             String actor,
             LockName name,
@@ -80,7 +73,6 @@ public final class LocalDeadlockDetector {
     /**
      * Records that an actor begins to wait, until it {@linkplain #end stops}.
      *
-     * @param wait the claim that is about to wait
      * @throws DeadlockException if the wait would complete a cycle; nothing is recorded
      */
     public void begin(Wait wait) {

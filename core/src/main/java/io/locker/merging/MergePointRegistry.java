@@ -32,12 +32,7 @@ public final class MergePointRegistry {
 
     private record Place(String kind, LockName name) {}
 
-    /**
-     * Creates the registry of a client. No I/O.
-     *
-     * @param claims how the client claims locks
-     * @param client a name for the client that is never reused
-     */
+    /** Creates the registry of a client, under a name that is never reused. No I/O. */
     public MergePointRegistry(WorkClaimSender claims, String client) {
         this.claims = claims;
         context = MergeContext.of(claims, client);
@@ -87,16 +82,12 @@ public final class MergePointRegistry {
         }
     }
 
-    /**
-     * Waits for the running batches to finish, so that their callers receive the results.
-     *
-     * @param giveUpAt the deadline, on the client's clock
-     */
+    /** Waits, until a time on the client's clock, for the running batches, so that their callers get the results. */
     public void close(long giveUpAt) {
         long lastBatchAt = giveUpAt - (giveUpAt - claims.time().nanos()) / 2;
         loops.values().forEach(loop -> loop.close(lastBatchAt));
         for (ClaimLoop loop : loops.values()) {
-            boolean unused = claims.time().await(giveUpAt, loop.released());
+            claims.time().await(giveUpAt, loop.released());
         }
     }
 

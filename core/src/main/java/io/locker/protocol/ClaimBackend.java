@@ -9,11 +9,7 @@ import io.locker.statemachine.ClaimId;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The backend-specific part of a {@link ProcessClaimCoordinator}: sends operations, and reports the status of claims.
- *
- * @param <C> the type of a claim, including the state that the backend needs
- */
+/** The backend-specific part of a {@link ProcessClaimCoordinator}: sends operations, and reports claims' status. */
 interface ClaimBackend<C extends ProcessWideClaim> {
 
     /** Creates a claim with the state that this kind of backend needs. */
@@ -49,7 +45,6 @@ interface ClaimBackend<C extends ProcessWideClaim> {
     /** Returns the last known number of claims ahead of a claim at the backend. */
     int inFrontOf(C claim);
 
-    /** Returns the details of a claim's lock. */
     LockDetails lockDetails(C claim, long now);
 
     /** Whether others wait at the backend for the lock of a claim. */

@@ -30,6 +30,9 @@ import java.util.function.UnaryOperator;
  * holders. So a new kind of line needs a new version, which all clients must understand before any of them writes it.
  */
 public final class LockDocumentCodec {
+    /** What each line of a waiting claim begins with, including the line break before it. */
+    public static final String WAITER = "\nwait ";
+
     private static final String FIRST_LINE = "locker 1";
 
     /** An excerpt lists no further claims after this many characters of work. */
@@ -37,23 +40,14 @@ public final class LockDocumentCodec {
 
     private LockDocumentCodec() {}
 
-    /**
-     * Encodes a lock.
-     *
-     * @param lock the lock
-     * @return the document; equal locks give equal documents
-     */
+    /** Encodes a lock. Equal locks give equal documents. */
     public static String encode(LockState lock) {
         return document(lock, lock.queue.size());
     }
 
     /**
-     * Encodes a lock for display. Claims at the end of the queue may be omitted, including when those ahead of them
-     * carry more work than fits into a message.
-     *
-     * @param lock the lock
-     * @param waiting the maximum number of waiters to include
-     * @return the document
+     * Encodes a lock for display, with at most {@code waiting} waiters. Claims at the end of the queue may be omitted,
+     * including when those ahead of them carry more work than fits into a message.
      */
     public static String excerpt(LockView lock, int waiting) {
         int shown = 0;
@@ -114,13 +108,10 @@ public final class LockDocumentCodec {
     }
 
     /**
-     * Decodes a lock.
+     * Decodes a document that {@link #encode} wrote.
      *
-     * @param name the lock's name
-     * @param document a document that {@link #encode} wrote
      * @param revision the revision of the write that carried the document; grants without a token get its token
      * @param writtenAt the store's time of that write in microseconds
-     * @return the lock
      * @throws UnreadableDataException if the document is of another version, has a fact unknown to this version, or
      *     contradicts itself
      */
@@ -149,14 +140,35 @@ public final class LockDocumentCodec {
         }
     }
 
-    /**
-     * Returns whether a document has an attached value, without decoding it.
-     *
-     * @param document a document that {@link #encode} wrote
-     * @return true if it has a value, even one whose time has ended
-     */
+    /** Returns whether a document has an attached value, even one whose time has ended, without decoding it. */
     public static boolean hasValue(String document) {
         return document.contains("\nvalue ");
+    }
+
+    /** Returns whether a claim or an upgrade waits in a document, without decoding it. */
+    public static boolean hasWaiter(String document) {
+        return document.contains(WAITER) || document.contains("\nupgrade ");
+    }
+
+    /** Returns the index after the id and its space in the {@link #WAITER} line that begins at an index. */
+    public static int afterWaiterId(String document, int line) {
+        int blank = document.indexOf(' ', line + WAITER.length());
+        return blank < 0 ? document.length() : blank + 1;
+    }
+
+    /** Returns whether a document mentions a session, other than for a released hold that lingers. */
+    public static boolean mentions(String document, String session) {
+        for (int at = document.indexOf(session); at >= 0; at = document.indexOf(session, at + 1)) {
+            if (!document.startsWith("linger ", document.lastIndexOf('\n', at) + 1)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns a claim's id between spaces, which a document has only between its words. */
+    public static String markerOf(ClaimId id) {
+        return " ".concat(id.toString()).concat(" ");
     }
 
     /**
@@ -165,7 +177,6 @@ public final class LockDocumentCodec {
      * @param document a document that {@link #encode} or {@link #excerpt} wrote; empty for an idle lock
      * @param claims maps each claim that holds or waits to its replacement
      * @param ids maps the id of any other claim to its replacement
-     * @return the rewritten document
      * @throws IllegalArgumentException if there is a fact unknown to this version
      */
     public static String renamed(String document, UnaryOperator<Claim> claims, UnaryOperator<ClaimId> ids) {

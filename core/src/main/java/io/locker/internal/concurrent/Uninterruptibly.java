@@ -11,11 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class Uninterruptibly {
     private Uninterruptibly() {}
 
-    /**
-     * A wait that can be repeated after an interrupt.
-     *
-     * @param <T> the type of its result
-     */
+    /** A wait that can be repeated after an interrupt. */
     @FunctionalInterface
     public interface TimedWait<T extends @Nullable Object> {
         /** Waits for at most the given number of nanoseconds, which may be zero. */
@@ -24,7 +20,7 @@ public final class Uninterruptibly {
 
     /** Pauses the calling thread until the given time of a clock. */
     public static void pauseUntil(TimeSource time, long atNanos) {
-        boolean unused = time.await(atNanos, new CompletableFuture<>());
+        time.await(atNanos, new CompletableFuture<>());
     }
 
     /** Pauses the calling thread for the given number of nanoseconds of a clock. */

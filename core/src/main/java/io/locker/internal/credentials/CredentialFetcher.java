@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If a source is slow, its result also serves further callers for up to a minute, while the next fetch runs.
  * Otherwise each connection would have to wait again. This class is thread-safe.
- *
- * @param <T> the type of the credentials
  */
 public final class CredentialFetcher<T> {
     private static final long SLOW = Duration.ofSeconds(2).toNanos();
@@ -101,7 +99,7 @@ public final class CredentialFetcher<T> {
     public void prefetch(Duration requestTimeout) {
         limit = FetchLimit.nanos(requestTimeout);
         Fetch fetch = choose();
-        T unused = fetch.await(FetchLimit.openingDeadline(time, fetch.startedAt, requestTimeout));
+        fetch.await(FetchLimit.openingDeadline(time, fetch.startedAt, requestTimeout));
     }
 
     /** Returns the credentials, or throws {@link #late} at the deadline. */
@@ -146,7 +144,7 @@ public final class CredentialFetcher<T> {
             return joinOrStart();
         }
         if (last.isUsed && time.nanos() - last.endedAt >= took) {
-            Fetch unused = joinOrStart();
+            joinOrStart();
         }
         return last;
     }

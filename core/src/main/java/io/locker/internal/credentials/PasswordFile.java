@@ -20,8 +20,6 @@ public final class PasswordFile {
     /**
      * Reads a file.
      *
-     * @param file the file
-     * @return its contents
      * @throws IOException if {@link UserFile} refuses the file; the message gives the reason
      */
     public static PasswordFile read(Path file) throws IOException {
@@ -54,19 +52,14 @@ public final class PasswordFile {
         return hasMoreText ? "The password file has several lines, and only the first one is the password." : "";
     }
 
-    /**
-     * Returns the first line, exactly as it is written.
-     *
-     * @return the password; may be empty
-     */
+    /** Returns the first line, exactly as it is written. It may be empty. */
     public String password() {
         return password;
     }
 
     /**
-     * Returns what to add to the message of a refused login, if the password looks as if it was saved by mistake.
-     *
-     * @return {@code key=value} fields with a leading space, or an empty string
+     * Returns fields with a leading space for the message of a refused login, if the password looks as if it was saved
+     * by mistake. Otherwise returns an empty string.
      */
     public String hint() {
         return hint;

@@ -44,16 +44,9 @@ public final class SlowStart {
     private final Map<String, Phase> openings = new ConcurrentHashMap<>();
     private final Map<String, Phase> clients = new ConcurrentHashMap<>();
 
-    /** A test's clock that also simulates the start of a JVM. */
-    public interface Simulated extends TimeSource {
-        /** Returns the same instance each time. */
-        SlowStart slowStart();
-    }
-
     /**
      * Creates the start of a JVM that has made no call.
      *
-     * @param time the clock
      * @param loading loads Locker's code when it is first called, and always returns how many nanoseconds that took
      * @param limit returns the user's limit on the length of a phase
      */

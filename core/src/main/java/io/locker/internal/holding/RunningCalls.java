@@ -223,7 +223,7 @@ public final class RunningCalls {
                         + Duration.ofNanos(end - now).toSeconds());
             }
             meanwhile.accept(left.stream().<Class<?>>map(call -> call.bean).toList());
-            boolean unused = time.await(
+            time.await(
                     now + Math.min(end - now, POLL_INTERVAL),
                     CompletableFuture.allOf(
                             left.stream().map(call -> call.ended).toArray(CompletableFuture<?>[]::new)));
@@ -242,9 +242,8 @@ public final class RunningCalls {
     }
 
     /**
-     * Refuses further calls, and gives the running ones a last second.
-     *
-     * @return true if the client may be closed; false if a call still runs, so that the client must be abandoned
+     * Refuses further calls, and gives the running ones a last second. Returns true if the client may be closed, and
+     * false if a call still runs, so that the client must be abandoned.
      */
     public boolean finish() {
         finished = true;

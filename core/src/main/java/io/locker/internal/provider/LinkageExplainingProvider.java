@@ -13,11 +13,7 @@ import java.util.function.Supplier;
 public final class LinkageExplainingProvider implements BackendProvider {
     private final BackendProvider provider;
 
-    /**
-     * Wraps a provider.
-     *
-     * @param provider the backend's own provider
-     */
+    /** Wraps a backend's own provider. */
     public LinkageExplainingProvider(BackendProvider provider) {
         this.provider = provider;
     }
@@ -34,7 +30,7 @@ public final class LinkageExplainingProvider implements BackendProvider {
 
     @Override
     public void examine(OpenRequest request, Checkup checkup) {
-        Checkup unused = explaining(request, () -> {
+        explaining(request, () -> {
             provider.examine(request, checkup);
             return checkup;
         });

@@ -30,11 +30,8 @@ public final class RevisionCatchUp {
     private final AtomicLong target = new AtomicLong();
 
     /**
-     * Creates an instance for one client.
-     *
-     * @param address the store, for messages
-     * @param remedy a sentence that tells an operator how to raise the revision
-     * @param time the clock of deadlines
+     * Creates an instance for one client. Messages name the store by its address, and quote the remedy: a sentence that
+     * tells an operator how to raise the revision.
      */
     public RevisionCatchUp(String address, String remedy, TimeSource time) {
         this.address = address;
@@ -52,7 +49,6 @@ public final class RevisionCatchUp {
      *
      * @param highestBefore the result of {@link #highest} before the request was sent; needed because responses can
      *     arrive out of order
-     * @param revision the revision in the response
      */
     public void observe(long highestBefore, long revision) {
         long seen = highest.accumulateAndGet(revision, Math::max);

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
  *
  * <p>The history is the value of the lock {@code NAME~runs}. {@link JobHistoryCodec} describes the value.
  *
- * @param job the name of the job's lock
  * @param runs the finished runs, the most recently finished first
  * @param running the unfinished runs, the oldest first; {@link JobReader} moves those that have died to {@code runs}
  * @param schedule how often the job is expected to run, if that is known
@@ -53,7 +52,6 @@ public record JobHistory(
         running = List.copyOf(running);
     }
 
-    /** Creates a history without an announced schedule. */
     public JobHistory(LockName job, List<JobRun> runs, List<JobStart> running, Optional<JobSchedule> schedule) {
         this(job, runs, running, schedule, ScheduleStatus.NONE);
     }
@@ -166,7 +164,6 @@ public record JobHistory(
         return JobRecordKind.RUNS.lockOf(job);
     }
 
-    /** Returns a copy with the given schedule. */
     public JobHistory with(JobSchedule expected) {
         return new JobHistory(job, runs, running, Optional.of(expected));
     }

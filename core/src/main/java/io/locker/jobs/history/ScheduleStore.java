@@ -88,8 +88,6 @@ public final class ScheduleStore {
      * @param now the time on the record's clock
      * @param pending the announced ticks whose fate is open, the earliest first
      * @param interval the fixed rate or delay
-     * @param paused whether the job is paused
-     * @param history the runs
      */
     public record Outlook(
             Instant now, List<Tick> pending, Optional<Duration> interval, boolean paused, JobHistory history) {}
@@ -110,7 +108,7 @@ public final class ScheduleStore {
 
     /** Notes a run that is not in the history and has no announced tick. It may be early by the given time. */
     public void noteUnrecordedRun(Duration skew) throws InterruptedException {
-        boolean unused = update(Witness.SILENT, (schedule, evidence) -> {
+        update(Witness.SILENT, (schedule, evidence) -> {
             schedule.settle(evidence);
             Duration halfGap =
                     schedule.horizon == null ? skew : schedule.horizon.gap().dividedBy(2);

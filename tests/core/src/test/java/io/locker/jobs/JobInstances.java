@@ -20,7 +20,6 @@ import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions;
-import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -98,7 +97,7 @@ final class JobInstances implements AutoCloseable {
     /** Runs a call on a thread of its own after a delay. */
     void call(Duration delay, Callable<?> call) {
         openCalls.incrementAndGet();
-        TimeSource.Timer unused = time.at(
+        time.at(
                 time.nanos() + delay.toNanos(),
                 () -> DaemonThreads.start("job-call", () -> {
                     try {
@@ -213,7 +212,7 @@ final class JobInstances implements AutoCloseable {
             }
             downUntil = time.nanos() + planted.outage.toNanos();
             if (planted.takesEffect) {
-                Object unused = request.call();
+                request.call();
             }
             throw WRITES.contains(name)
                     ? new OutcomeUnknownException("The test has dropped a write.", null)
