@@ -109,7 +109,7 @@ final class SimTurn implements Turn {
 
     @Override
     public void settle(Map<String, String> results) {
-        ClaimUpdate unused = send(new LockOperation.Settle(id, byClaim(results), false));
+        send(new LockOperation.Settle(id, byClaim(results), false));
     }
 
     private ClaimUpdate.Done send(LockOperation operation) {
