@@ -8,6 +8,7 @@ import io.locker.LockerOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.api.Release;
+import io.locker.api.Ticket;
 import io.locker.memory.MemoryLog;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
