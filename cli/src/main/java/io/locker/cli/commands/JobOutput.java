@@ -75,7 +75,7 @@ final class JobOutput {
             page.append(row(start.startedAt(), running(start), start.token()));
         }
         for (JobRun run : history.runs()) {
-            String exit = (run.succeeded() && isOfJava(run, history) ? "succeeded" : run.outcome()) + " after "
+            String exit = (run.succeeded() && !mayBeCommand(run) ? "succeeded" : run.outcome()) + " after "
                     + Durations.describe(run.timing().duration());
             String end = switch (run.ending()) {
                 case EXITED -> exit;
@@ -89,19 +89,7 @@ final class JobOutput {
         return page.toString();
     }
 
-    /**
-     * No record says what ran, but a command is always named {@code HOST:PID}, throws nothing and announces no
-     * schedule. In doubt, a run counts as a command, because scripts read its exit code.
-     */
-    private static boolean isOfJava(JobRun run, JobHistory history) {
-        List<JobRun> runs = history.runs();
-        return !mayBeCommand(run)
-                || runs.stream()
-                        .anyMatch(each -> each.holder().equals(run.holder())
-                                && each.exception().isPresent())
-                || (history.status().setsDeadline() && runs.stream().allMatch(JobOutput::mayBeCommand));
-    }
-
+    /** No record says what ran, but a command is always named {@code HOST:PID}, and scripts read its exit code. */
     private static boolean mayBeCommand(JobRun run) {
         return run.holder().matches("\\S+:\\d+");
     }

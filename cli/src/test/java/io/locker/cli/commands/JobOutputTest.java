@@ -24,21 +24,14 @@ final class JobOutputTest {
     }
 
     @Test
-    void aJobWithAnAnnouncedScheduleSucceeds() {
-        assertThat(results(true, success("vm:1"))).containsExactly("succeeded");
+    void aCommandKeepsItsExitCodeInAJobWithAnAnnouncedSchedule() {
+        assertThat(results(true, success("vm:1"))).containsExactly("exit code 0");
     }
 
     @Test
     void aCommandKeepsItsExitCodeAmongTheRunsOfAnApplication() {
         assertThat(results(true, success("vm:1"), success("shop on vm:2"), success("worker")))
                 .containsExactly("exit code 0", "succeeded", "succeeded");
-    }
-
-    @Test
-    void aProcessThatHasThrownIsNoCommand() {
-        JobRun thrown = new JobRun("vm:2", new FencingToken(1), 1, TIMING, JobRun.Ending.EXITED, Optional.of("Oops"));
-        assertThat(results(false, success("vm:1"), success("vm:2"), thrown))
-                .containsExactly("exit code 0", "succeeded", "Oops");
     }
 
     private static JobRun success(String holder) {
