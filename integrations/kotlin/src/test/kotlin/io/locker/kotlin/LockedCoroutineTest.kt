@@ -29,7 +29,6 @@ import kotlinx.coroutines.withContext
 import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatThrownBy
 import org.junit.jupiter.api.AfterEach
-import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.params.ParameterizedTest
 import org.junit.jupiter.params.provider.EnumSource
@@ -40,9 +39,6 @@ import org.springframework.transaction.annotation.Transactional
 import org.springframework.transaction.reactive.AbstractReactiveTransactionManager
 import org.springframework.transaction.reactive.GenericReactiveTransaction
 import org.springframework.transaction.reactive.TransactionSynchronizationManager
-import org.springframework.web.reactive.function.server.EntityResponse
-import org.springframework.web.reactive.function.server.ServerResponse
-import org.springframework.web.reactive.function.server.bodyAndAwait
 import reactor.core.publisher.Mono
 
 /** `@Locked` on suspending functions and flows. */
@@ -62,9 +58,6 @@ class LockedCoroutineTest {
 
         @Locked("a")
         open suspend fun later(work: suspend () -> String): Flow<String> = flow { emit(work()) }
-
-        @Locked("a")
-        open suspend fun respond(body: Flow<String>): ServerResponse = ServerResponse.ok().bodyAndAwait(body)
 
         @Locked("item/#{#id}")
         open suspend fun token(id: Int, token: FencingToken?): String = "$id:$token"
@@ -234,14 +227,6 @@ class LockedCoroutineTest {
         assertThat(runBlocking { stock.token(7, null) }).matches("7:\\d+")
         locks.holdElsewhere("item/8")
         assertThat(runBlocking { stock.token(9, null) }).startsWith("9:")
-    }
-
-    @Test
-    @Tag("ci")
-    fun aFlowThatIsTakenFromAResponseLocksAgainIfItIsLate(): Unit = runBlocking {
-        val entity = (stock.respond(flow { emit("locked: ${locks.isLocked("a")}") }) as EntityResponse<*>).entity()
-        Await.until("the release") { !locks.isLocked("a") }
-        assertThat((entity as Flow<*>).single()).isEqualTo("locked: true")
     }
 
     @Test

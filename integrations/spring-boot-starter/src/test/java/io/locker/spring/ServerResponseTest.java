@@ -13,12 +13,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import kotlin.coroutines.EmptyCoroutineContext;
+import kotlinx.coroutines.flow.Flow;
+import kotlinx.coroutines.flow.FlowKt;
+import kotlinx.coroutines.reactor.ReactorFlowKt;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.reactivestreams.Publisher;
+import org.reactivestreams.Subscriber;
 import org.springframework.http.MediaType;
 import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
@@ -82,6 +88,13 @@ class ServerResponseTest {
         @Override
         public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
             return chain.filter(exchange);
+        }
+    }
+
+    record Page(Flux<String> items) implements Publisher<String> {
+        @Override
+        public void subscribe(Subscriber<? super String> subscriber) {
+            items.subscribe(subscriber);
         }
     }
 
@@ -342,6 +355,58 @@ class ServerResponseTest {
         Await.get(served);
         awaitRelease();
         assertThat(warnings.all()).isEmpty();
+    }
+
+    @Test
+    void aTestOfTheHandlerFindsTheEntityThatItGave() {
+        Mono<String> work = Mono.just("done");
+        assertThat(with("entity", work).map(ServerResponseTest::entityOf).block(Await.SOON))
+                .isSameAs(work);
+    }
+
+    @Test
+    void aTestOfTheHandlerFindsTheModelThatItGave() {
+        Mono<String> work = Mono.just("done");
+        assertThat(with("model", work)
+                        .map(response -> ((RenderingResponse) response).model())
+                        .block(Await.SOON))
+                .isEqualTo(Map.of("text", work));
+    }
+
+    @Test
+    void aFilterFindsAPublisherOfTheApplicationsOwnClass() {
+        Page page = new Page(Flux.just("done"));
+        assertThat(seenByFilter(page)).isSameAs(page);
+    }
+
+    @Test
+    void aFilterFindsAFutureAsItIs() {
+        CompletableFuture<String> future = new CompletableFuture<>();
+        assertThat(seenByFilter(future)).isSameAs(future);
+    }
+
+    @Test
+    void aFlowThatIsTakenFromAResponseLocksAgainIfItIsLate() {
+        Iterable<String> work = () -> List.of("locked: " + locks.isLocked("a")).iterator();
+        Flow<?> flow = (Flow<?>) seenByFilter(FlowKt.asFlow(work));
+        awaitRelease();
+        assertThat(ReactorFlowKt.<Object>asFlux(flow, EmptyCoroutineContext.INSTANCE)
+                        .blockLast(Await.SOON))
+                .isEqualTo("locked: true");
+    }
+
+    /** Serves a request whose filter reads the entity, and answers without it. */
+    private Object seenByFilter(Object entity) {
+        CompletableFuture<Object> seen = new CompletableFuture<>();
+        serve(handler.handle(ServerResponse.ok().body(entity, String.class))
+                        .doOnNext(response -> seen.complete(entityOf(response)))
+                        .then(ServerResponse.noContent().build()))
+                .block(Await.SOON);
+        return seen.join();
+    }
+
+    private static Object entityOf(ServerResponse response) {
+        return ((EntityResponse<?>) response).entity();
     }
 
     @Test

@@ -39,16 +39,24 @@ final class Publishers {
         return isFlow(adapter) ? Flows.toFlux(result) : Flux.from(adapter.toPublisher(result));
     }
 
-    /** Applies an operator to a value of any reactive type, and keeps that type. Returns other values as they are. */
+    /**
+     * Applies an operator to a plain {@code Mono}, {@code Flux} or flow, and keeps that type. Returns other values as
+     * they are, because a future would subscribe at once, and the application may cast to a class of its own.
+     */
     static @Nullable Object transformed(@Nullable Object value, UnaryOperator<Flux<Object>> operator) {
         ReactiveAdapter adapter = adapterOf(value);
-        if (adapter == null) {
+        if (value == null || adapter == null || !isPlain(value.getClass())) {
             return value;
         }
         Flux<Object> work = operator.apply(toFlux(value));
         return isFlow(adapter)
                 ? Flows.fromFlux(work)
                 : adapter.fromPublisher(adapter.isMultiValue() ? work : work.singleOrEmpty());
+    }
+
+    /** Kotlin inlines many operators of a flow as anonymous classes. */
+    private static boolean isPlain(Class<?> type) {
+        return type.isAnonymousClass() || type.getPackageName().matches("(reactor\\.core|kotlinx\\.coroutines)\\..+");
     }
 
     static @Nullable ReactiveAdapter adapterOf(@Nullable Object value) {

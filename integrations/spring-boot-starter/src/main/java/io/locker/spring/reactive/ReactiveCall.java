@@ -136,7 +136,7 @@ final class ReactiveCall {
                 lazy.abandon();
             }
             warnIfUnguarded(value);
-            return lazy.coverIn(value);
+            return lazy.coverIn(value, context);
         }
         method.lazyResults().check(value, ReactiveThreads::log);
         return value;

@@ -81,14 +81,15 @@ final class ResponseBody {
         return response instanceof EntityResponse<?> lazy && Publishers.adapterOf(lazy.entity()) != null;
     }
 
-    /** Returns a response like the given one, whose body is written under the locks. */
-    Object coverIn(Object response) {
+    /** Returns a response like the given one, whose body is written under the locks, as is a filter's copy of it. */
+    Object coverIn(Object response, ContextView context) {
         ProxyFactory factory = new ProxyFactory(response);
         factory.addAdvice((MethodInterceptor) invocation -> {
             String name = invocation.getMethod().getName();
             if (BODY_GETTERS.contains(name)) {
                 mayBeCopied = true;
-                return covered(invocation.proceed());
+                Object part = invocation.proceed();
+                return context.hasKey(UnwrittenResponses.class) ? covered(part) : part; // a test may compare it
             }
             if (name.equals("cookies")) {
                 mayBeReplaced = true;

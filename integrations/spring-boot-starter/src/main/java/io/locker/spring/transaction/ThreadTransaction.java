@@ -56,7 +56,6 @@ public final class ThreadTransaction {
     }
 
     public Turns.Turn queue(LockRequest request) {
-
         return turns.computeIfAbsent(request.name(), name -> new Turns())
                 .join(request.locked().mode());
     }
