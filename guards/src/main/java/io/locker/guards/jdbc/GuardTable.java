@@ -5,7 +5,6 @@ import io.locker.api.Hold;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import io.locker.internal.holding.HoldOrigin;
-import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
 import java.nio.charset.StandardCharsets;
@@ -88,7 +87,7 @@ public final class GuardTable {
         try {
             statements.execute(sql);
         } catch (SQLException e) {
-            if (!SqlErrorCode.isExistingTable(e)) {
+            if (!SqlFailure.isExistingTable(e)) {
                 throw e;
             }
         }
@@ -103,7 +102,7 @@ public final class GuardTable {
                 admitByRaising(offer);
             }
         } catch (SQLException e) {
-            throw SqlErrorCode.isSnapshotConflict(e)
+            throw SqlFailure.isSnapshotConflict(e)
                     ? new SQLTransactionRollbackException(e.getMessage(), "40001", e.getErrorCode(), e)
                     : e;
         }
@@ -184,7 +183,7 @@ public final class GuardTable {
             } catch (SQLException e) {
                 boolean snapshotConflict = dialect.product() == SqlProduct.POSTGRESQL
                         ? "40001".equals(e.getSQLState())
-                        : SqlErrorCode.isSnapshotConflict(e);
+                        : SqlFailure.isSnapshotConflict(e);
                 throw snapshotConflict ? new StaleSnapshotException(offer.resource(), e) : e;
             }
         }
@@ -252,7 +251,7 @@ public final class GuardTable {
         try {
             return change(dialect.add(table), rowOf(offer), offer.token().value());
         } catch (SQLException e) {
-            boolean isThere = !dialect.ignoresDuplicates() && SqlErrorCode.kindOf(e) == SqlFailure.DUPLICATE_KEY;
+            boolean isThere = !dialect.ignoresDuplicates() && SqlFailure.of(e) == SqlFailure.DUPLICATE_KEY;
             if (!isThere) {
                 throw e;
             }

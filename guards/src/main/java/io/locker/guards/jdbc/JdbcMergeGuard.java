@@ -5,7 +5,7 @@ import io.locker.api.MergeBatch;
 import io.locker.api.MergePoint;
 import io.locker.api.MergedOperation;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.sql.SqlErrorCode;
+import io.locker.internal.sql.SqlFailure;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -174,7 +174,7 @@ public final class JdbcMergeGuard {
     }
 
     private static OutcomeUnknownException unknown(MergeBatch<?, ?> batch, Throwable failure, Throwable ofLookUp) {
-        String sentence = ofLookUp instanceof SQLException refusal && !SqlErrorCode.isConnectionFailure(refusal)
+        String sentence = ofLookUp instanceof SQLException refusal && !SqlFailure.isConnectionFailure(refusal)
                 ? "The guard cannot use its tables. If they are missing, call createTables."
                 : "The batch failed, and the guard cannot determine whether another holder has applied it.";
         OutcomeUnknownException unknown = new OutcomeUnknownException(

@@ -4,7 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import io.locker.guards.TokenStore;
-import io.locker.internal.sql.SqlErrorCode;
+import io.locker.internal.sql.SqlFailure;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -66,7 +66,7 @@ public final class JdbcTokens implements TokenStore {
             throw refused;
         } catch (SQLException e) {
             end(connection, autoCommit, false);
-            if (SqlErrorCode.isTimeout(e)) {
+            if (SqlFailure.isTimeout(e)) {
                 return Optional.empty();
             }
             throw new BackendUnavailableException(

@@ -1,7 +1,7 @@
 package io.locker.guards.jdbc;
 
 import io.locker.api.Hold;
-import io.locker.internal.sql.SqlErrorCode;
+import io.locker.internal.sql.SqlFailure;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.ExecutionException;
@@ -39,7 +39,7 @@ final class RetriedTransaction {
                 failure = e;
             }
             boolean mayPass =
-                    SqlErrorCode.isConflict(failure) || (maybeCommitted && SqlErrorCode.isConnectionFailure(failure));
+                    SqlFailure.isConflict(failure) || (maybeCommitted && SqlFailure.isConnectionFailure(failure));
             if (!mayPass || tries >= TRIES || !hold.isValid()) {
                 throw failure;
             }
@@ -103,7 +103,7 @@ final class RetriedTransaction {
         try {
             connection.commit();
         } catch (SQLException e) {
-            if (!SqlErrorCode.isConnectionFailure(e)) {
+            if (!SqlFailure.isConnectionFailure(e)) {
                 throw e;
             }
             throw new UnansweredCommitException(e);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.FencingToken;
 import io.locker.guards.Offer;
-import io.locker.internal.sql.SqlErrorCode;
+import io.locker.internal.sql.SqlFailure;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
@@ -105,9 +105,9 @@ final class ScriptedDatabaseTest {
 
     @Test
     void errorsWithAVendorsOwnStateAreRecognized() {
-        assertThat(SqlErrorCode.isConflict(new SQLException("", "57033", -913))).isTrue();
-        assertThat(SqlErrorCode.isTimeout(new SQLException("", "S0045", 1222))).isTrue();
-        assertThat(SqlErrorCode.isExistingTable(new SQLException("", "S0001", 2714)))
+        assertThat(SqlFailure.isConflict(new SQLException("", "57033", -913))).isTrue();
+        assertThat(SqlFailure.isTimeout(new SQLException("", "S0045", 1222))).isTrue();
+        assertThat(SqlFailure.isExistingTable(new SQLException("", "S0001", 2714)))
                 .isTrue();
     }
 

@@ -1,6 +1,6 @@
 package io.locker.jdbc.choice;
 
-import io.locker.internal.sql.SqlErrorCode;
+import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.connection.Connections;
 import io.locker.jdbc.product.PostgresSafeguards;
@@ -55,7 +55,7 @@ record StoreCatalog(SqlProduct product, String qualifier, String name, boolean t
 
     /** Returns if the server, or an SQL firewall in the pool, has rejected a statement. */
     static void requireRejection(SQLException e) throws SQLException {
-        if (Connections.isBroken(e) || SqlErrorCode.isTimeout(e)) {
+        if (Connections.isBroken(e) || SqlFailure.isTimeout(e)) {
             throw e;
         }
     }

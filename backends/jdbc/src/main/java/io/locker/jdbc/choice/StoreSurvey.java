@@ -1,7 +1,7 @@
 package io.locker.jdbc.choice;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.sql.SqlErrorCode;
+import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
 import io.locker.internal.sql.SqlProduct.Lookalike;
 import io.locker.jdbc.choice.StoreCatalog.Table;
@@ -116,7 +116,7 @@ public final class StoreSurvey {
             return !Connections.queryText(connection, catalog.atPrimary("select 1 from " + table.name() + " limit 1"))
                     .isEmpty();
         } catch (SQLException e) {
-            return switch (SqlErrorCode.kindOf(e)) {
+            return switch (SqlFailure.of(e)) {
                 case DENIED -> true;
                 case NO_TABLE -> false;
                 default -> throw e;

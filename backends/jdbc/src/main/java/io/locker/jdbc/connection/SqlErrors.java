@@ -4,7 +4,6 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.jdbc.connection.RequestRunner.Fault;
 import java.sql.SQLException;
@@ -60,12 +59,12 @@ public final class SqlErrors implements RequestRunner.Errors {
     }
 
     public static boolean isCausedBy(LockException e, SqlFailure kind) {
-        return e.getCause() instanceof SQLException cause && SqlErrorCode.kindOf(cause) == kind;
+        return e.getCause() instanceof SQLException cause && SqlFailure.of(cause) == kind;
     }
 
     @Override
     public Fault classify(SQLException e) {
-        return switch (SqlErrorCode.kindOf(e)) {
+        return switch (SqlFailure.of(e)) {
             case BROKEN, NO_DATABASE, UNKNOWN_DATABASE, LOGIN_REFUSED -> Fault.BROKEN;
             case READ_ONLY -> Fault.READ_ONLY;
             case DENIED -> Fault.DENIED;
@@ -76,7 +75,7 @@ public final class SqlErrors implements RequestRunner.Errors {
     @Override
     public LockException notConnected(SQLException e) {
         SQLException cause = redacted(e);
-        return switch (SqlErrorCode.kindOf(e)) {
+        return switch (SqlFailure.of(e)) {
             case LOGIN_REFUSED ->
                 NotPermittedException.refusedLogin("The database refused the login." + fields(cause), cause);
             case DENIED -> new NotPermittedException("The database refused the login." + fields(cause), cause);
@@ -91,14 +90,14 @@ public final class SqlErrors implements RequestRunner.Errors {
     /** The database's name has worked before, so the server does not know it only while it restarts. */
     @Override
     public LockException notReconnected(SQLException e) {
-        return SqlErrorCode.kindOf(e) == SqlFailure.UNKNOWN_DATABASE ? failed(e, false) : notConnected(e);
+        return SqlFailure.of(e) == SqlFailure.UNKNOWN_DATABASE ? failed(e, false) : notConnected(e);
     }
 
     @Override
     public LockException failed(SQLException e, boolean changes) {
         SQLException cause = redacted(e);
         String fields = fields(cause);
-        return switch (SqlErrorCode.kindOf(e)) {
+        return switch (SqlFailure.of(e)) {
             case DENIED ->
                 new NotPermittedException(
                         "The user lacks a privilege; grant select, insert, update and delete on Locker's table."
@@ -123,7 +122,7 @@ public final class SqlErrors implements RequestRunner.Errors {
     }
 
     private String fields(SQLException redacted) {
-        return " " + server() + " code=" + SqlErrorCode.code(redacted) + " detail=" + redacted.getMessage();
+        return " " + server() + " code=" + SqlFailure.code(redacted) + " detail=" + redacted.getMessage();
     }
 
     /** Returns a copy without secrets and causes. */
@@ -132,7 +131,7 @@ public final class SqlErrors implements RequestRunner.Errors {
         if (e.getCause() != null && !text.contains(String.valueOf(e.getCause().getMessage()))) {
             text += " (" + e.getCause() + ")";
         }
-        text = withoutSecrets(text, SqlErrorCode.kindOf(e) == SqlFailure.UNUSABLE);
+        text = withoutSecrets(text, SqlFailure.of(e) == SqlFailure.UNUSABLE);
         SQLException copy = new SQLException(text.replaceAll("\\s+", " "), e.getSQLState(), e.getErrorCode());
         copy.setStackTrace(e.getStackTrace());
         return copy;

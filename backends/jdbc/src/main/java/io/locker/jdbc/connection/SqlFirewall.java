@@ -1,7 +1,6 @@
 package io.locker.jdbc.connection;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import java.sql.SQLException;
 
@@ -10,7 +9,7 @@ public final class SqlFirewall {
     private SqlFirewall() {}
 
     public static boolean hasRejected(SQLException e) {
-        return SqlErrorCode.kindOf(e) == SqlFailure.FIREWALL;
+        return SqlFailure.of(e) == SqlFailure.FIREWALL;
     }
 
     /** Returns the exception for a rejected statement. The fields begin with a space. */

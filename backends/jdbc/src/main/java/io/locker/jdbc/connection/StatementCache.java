@@ -1,6 +1,5 @@
 package io.locker.jdbc.connection;
 
-import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -79,7 +78,7 @@ public final class StatementCache {
             answered = true;
             return result;
         } catch (SQLException e) {
-            answered = SqlErrorCode.kindOf(e) == SqlFailure.DUPLICATE_KEY;
+            answered = SqlFailure.of(e) == SqlFailure.DUPLICATE_KEY;
             throw e;
         } finally {
             if (answered) {

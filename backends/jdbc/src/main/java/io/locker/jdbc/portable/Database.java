@@ -1,6 +1,5 @@
 package io.locker.jdbc.portable;
 
-import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.connection.Connections;
@@ -70,7 +69,7 @@ record Database(
         try {
             return Connections.queryText(connection, query).equals("0") ? Commits.BEFORE_RESPONSE : Commits.DELAYED;
         } catch (SQLException e) {
-            if (SqlErrorCode.kindOf(e) == SqlFailure.BROKEN) {
+            if (SqlFailure.of(e) == SqlFailure.BROKEN) {
                 throw e;
             }
             return Commits.UNKNOWN; // The user may not read the setting.

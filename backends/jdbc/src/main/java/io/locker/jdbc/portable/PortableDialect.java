@@ -1,6 +1,5 @@
 package io.locker.jdbc.portable;
 
-import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.connection.Connections;
@@ -91,7 +90,7 @@ final class PortableDialect implements Dialect {
             connection.setReadOnly(connection.isReadOnly());
             return false;
         } catch (SQLException e) {
-            if (SqlErrorCode.kindOf(e) == SqlFailure.BROKEN) {
+            if (SqlFailure.of(e) == SqlFailure.BROKEN) {
                 throw e;
             }
             return true;

@@ -1,7 +1,6 @@
 package io.locker.jdbc.portable;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.jdbc.connection.StatementCache;
 import io.locker.jdbc.connection.StatementCache.Execution;
@@ -34,7 +33,7 @@ final class PortableMysql implements Safeguards {
         try {
             return query.run(statements, execution);
         } catch (SQLException plain) {
-            SqlFailure failure = SqlErrorCode.kindOf(plain);
+            SqlFailure failure = SqlFailure.of(plain);
             // A replica may not have a new table yet.
             if (failure != SqlFailure.READ_ONLY && failure != SqlFailure.NO_TABLE) {
                 throw plain;
@@ -44,7 +43,7 @@ final class PortableMysql implements Safeguards {
                 splitsReads = failure == SqlFailure.READ_ONLY;
                 return result;
             } catch (SQLException e) {
-                throw SqlErrorCode.kindOf(e) == SqlFailure.DENIED ? plain : e;
+                throw SqlFailure.of(e) == SqlFailure.DENIED ? plain : e;
             }
         }
     }

@@ -1,7 +1,6 @@
 package io.locker.jdbc.portable;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
@@ -157,7 +156,7 @@ final class SqlRequests {
             try {
                 return work.run(statements, PortableDialect.secondsUntil(deadline));
             } catch (SQLException e) {
-                throw SqlErrorCode.kindOf(e) == SqlFailure.OTHER
+                throw SqlFailure.of(e) == SqlFailure.OTHER
                                 && !statements.connection().isValid(CANCEL_SECONDS)
                         ? new SQLException(e.getMessage(), SqlFailure.BROKEN_STATE, e.getErrorCode(), e)
                         : e;

@@ -1,6 +1,5 @@
 package io.locker.jdbc.portable;
 
-import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
 import io.locker.internal.store.BulkWriteStore;
@@ -215,7 +214,7 @@ final class SqlStore extends AbstractVersionedStore implements BulkWriteStore {
         try {
             return safeguards.change(statements, write);
         } catch (SQLException e) {
-            if (SqlErrorCode.kindOf(e) == SqlFailure.DUPLICATE_KEY) {
+            if (SqlFailure.of(e) == SqlFailure.DUPLICATE_KEY) {
                 return 0;
             }
             throw e;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.sql.SqlErrorCode;
 import io.locker.internal.sql.SqlFailure;
 import java.sql.SQLException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The errors of the databases that no test can start: SQL Server, Oracle and Db2, in this order. */
 final class SqlFailureTest {
@@ -44,7 +44,7 @@ final class SqlFailureTest {
             22001, -302, UNUSABLE
             """)
     void eachErrorIsRecognized(String state, int code, SqlFailure kind) {
-        assertThat(SqlErrorCode.kindOf(new SQLException("", state, code))).isEqualTo(kind);
+        assertThat(SqlFailure.of(new SQLException("", state, code))).isEqualTo(kind);
     }
 
     @ParameterizedTest
@@ -66,8 +66,7 @@ final class SqlFailureTest {
     @ParameterizedTest
     @CsvSource({"cannot update erased record, CONFLICT", "another text, OTHER"})
     void firebirdReportsAConcurrentDeletionOnlyByItsText(String text, SqlFailure kind) {
-        assertThat(SqlErrorCode.kindOf(new SQLException(text, "HY000", 335544382)))
-                .isEqualTo(kind);
+        assertThat(SqlFailure.of(new SQLException(text, "HY000", 335544382))).isEqualTo(kind);
     }
 
     @ParameterizedTest
@@ -80,5 +79,21 @@ final class SqlFailureTest {
                 .isFalse();
         assertThat(((BackendUnavailableException) errors.notReconnected(unknown)).mayPass())
                 .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "of",
+                "code",
+                "isConflict",
+                "isSnapshotConflict",
+                "isExistingTable",
+                "isTimeout",
+                "isConnectionFailure"
+            })
+    void releasedJarsFindTheMethodsThatTheyCall(String method) throws Exception {
+        assertThat(SqlFailure.class.getMethod(method, SQLException.class).invoke(null, new SQLException()))
+                .isNotNull();
     }
 }
