@@ -7,7 +7,6 @@ import io.locker.internal.store.BulkWriteStore;
 import io.locker.internal.store.BulkWriteStore.Outcome;
 import io.locker.internal.store.BulkWriteStore.Result;
 import io.locker.internal.store.BulkWriteStore.Write;
-import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.VersionedStore;
 import io.locker.spi.VersionedStore.Put;
 import java.util.ArrayList;
@@ -32,10 +31,10 @@ final class ConditionProbe {
     private final ValueHeader header;
     private boolean mayHaveKey;
 
-    private ConditionProbe(VersionedStore store, OpenRequest request, Deadline deadline) {
+    private ConditionProbe(VersionedStore store, Timing timing, Deadline deadline) {
         this.store = store;
         this.deadline = deadline;
-        long timeout = request.requestTimeout().toMillis();
+        long timeout = timing.requestTimeout().toMillis();
         header = new ValueHeader(Math.max(UNCHANGED_REQUESTS * timeout, timeout + GRACE_MILLIS), 0);
     }
 
@@ -43,25 +42,21 @@ final class ConditionProbe {
      * Returns what the server did wrong, if anything. A sound server gets seven requests. Each retry takes a new key,
      * because a failed write may still arrive.
      */
-    static Optional<String> findFault(VersionedStore store, OpenRequest request) {
+    static Optional<String> findFault(VersionedStore store, Timing timing) {
         List<ConditionProbe> probes = new ArrayList<>();
         Optional<String> fault;
         try {
-            fault = Opening.run(request, deadline -> {
-                ConditionProbe probe = new ConditionProbe(store, request, deadline);
+            fault = Opening.run(timing, deadline -> {
+                ConditionProbe probe = new ConditionProbe(store, timing, deadline);
                 probes.add(probe);
                 return Optional.ofNullable(probe.probe());
             });
         } catch (LockException e) {
             // A call may exceed its bound by a tenth.
-            deleteKeys(
-                    probes,
-                    new Deadline(request.time(), request.requestTimeout().dividedBy(10)));
+            deleteKeys(probes, new Deadline(timing, timing.requestTimeout().dividedBy(10)));
             throw e;
         }
-        deleteKeys(
-                probes.subList(0, probes.size() - (fault.isEmpty() ? 1 : 0)),
-                Deadline.renewing(request.time(), request.requestTimeout()));
+        deleteKeys(probes.subList(0, probes.size() - (fault.isEmpty() ? 1 : 0)), Deadline.renewing(timing));
         return fault;
     }
 
@@ -69,9 +64,9 @@ final class ConditionProbe {
      * Returns whether bulk writes stop at the revision floor, which must exist, and refuse an outdated version and an
      * absent key. A sound server gets three requests. A sweep removes the keys that another leaves.
      */
-    static boolean passesBulkWrites(BulkWriteStore store, OpenRequest request) {
+    static boolean passesBulkWrites(BulkWriteStore store, Timing timing) {
         try {
-            return Opening.run(request, deadline -> new ConditionProbe(store, request, deadline).probeBulk(store));
+            return Opening.run(timing, deadline -> new ConditionProbe(store, timing, deadline).probeBulk(store));
         } catch (LockException e) {
             if (RetryPolicy.mayPass(e)) {
                 throw e;

@@ -1,7 +1,6 @@
 package io.locker.versioned;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.concurrent.Uninterruptibly;
 import io.locker.internal.failure.Backoff;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
@@ -16,6 +15,7 @@ final class Deadline {
     /** Ends a call even on a clock that stands still. */
     private static final int MAX_CONFLICTS = 1_000;
 
+    private final Timing timing;
     private final TimeSource time;
     private final long timeout;
     private boolean renews;
@@ -23,16 +23,17 @@ final class Deadline {
     private long attemptStart;
     private int conflicts;
 
-    Deadline(TimeSource time, Duration timeout) {
-        this.time = time;
+    Deadline(Timing timing, Duration timeout) {
+        this.timing = timing;
+        time = timing.time();
         attemptStart = time.nanos();
         this.timeout = timeout.toNanos();
         end = attemptStart + this.timeout;
     }
 
-    /** Returns a deadline that gives each request the whole timeout. */
-    static Deadline renewing(TimeSource time, Duration timeout) {
-        Deadline deadline = new Deadline(time, timeout);
+    /** Returns a deadline that gives each request the whole request timeout. */
+    static Deadline renewing(Timing timing) {
+        Deadline deadline = new Deadline(timing, timing.requestTimeout());
         deadline.renews = true;
         return deadline;
     }
@@ -90,9 +91,7 @@ final class Deadline {
                             + conflicts,
                     null);
         }
-        if (pause > 0 && time.followsRealTime()) {
-            Uninterruptibly.pauseUntil(time, now + pause);
-        }
+        timing.pause(pause);
         attemptStart = time.nanos();
     }
 }

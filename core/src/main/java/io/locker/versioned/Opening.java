@@ -1,10 +1,8 @@
 package io.locker.versioned;
 
 import io.locker.api.LockException;
-import io.locker.internal.concurrent.Uninterruptibly;
 import io.locker.internal.failure.Backoff;
 import io.locker.internal.failure.RetryPolicy;
-import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.TimeSource;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
@@ -27,9 +25,9 @@ final class Opening {
      * Runs a step, and gives each of its requests the request timeout. After a transient failure, the step starts
      * again, until the timeout of the first failed request has passed.
      */
-    static <T> T run(OpenRequest request, Function<Deadline, T> step) {
-        TimeSource time = request.time();
-        Deadline deadline = Deadline.renewing(time, request.requestTimeout());
+    static <T> T run(Timing timing, Function<Deadline, T> step) {
+        TimeSource time = timing.time();
+        Deadline deadline = Deadline.renewing(timing);
         long giveUpAt = 0;
         for (int attempts = 1; ; attempts++) {
             try {
@@ -40,9 +38,7 @@ final class Opening {
                 if (!isWorthRepeating(e) || attempts == MAX_ATTEMPTS || giveUpAt - time.nanos() < 2 * pause) {
                     throw e;
                 }
-                if (time.followsRealTime()) {
-                    Uninterruptibly.pause(time, pause);
-                }
+                timing.pause(pause);
             }
         }
     }

@@ -32,11 +32,9 @@ final class PlainStore extends AbstractVersionedStore implements BulkWriteStore 
         return new StoreRunner("store", request, MAX_REQUESTS, MAX_HEARTBEATS);
     }
 
-    /** On a test's clock, a plain store stays on the caller's thread, so that a simulation is deterministic. */
-    static VersionedStore limit(VersionedStore store, StoreRunner runner, OpenRequest request) {
-        return store instanceof AbstractVersionedStore || !request.time().followsRealTime()
-                ? store
-                : new PlainStore(store, runner);
+    /** A plain store stays on the caller's thread if calls must not wait for another. */
+    static VersionedStore limit(VersionedStore store, StoreRunner runner, Timing timing) {
+        return store instanceof AbstractVersionedStore || !timing.waits() ? store : new PlainStore(store, runner);
     }
 
     @Override

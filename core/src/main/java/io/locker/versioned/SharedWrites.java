@@ -8,7 +8,6 @@ import io.locker.internal.store.BulkWriteStore.Outcome;
 import io.locker.internal.store.BulkWriteStore.Result;
 import io.locker.internal.store.BulkWriteStore.Write;
 import io.locker.internal.store.GroupCommit;
-import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore.Item;
 import io.locker.spi.VersionedStore.Put;
@@ -66,23 +65,20 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
     /** The time of the latest request that had a response. */
     private volatile long latest;
 
-    SharedWrites(BulkWriteStore store, OpenRequest request) {
+    SharedWrites(BulkWriteStore store, Timing timing) {
         this.store = store;
-        time = request.time();
-        minTimeToShare = request.requestTimeout().toNanos() / 10 * 9;
+        time = timing.time();
+        minTimeToShare = timing.waits() ? timing.requestTimeout().toNanos() / 10 * 9 : Long.MAX_VALUE;
         int maxCharacters = store.maxValueBytes() / BYTES_PER_CHARACTER;
         GroupCommit.Limits limits = new GroupCommit.Limits(PARALLELISM, MAX_WRITES, maxCharacters, LONGEST_WAIT);
         replacements = new GroupCommit<>(this, limits, time);
         creations = store.sendsMixedBatchAtOnce() ? replacements : new GroupCommit<>(this, limits, time);
     }
 
-    /**
-     * Returns a result that is not unknown. Only a creation can be skipped. On a test's clock, no write waits for
-     * another, so that a simulation is deterministic.
-     */
+    /** Returns a result that is not unknown. Only a creation can be skipped. */
     Result write(Write write, Duration timeout) {
         Queued queued = new Queued(write, time.nanos() + timeout.toNanos(), new AtomicBoolean());
-        boolean shares = time.followsRealTime() && timeout.toNanos() >= minTimeToShare;
+        boolean shares = timeout.toNanos() >= minTimeToShare;
         GroupCommit<Queued, Result> group = write.isCreation() ? creations : replacements;
         Result result;
         try {

@@ -25,17 +25,19 @@ import org.jspecify.annotations.Nullable;
 final class StoreClient {
     private final VersionedStore store;
     private final OpenRequest request;
+    private final Timing timing;
     private final Latency latency;
     private final @Nullable SharedWrites shared;
     private volatile boolean verified;
     private volatile boolean bulkVerified;
     private volatile boolean failing;
 
-    StoreClient(VersionedStore store, OpenRequest request) {
+    StoreClient(VersionedStore store, OpenRequest request, Timing timing) {
         this.store = store;
         this.request = request;
+        this.timing = timing;
         latency = new Latency(request.requestTimeout());
-        shared = store instanceof BulkWriteStore bulk ? new SharedWrites(bulk, request) : null;
+        shared = store instanceof BulkWriteStore bulk ? new SharedWrites(bulk, timing) : null;
     }
 
     Latency latency() {
@@ -61,22 +63,26 @@ final class StoreClient {
     }
 
     TimeSource time() {
-        return request.time();
+        return timing.time();
+    }
+
+    Timing timing() {
+        return timing;
     }
 
     /** Starts a call that may take the request timeout. */
     Deadline newDeadline() {
-        return new Deadline(request.time(), request.requestTimeout());
+        return new Deadline(timing, timing.requestTimeout());
     }
 
     /** Starts a call that may take the request timeout for each of its requests. */
     Deadline newRenewingDeadline() {
-        return Deadline.renewing(request.time(), request.requestTimeout());
+        return Deadline.renewing(timing);
     }
 
     /** Runs a step of {@link Opening}. */
     <T> T opening(Function<Deadline, T> step) {
-        return Opening.run(request, step);
+        return Opening.run(timing, step);
     }
 
     /** Returns whether the last request failed. */
@@ -160,7 +166,7 @@ final class StoreClient {
 
     /** Refuses a server that does not enforce the conditions of writes. */
     void verifyConditions() {
-        Optional<String> fault = retryable(() -> ConditionProbe.findFault(store, request));
+        Optional<String> fault = retryable(() -> ConditionProbe.findFault(store, timing));
         if (fault.isPresent()) {
             throw BackendUnavailableException.lasting(
                     "The server does not enforce conditional writes, so Locker refuses to use it; upgrade or replace"
@@ -174,7 +180,7 @@ final class StoreClient {
     void verifyBulkWrites() {
         bulkVerified = store instanceof BulkWriteStore bulk
                 && bulk.acceptsBulkWrites()
-                && retryable(() -> ConditionProbe.passesBulkWrites(bulk, request));
+                && retryable(() -> ConditionProbe.passesBulkWrites(bulk, timing));
     }
 
     private <T> T send(Deadline deadline, Function<Duration, T> call) {

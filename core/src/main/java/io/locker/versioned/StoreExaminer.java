@@ -2,7 +2,6 @@ package io.locker.versioned;
 
 import io.locker.api.DurationText;
 import io.locker.api.NotPermittedException;
-import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.ChangeFeed;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
@@ -24,15 +23,15 @@ final class StoreExaminer {
     private static final int FEED_ATTEMPTS = 10;
 
     private final VersionedStore store;
-    private final OpenRequest request;
+    private final Timing timing;
     private final Checkup checkup;
     private final Duration timeout;
 
-    StoreExaminer(VersionedStore store, OpenRequest request, Checkup checkup) {
-        this.store = Objects.requireNonNull(store, "store");
-        this.request = Objects.requireNonNull(request, "request");
+    StoreExaminer(VersionedStore store, Timing timing, Checkup checkup) {
+        this.store = store;
+        this.timing = timing;
         this.checkup = Objects.requireNonNull(checkup, "checkup");
-        timeout = request.requestTimeout();
+        timeout = timing.requestTimeout();
     }
 
     void examine() {
@@ -58,7 +57,7 @@ final class StoreExaminer {
     }
 
     private void checkConditions() {
-        Optional<String> fault = ConditionProbe.findFault(store, request);
+        Optional<String> fault = ConditionProbe.findFault(store, timing);
         if (fault.isEmpty()) {
             checkRaces(checkup.about(Question.LOCK_NOW));
         } else {
@@ -73,7 +72,7 @@ final class StoreExaminer {
     }
 
     private void checkRaces(Checkup lockNow) {
-        WriteRace.Outcome races = WriteRace.run(store, request);
+        WriteRace.Outcome races = WriteRace.run(store, timing);
         if (races.fault().isPresent()) {
             lockNow.finding(
                     Check.EXCLUSION,
@@ -151,7 +150,7 @@ final class StoreExaminer {
         for (int attempt = 0; attempt < FEED_ATTEMPTS && !notified.isDone(); attempt++) {
             version = store.put(new Put(key, version, value.encode(), Set.of(subscriber)), timeout)
                     .orElse(null);
-            request.time().await(request.time().nanos() + timeout.toNanos() / FEED_ATTEMPTS, notified);
+            timing.time().await(timing.time().nanos() + timeout.toNanos() / FEED_ATTEMPTS, notified);
         }
         if (version != null) {
             store.delete(key, version, timeout);

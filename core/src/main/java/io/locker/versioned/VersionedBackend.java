@@ -44,9 +44,9 @@ public final class VersionedBackend {
         Objects.requireNonNull(store, "store");
         VersionedStore limited = store;
         try {
-            Objects.requireNonNull(request, "request");
-            limited = PlainStore.limit(store, PlainStore.newRunner(request), request);
-            VersionedStoreAdapter adapter = new VersionedStoreAdapter(limited, request);
+            Timing timing = Timing.of(Objects.requireNonNull(request, "request"));
+            limited = PlainStore.limit(store, PlainStore.newRunner(request), timing);
+            VersionedStoreAdapter adapter = new VersionedStoreAdapter(limited, request, timing);
             if (setsUp) {
                 adapter.setUp();
             } else if (!adapter.isSetUp()) {
@@ -72,7 +72,8 @@ public final class VersionedBackend {
     public static void examine(VersionedStore store, OpenRequest request, Checkup checkup) {
         Objects.requireNonNull(store, "store");
         try (StoreRunner runner = PlainStore.newRunner(Objects.requireNonNull(request, "request"))) {
-            new StoreExaminer(PlainStore.limit(store, runner, request), request, checkup).examine();
+            Timing timing = Timing.of(request);
+            new StoreExaminer(PlainStore.limit(store, runner, timing), timing, checkup).examine();
         }
     }
 

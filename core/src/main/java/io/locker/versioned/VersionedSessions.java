@@ -69,7 +69,7 @@ final class VersionedSessions implements StoreSessions {
 
     @Override
     public boolean beat(String session, Duration timeout) {
-        return beat(session, new Deadline(client.time(), timeout));
+        return beat(session, new Deadline(client.timing(), timeout));
     }
 
     private boolean beat(String session, Deadline deadline) {

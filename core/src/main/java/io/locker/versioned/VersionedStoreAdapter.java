@@ -37,9 +37,9 @@ final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
     private final Capabilities capabilities;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    VersionedStoreAdapter(VersionedStore store, OpenRequest request) {
+    VersionedStoreAdapter(VersionedStore store, OpenRequest request, Timing timing) {
         capabilities = capabilitiesOf(store);
-        client = new StoreClient(store, request);
+        client = new StoreClient(store, request, timing);
         time = new StoreTime(store, request.time());
         floor = new RevisionFloor(client, time);
         VersionCache cache = new VersionCache();

@@ -3,7 +3,6 @@ package io.locker.versioned;
 import io.locker.api.LockException;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.concurrent.Futures;
-import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore;
 import io.locker.spi.VersionedStore.Put;
@@ -51,10 +50,10 @@ final class WriteRace {
     }
 
     /** Runs rounds of three races. On a slow server, no round begins after one request timeout. */
-    static Outcome run(VersionedStore store, OpenRequest request) {
-        WriteRace races = new WriteRace(store, request.requestTimeout());
-        TimeSource time = request.time();
-        long end = time.nanos() + request.requestTimeout().toNanos();
+    static Outcome run(VersionedStore store, Timing timing) {
+        WriteRace races = new WriteRace(store, timing.requestTimeout());
+        TimeSource time = timing.time();
+        long end = time.nanos() + timing.requestTimeout().toNanos();
         for (int round = 0; round < ROUNDS && races.fault.isEmpty() && time.nanos() - end < 0; round++) {
             races.runRound(Keys.ofSession(ValueHeader.nonce()));
         }

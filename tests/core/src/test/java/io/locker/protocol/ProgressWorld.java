@@ -19,7 +19,7 @@ import io.locker.testsupport.sim.world.SimProcess;
 import io.locker.testsupport.sim.world.SimThreads;
 import io.locker.testsupport.versioned.MemoryVersionedServer;
 import io.locker.testsupport.versioned.MemoryVersionedServer.Feature;
-import io.locker.versioned.VersionedBackend;
+import io.locker.versioned.CallerThreadBackend;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,7 +129,7 @@ final class ProgressWorld implements AutoCloseable {
         OpenRequest request = new OpenRequest(address, Duration.ofSeconds(5), link);
         StoreBackend backend = store.hasInbox()
                 ? (StoreBackend) new MemoryBackendProvider().open(request)
-                : VersionedBackend.open(new DistantStore(server.connect(threads), link), request);
+                : CallerThreadBackend.open(new DistantStore(server.connect(threads), link), request);
         ProgressClient client = new ProgressClient(this, link, backend, "client" + ++clients, lease);
         link.isOpen = true;
         return client;
@@ -230,12 +230,6 @@ final class ProgressWorld implements AutoCloseable {
         @Override
         public long nanos() {
             return threads.nanos();
-        }
-
-        /** False at first, so that the adapter starts no threads; true afterwards, so that it pauses. */
-        @Override
-        public boolean followsRealTime() {
-            return isOpen;
         }
 
         @Override

@@ -27,14 +27,10 @@ final class ContentionTest {
     private final StoreBackend near = scene.open();
     private final PausingTime time = new PausingTime();
     private Duration readTime = Duration.ZERO;
-    private final StoreBackend distant = VersionedBackend.open(
+    private final StoreBackend distant = CallerThreadBackend.open(
             new DistantStore(), new OpenRequest(scene.request.uri(), Duration.ofSeconds(5), time));
     private Runnable beforeDistantWrite = () -> VersionedScene.write(near, NAME, "near");
     private int knockReads;
-
-    ContentionTest() {
-        time.allowsPauses = true;
-    }
 
     /** Lets the distant client lose until it knocks. */
     private void knock() {
@@ -192,19 +188,11 @@ final class ContentionTest {
 
     /** The scene's clock, which a pause advances. */
     private final class PausingTime implements TimeSource {
-        /** False while the client opens, so that it sends its requests on the caller's thread. */
-        private boolean allowsPauses;
-
         private int pauses;
 
         @Override
         public long nanos() {
             return scene.time.nanos();
-        }
-
-        @Override
-        public boolean followsRealTime() {
-            return allowsPauses;
         }
 
         @Override

@@ -109,7 +109,7 @@ final class PoolProbeTest {
                     }
                 };
         Put heartbeat = new Put("s1", null, "alive", Set.of());
-        try (VersionedStore store = PlainStore.limit(pooled, PlainStore.newRunner(REQUEST), REQUEST)) {
+        try (VersionedStore store = PlainStore.limit(pooled, PlainStore.newRunner(REQUEST), Timing.of(REQUEST))) {
             assertThatThrownBy(() -> store.put(heartbeat, LONG)).isInstanceOf(OutcomeUnknownException.class);
 
             assertThat(store.put(heartbeat, Await.SOON)).isPresent();

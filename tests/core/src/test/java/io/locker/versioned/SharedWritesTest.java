@@ -6,8 +6,6 @@ import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.store.BulkWriteStore.Outcome;
 import io.locker.internal.store.BulkWriteStore.Write;
-import io.locker.spi.BackendProvider.OpenRequest;
-import io.locker.spi.BackendUri;
 import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore.Put;
 import io.locker.testkit.Await;
@@ -37,7 +35,7 @@ final class SharedWritesTest {
 
     private final MemoryVersionedServer server = new MemoryVersionedServer(TimeSource.system(), Feature.BULK_WRITES);
     private final SharedWrites shared = new SharedWrites(
-            new SlowStore(), new OpenRequest(BackendUri.parse("test:store"), TIMEOUT, TimeSource.system()));
+            new SlowStore(), new Timing(TimeSource.system(), TIMEOUT, true));
     private final AtomicInteger keys = new AtomicInteger();
 
     /** The batches of several writes. */

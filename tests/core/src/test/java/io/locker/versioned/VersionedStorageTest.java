@@ -290,16 +290,11 @@ final class VersionedStorageTest {
                         : super.put(put, timeout);
             }
         };
-        // Every pause passes at once. The store opens as on a test's clock, so no caller waits for a response.
+        // Every pause passes at once.
         TimeSource time = new TimeSource() {
             @Override
             public long nanos() {
                 return scene.time.nanos();
-            }
-
-            @Override
-            public boolean followsRealTime() {
-                return attempts.get() > 0;
             }
 
             @Override
@@ -314,7 +309,7 @@ final class VersionedStorageTest {
             }
         };
         StoreBackend backend =
-                VersionedBackend.open(store, new OpenRequest(scene.request.uri(), Duration.ofSeconds(5), time));
+                CallerThreadBackend.open(store, new OpenRequest(scene.request.uri(), Duration.ofSeconds(5), time));
 
         assertThatThrownBy(() -> backend.post(NAME, List.of("request"), Set.of()))
                 .isInstanceOf(BackendUnavailableException.class)
