@@ -10,13 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The value of a lock's key. After the header, each part is a line {@code ID LENGTH} and a text of that many UTF-16
- * code units. The document has the id {@code document}; the other parts are the inbox.
+ * code units. The document, which may be absent, has the id {@code document}; the other parts are the inbox.
  *
  * @param revision the revision of the last document, which outlasts that document; 0 if this key has had none since it
  *     was created, so that the next one must exceed the floor
  * @param writtenAt the time in microseconds at which the document was written, or the lock became free
- * @param document the document, or null if there is none
- * @param inbox the posted requests
  */
 record LockValue(long revision, long writtenAt, @Nullable String document, List<InboxEntry> inbox) {
     static final LockValue ABSENT = new LockValue(0, 0, null, List.of());
@@ -28,6 +26,11 @@ record LockValue(long revision, long writtenAt, @Nullable String document, List<
 
     boolean isFree() {
         return document == null && inbox.isEmpty();
+    }
+
+    /** While the revision stays the same, the inbox can only grow. */
+    boolean isLaterThan(LockValue other) {
+        return revision != other.revision ? revision > other.revision : inbox.size() > other.inbox.size();
     }
 
     /** Returns the record at the given time of the store, which is 0 if it has no clock. */

@@ -33,14 +33,12 @@ final class RevisionFloor {
         this.time = time;
     }
 
-    /** Reads the floor, and returns whether it exists, as it does once a client has opened the store. */
-    boolean exists(Deadline deadline) {
+    /**
+     * Reads the floor, which all later revisions of this client then exceed. Returns whether it exists, as it does once
+     * a client has opened the store.
+     */
+    boolean refresh(Deadline deadline) {
         return read(deadline).version() != null;
-    }
-
-    /** Reads the floor, which all later revisions of this client then exceed. */
-    void refresh(Deadline deadline) {
-        Known unused = read(deadline);
     }
 
     /** Records a revision that the store has shown. */
@@ -50,9 +48,8 @@ final class RevisionFloor {
 
     /**
      * Returns the revision for the next document of a key. In case the store was restored from a back-up, it also
-     * exceeds the time of day and every revision that this client has seen.
-     *
-     * @param previous the key's revision; 0 if it has had no document, so that rule 2 applies
+     * exceeds the time of day and every revision that this client has seen. If the previous revision is 0, the key has
+     * had no document, and rule 2 applies.
      */
     long next(long previous) {
         return Math.max(previous, Math.max(highestSeen.get(), time.timeOfDay())) + 1;

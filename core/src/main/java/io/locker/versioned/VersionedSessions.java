@@ -26,15 +26,17 @@ final class VersionedSessions implements StoreSessions {
 
     private final StoreClient client;
     private final StoreTime time;
+    private final LockRecords records;
     private final SessionWatch watch;
     private final SessionEnds ends;
     private final Sweeper sweeper;
     private final Map<String, Lease> own = new ConcurrentHashMap<>();
     private final Map<String, ChangeFeed.Subscription> subscriptions = new ConcurrentHashMap<>();
 
-    VersionedSessions(StoreClient client, StoreTime time, FreeLocks freeLocks) {
+    VersionedSessions(StoreClient client, StoreTime time, LockRecords records, FreeLocks freeLocks) {
         this.client = client;
         this.time = time;
+        this.records = records;
         watch = new SessionWatch(client, time);
         ends = new SessionEnds(client);
         sweeper = new Sweeper(client, time, watch, freeLocks, () -> !own.isEmpty());
@@ -52,9 +54,10 @@ final class VersionedSessions implements StoreSessions {
                         "The store already has a session with this id. session=" + session.id(), null));
         own.put(session.id(), new Lease(millis, version));
         correctAfterJump(session.id(), value, sentAt, deadline);
+        FeedRelay relay = new FeedRelay(session.id(), records, client.time(), listener);
         client.store()
                 .changeFeed()
-                .ifPresent(feed -> subscriptions.put(session.id(), feed.subscribe(session.id(), new Relay(listener))));
+                .ifPresent(feed -> subscriptions.put(session.id(), feed.subscribe(session.id(), relay)));
         sweeper.start();
     }
 
@@ -198,18 +201,5 @@ final class VersionedSessions implements StoreSessions {
     void stop() {
         sweeper.close();
         Set.copyOf(own.keySet()).forEach(this::forget);
-    }
-
-    /** Turns the notifications of a change feed into wake-ups. */
-    private record Relay(WakeListener listener) implements ChangeFeed.Listener {
-        @Override
-        public void changed(String key) {
-            Keys.lockOf(key).ifPresent(listener::wake);
-        }
-
-        @Override
-        public void gap() {
-            listener.gap();
-        }
     }
 }

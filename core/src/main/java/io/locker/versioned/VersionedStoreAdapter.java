@@ -46,7 +46,7 @@ final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
         freeLocks = new FreeLocks(client, floor, cache);
         records = new LockRecords(client, time, floor, cache, freeLocks);
         listing = new LockListing(client, time, records);
-        sessions = new VersionedSessions(client, time, freeLocks);
+        sessions = new VersionedSessions(client, time, records, freeLocks);
     }
 
     private static Capabilities capabilitiesOf(VersionedStore store) {
@@ -69,7 +69,7 @@ final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
     void setUp() {
         client.verifyConditions();
         if (!isSetUp()) {
-            boolean unused = client.opening(deadline -> {
+            client.opening(deadline -> {
                 floor.raiseTo(0, deadline);
                 return true;
             });
@@ -83,9 +83,9 @@ final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
     }
 
     private boolean isSetUp(Deadline deadline) {
-        boolean exists = floor.exists(deadline);
+        boolean exists = floor.refresh(deadline);
         time.refresh(deadline);
-        long unused = time.earliest(); // fails now, and not after a write, if the server reports no time
+        time.earliest(); // fails now, and not after a write, if the server reports no time
         return exists;
     }
 

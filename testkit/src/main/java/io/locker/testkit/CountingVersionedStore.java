@@ -150,6 +150,11 @@ final class CountingVersionedStore extends ForwardingVersionedStore {
         }
 
         @Override
+        public void written(Item item) {
+            listener.written(item);
+        }
+
+        @Override
         public void gap() {}
     }
 }

@@ -11,6 +11,7 @@ import io.locker.spi.VersionedStore.Item;
 import io.locker.spi.VersionedStore.Put;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
@@ -71,6 +72,18 @@ abstract class VersionedClockAndFeedTests extends VersionedStoreContractPart {
     }
 
     @Test
+    void aValueInTheFeedHasTheVersionOfItsOwnWrite() {
+        Recorder recorder = subscribe(anotherClient(), "one");
+
+        List<Item> written = List.of(announce(KEY, "one"), announce(KEY, "one"), announce("lmark", "one"));
+
+        Await.until("the last notification", () -> recorder.heard("lmark"));
+        assertThat(recorder.items)
+                .filteredOn(item -> !item.key().equals("lone"))
+                .isSubsetOf(written);
+    }
+
+    @Test
     void theFeedSkipsSubscribersThatAWriteDoesNotName() {
         Recorder other = subscribe(anotherClient(), "other");
 
@@ -111,19 +124,26 @@ abstract class VersionedClockAndFeedTests extends VersionedStoreContractPart {
         return recorder;
     }
 
-    private void announce(String key, String... subscribers) {
+    private Item announce(String key, String... subscribers) {
         String version = store().get(key, TIMEOUT).map(Item::version).orElse(null);
         Put put = new Put(key, version, UUID.randomUUID().toString(), Set.of(subscribers));
-        assertThat(store().put(put, TIMEOUT)).isPresent();
+        return new Item(key, put.value(), store().put(put, TIMEOUT).orElseThrow());
     }
 
     private static final class Recorder implements ChangeFeed.Listener {
         private final Queue<String> keys = new ConcurrentLinkedQueue<>();
+        private final Queue<Item> items = new ConcurrentLinkedQueue<>();
         private final AtomicInteger gaps = new AtomicInteger();
 
         @Override
         public void changed(String key) {
             keys.add(key);
+        }
+
+        @Override
+        public void written(Item item) {
+            items.add(item);
+            changed(item.key());
         }
 
         @Override

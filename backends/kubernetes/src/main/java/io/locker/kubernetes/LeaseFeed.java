@@ -3,6 +3,7 @@ package io.locker.kubernetes;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.ChangeFeed;
 import io.locker.spi.TimeSource;
 import java.io.BufferedReader;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <p>When a watch ends for any reason, including the status 410, the next one starts afresh and reports a gap. So the
  * feed needs no history on the server.
  *
- * <p>Each session watches only its own label, so a client hears nothing of other locks.
+ * <p>Each session watches only its own label, so a client hears nothing of other locks. An event has the Lease as etcd
+ * has committed it. The first events of a watch may be old, because they come from the server's cache.
  *
  * <p>A watch lasts two minutes, which bounds the time for which a silently dropped one goes unnoticed.
  */
@@ -54,7 +56,7 @@ final class LeaseFeed implements ChangeFeed {
         Watch watch = new Watch(layout.watch(subscriber, WATCH_LIFE.toSeconds()), listener);
         watches.add(watch);
         if (!isClosed) {
-            Daemons.start("watch", watch::run);
+            DaemonThreads.start("locker-kubernetes-watch", watch::run);
         }
         return watch;
     }
@@ -152,7 +154,7 @@ final class LeaseFeed implements ChangeFeed {
                     Node event = Node.ofJson(line);
                     switch (event.text("type")) {
                         case "ADDED", "MODIFIED" ->
-                            layout.item(event.get("object")).ifPresent(item -> listener.changed(item.key()));
+                            layout.item(event.get("object")).ifPresent(listener::written);
                         case "DELETED", "BOOKMARK" -> {}
                         default -> {
                             return;

@@ -18,6 +18,7 @@ import io.locker.spi.ChangeFeed;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup.Status;
 import io.locker.spi.TimeSource;
+import io.locker.spi.VersionedStore;
 import io.locker.spi.VersionedStore.Put;
 import io.locker.testkit.Await;
 import io.locker.testkit.Examination;
@@ -318,7 +319,12 @@ final class LeaseStoreFailureTest {
                 .subscribe("me", new ChangeFeed.Listener() {
                     @Override
                     public void changed(String key) {
-                        heard.add(key);
+                        heard.add("no value");
+                    }
+
+                    @Override
+                    public void written(VersionedStore.Item item) {
+                        heard.add(item.key());
                     }
 
                     @Override

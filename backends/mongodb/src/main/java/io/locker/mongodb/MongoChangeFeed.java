@@ -10,8 +10,10 @@ import com.mongodb.client.model.Aggregates;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Projections;
 import io.locker.api.LockException;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.ChangeFeed;
 import io.locker.spi.TimeSource;
+import io.locker.spi.VersionedStore.Item;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
@@ -20,11 +22,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.bson.BsonDocument;
 import org.bson.BsonValue;
 
 /**
- * Notifies all subscribers of a client from one change stream, which the server filters by their names.
+ * Notifies all subscribers of a client from one change stream, which the server filters by their names. An event has
+ * the document as it was written, and the server sends it only once a majority has committed the write.
  *
  * <p>A new subscriber needs a new stream. The driver cannot abort a request for events, so the old stream ends when its
  * request returns, and the new one runs beside it until then.
@@ -45,6 +49,7 @@ final class MongoChangeFeed implements ChangeFeed, AutoCloseable {
     private static final String SUBSCRIBERS = "fullDocument." + MongoStore.SUBSCRIBERS;
 
     private final MongoConnection connection;
+    private final Function<BsonDocument, Item> items;
     private final Duration timeout;
     private final TimeSource time;
     private final Map<String, Listener> listeners = new ConcurrentHashMap<>();
@@ -60,8 +65,9 @@ final class MongoChangeFeed implements ChangeFeed, AutoCloseable {
     @GuardedBy("this")
     private int readers;
 
-    MongoChangeFeed(MongoConnection connection, Duration timeout, TimeSource time) {
+    MongoChangeFeed(MongoConnection connection, Function<BsonDocument, Item> items, Duration timeout, TimeSource time) {
         this.connection = connection;
+        this.items = items;
         this.timeout = timeout;
         this.time = time;
     }
@@ -96,7 +102,7 @@ final class MongoChangeFeed implements ChangeFeed, AutoCloseable {
         if (needsReader && readers < STREAMS && !listeners.isEmpty()) {
             Set<String> subscribers = Set.copyOf(listeners.keySet());
             CompletableFuture<Void> end = obsolete;
-            MongoConnection.startThread("locker-mongodb-feed", () -> {
+            DaemonThreads.start("locker-mongodb-feed", () -> {
                 try {
                     readUntil(end, subscribers);
                 } finally {
@@ -133,7 +139,7 @@ final class MongoChangeFeed implements ChangeFeed, AutoCloseable {
                 .withReadConcern(ReadConcern.MAJORITY)
                 .watch(List.of(
                         Aggregates.match(Filters.in(SUBSCRIBERS, subscribers)),
-                        Aggregates.project(Projections.include("documentKey", SUBSCRIBERS))))
+                        Aggregates.project(Projections.include("fullDocument"))))
                 .maxAwaitTime(AWAIT.toMillis(), MILLISECONDS)
                 .withDocumentClass(BsonDocument.class)
                 .cursor()) {
@@ -142,18 +148,18 @@ final class MongoChangeFeed implements ChangeFeed, AutoCloseable {
             while (!end.isDone() && events.getServerCursor() != null) {
                 BsonDocument event = events.tryNext();
                 if (event != null && event.containsKey("fullDocument")) {
-                    deliver(event);
+                    deliver(event.getDocument("fullDocument"));
                 }
             }
         }
     }
 
-    private void deliver(BsonDocument event) {
-        String key = event.getDocument("documentKey").getString("_id").getValue();
-        for (BsonValue subscriber : event.getDocument("fullDocument").getArray(MongoStore.SUBSCRIBERS)) {
+    private void deliver(BsonDocument document) {
+        Item item = items.apply(document);
+        for (BsonValue subscriber : document.getArray(MongoStore.SUBSCRIBERS)) {
             Listener listener = listeners.get(subscriber.asString().getValue());
             if (listener != null) {
-                listener.changed(key);
+                listener.written(item);
             }
         }
     }

@@ -82,7 +82,7 @@ final class MongoStore extends AbstractVersionedStore implements BulkWriteStore 
                 Stream.of("setName", "isreplicaset", "msg", "operationTime").anyMatch(response::containsKey);
         writer = new MongoWriter(connection, replicated);
         feed = replicated
-                ? Optional.of(new MongoChangeFeed(connection, request.requestTimeout(), time))
+                ? Optional.of(new MongoChangeFeed(connection, this::item, request.requestTimeout(), time))
                 : Optional.empty();
     }
 
@@ -246,7 +246,7 @@ final class MongoStore extends AbstractVersionedStore implements BulkWriteStore 
 
     @Override
     public void deleteAll(Map<String, String> versions, Duration timeout) {
-        boolean unused = connection.runner().run(Kind.WRITE, timeout, attempt -> {
+        connection.runner().run(Kind.WRITE, timeout, attempt -> {
             writer.deleteAll(versions, attempt);
             return true;
         });
@@ -268,7 +268,7 @@ final class MongoStore extends AbstractVersionedStore implements BulkWriteStore 
             last = page.get(page.size() - 1).key();
         }
         if (standalone) {
-            Optional<BsonDocument> unused = readAndAwaitJournal(prefix, attempt);
+            readAndAwaitJournal(prefix, attempt);
         }
         return page;
     }
@@ -284,7 +284,7 @@ final class MongoStore extends AbstractVersionedStore implements BulkWriteStore 
         boolean standalone = writer.isStandalone();
         List<Item> found = find(Map.of("$in", keys), keys.size(), standalone ? "local" : LINEARIZABLE, attempt);
         if (standalone) {
-            Optional<BsonDocument> unused = readAndAwaitJournal(FLOOR, attempt);
+            readAndAwaitJournal(FLOOR, attempt);
         }
         Map<String, Optional<Item>> items = new HashMap<>();
         if (found.stream().mapToInt(MongoStore::size).sum() < WHOLE_RESPONSE_CHARACTERS) {
@@ -384,7 +384,7 @@ final class MongoStore extends AbstractVersionedStore implements BulkWriteStore 
 
     @Override
     protected void readClock(Attempt attempt) {
-        BsonDocument unused = hello(attempt);
+        hello(attempt);
     }
 
     private BsonDocument hello(Attempt attempt) {

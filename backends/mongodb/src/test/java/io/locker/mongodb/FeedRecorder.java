@@ -25,7 +25,11 @@ final class FeedRecorder implements ChangeFeed.Listener {
     }
 
     void awaitChange(String key) {
-        Await.until("the feed reports " + key, () -> changed.contains(key));
+        Await.until("the feed reports " + key, () -> hasHeard(key));
+    }
+
+    boolean hasHeard(String key) {
+        return changed.contains(key);
     }
 
     @Override

@@ -67,16 +67,21 @@ final class MongoReplicaSetTest {
             assertThat(Examination.of(new MongoBackendProvider(), primary.url()).findings())
                     .anyMatch(finding -> finding.contains("will not follow a failover"));
 
+            FeedRecorder feed = FeedRecorder.subscribe(store, "observer");
+            store.put(new Put("l2", null, "committed", Set.of("observer")), MongoTestStore.TIMEOUT);
+            feed.awaitChange("l2");
+
             assertThat(store.get("labsent", MongoTestStore.TIMEOUT)).isEmpty();
             cluster.servers().stream().filter(member -> !member.equals(primary)).forEach(TestServer::freeze);
 
             // No write is pending, so only the read's own proof of a majority can make it fail.
             assertThatThrownBy(() -> store.get("labsent", brief)).isInstanceOf(BackendUnavailableException.class);
             assertThatThrownBy(() -> store.list("l", "", 9, brief)).isInstanceOf(BackendUnavailableException.class);
-            assertThatThrownBy(() -> store.put(new Put("l1", version, "second", Set.of()), brief))
+            assertThatThrownBy(() -> store.put(new Put("l1", version, "second", Set.of("observer")), brief))
                     .isInstanceOf(LockException.class);
             assertThatThrownBy(() -> store.get("l1", brief)).isInstanceOf(BackendUnavailableException.class);
             assertThatThrownBy(() -> store.list("l", "", 1, brief)).isInstanceOf(BackendUnavailableException.class);
+            assertThat(feed.hasHeard("l1")).as("the feed shows the write").isFalse();
         }
     }
 }

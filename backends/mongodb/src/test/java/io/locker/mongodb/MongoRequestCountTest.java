@@ -1,5 +1,6 @@
 package io.locker.mongodb;
 
+import static io.locker.api.AcquireOptions.within;
 import static java.util.Collections.frequency;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,25 +11,36 @@ import com.mongodb.client.MongoClients;
 import com.mongodb.event.CommandListener;
 import com.mongodb.event.CommandStartedEvent;
 import io.locker.Locker;
+import io.locker.api.Hold;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.testkit.Await;
+import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Counts the writes of locks and the reads of the floor, as the driver sends them. */
+/** Counts requests as the driver sends them. */
 @Tag("ci")
 final class MongoRequestCountTest {
     private static final int CYCLES = 5;
     private static final int THREADS = 16;
+    private static final int HAND_OVERS = 60;
+    private static final Set<String> STREAM_COMMANDS = Set.of("aggregate", "getMore", "killCursors");
 
     private final Queue<String> commands = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger requests = new AtomicInteger();
+    private final AtomicInteger handOvers = new AtomicInteger();
+    private final AtomicReference<@Nullable Locker> lastHolder = new AtomicReference<>();
     private final AtomicInteger names = new AtomicInteger();
 
     @AutoClose
@@ -68,6 +80,42 @@ final class MongoRequestCountTest {
         }
     }
 
+    /** Writes collide until the queue has formed, and after a client has stalled. So one of the periods must pass. */
+    @Test
+    void aHandOverAmongFourClientsTakesAtMostThreeRequests() {
+        AtomicBoolean ended = new AtomicBoolean();
+        List<CompletableFuture<Void>> clients = IntStream.range(0, 4)
+                .mapToObj(i -> CompletableFuture.runAsync(
+                        () -> takeTurnsUntil(ended), task -> DaemonThreads.start("caller", task)))
+                .toList();
+        try {
+            Await.until(Await.EVENTUALLY, "at most three requests for each hand-over", () -> {
+                if (handOvers.get() < HAND_OVERS) {
+                    return false;
+                }
+                double each = (double) requests.getAndSet(0) / handOvers.getAndSet(0);
+                System.out.printf("requestsForEachHandOver=%.2f%n", each);
+                return each <= 3;
+            });
+        } finally {
+            ended.set(true);
+            clients.forEach(CompletableFuture::join);
+        }
+    }
+
+    private void takeTurnsUntil(AtomicBoolean ended) {
+        try (Locker locker = open()) {
+            while (!ended.get()) {
+                Hold hold = locker.lock("turns")
+                        .acquireAsync(within(Await.EVENTUALLY))
+                        .join();
+                handOvers.addAndGet(locker.equals(lastHolder.getAndSet(locker)) ? 0 : 1);
+                Await.letPass(Duration.ofMillis(2));
+                hold.close();
+            }
+        }
+    }
+
     private Locker open() {
         MongoOptions options =
                 MongoOptions.defaults().withDatabase(MongoTestStore.DATABASE).withCollection(place.name());
@@ -89,6 +137,7 @@ final class MongoRequestCountTest {
     private final class Recorder implements CommandListener {
         @Override
         public void commandStarted(CommandStartedEvent event) {
+            requests.addAndGet(STREAM_COMMANDS.contains(event.getCommandName()) ? 0 : 1);
             String command = event.getCommand().toJson();
             boolean reads = event.getCommandName().equals("find") || command.contains("\"read\"");
             if (reads && command.contains("\"f\"")) {

@@ -8,6 +8,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
 import io.locker.protocol.ProgressWorld.Bug;
 import io.locker.protocol.ProgressWorld.Store;
+import io.locker.spi.LockRecord;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions.NewSession;
 import io.locker.spi.StoreSessions.WakeListener;
@@ -39,6 +40,7 @@ final class ProgressClient implements WakeListener {
     private long longestMillisOutsideQueue;
     private boolean timedOut;
     private boolean hasFailed;
+    private boolean trustedOldValue;
 
     ProgressClient(ProgressWorld world, ProgressWorld.Link link, StoreBackend backend, String session, Duration lease) {
         this.world = world;
@@ -71,6 +73,7 @@ final class ProgressClient implements WakeListener {
     }
 
     void release() {
+        assertThat(trustedOldValue).as("a carried value has ended a hold").isFalse();
         protocol.want(new LockOperation.Release(new ClaimId(session, claims), 0), time.nanos());
         assertThat(drive()).isInstanceOf(ClaimUpdate.Released.class);
     }
@@ -160,6 +163,38 @@ final class ProgressClient implements WakeListener {
     @Override
     public void wake(LockName name) {
         time.at(time.nanos() + link.wakeUpDelay(), this::gap);
+    }
+
+    @Override
+    public void wake(LockName name, LockRecord written, boolean hasInbox) {
+        if (world.store.carriesValues()) {
+            take(new CarriedRecord(written, hasInbox));
+        } else {
+            wake(name);
+        }
+    }
+
+    @Override
+    public void wakeBeforeInbox(LockName name, LockRecord written) {
+        boolean waits = world.bug != Bug.RELEASE_AWAITS_NO_CLAIM;
+        take(new CarriedRecord(written, waits ? CarriedRecord.Inbox.FOLLOWS : CarriedRecord.Inbox.INCLUDED));
+    }
+
+    /** Nobody breaks a hold in this world, so a record that ends one is old. */
+    private void take(CarriedRecord carried) {
+        Set<ClaimId> held = protocol.held();
+        protocol.wake(session, world.bug == Bug.OLD_VALUE_TRUSTED ? asNewest(carried) : carried, time.nanos());
+        trustedOldValue |= !protocol.held().containsAll(held);
+        woken.complete(true);
+    }
+
+    private CarriedRecord asNewest(CarriedRecord carried) {
+        LockRecord old = carried.record();
+        LockRecord last = protocol.decoded().record();
+        long revision = Math.max(old.revision(), last.revision() + 1);
+        long now = Math.max(old.now(), last.now());
+        return new CarriedRecord(
+                new LockRecord(revision, old.writtenAt(), old.document(), old.inbox(), now), carried.inbox());
     }
 
     @Override

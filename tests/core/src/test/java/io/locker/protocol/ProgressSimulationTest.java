@@ -32,6 +32,27 @@ final class ProgressSimulationTest {
     @Tag("slow")
     void clientsMakeProgressInAVersionedStoreWithAFeed(ProgressCheck check) {
         runSeeds(check, Store.FEED);
+        runSeeds(check, Store.VALUES);
+    }
+
+    @Test
+    void aTurnTakesFewerThanThreeRequestsIfTheFeedHasValues() {
+        ProgressCheck check = ProgressCheck.TAKING_TURNS_IS_CHEAP;
+
+        assertThat(runSeeds(check, Store.VALUES).getMax())
+                .as("from seed %d on", FIRST)
+                .isLessThan(3);
+        assertThat(check.run(0, Store.VALUES, Bug.RELEASE_AWAITS_NO_CLAIM)).isGreaterThan(3);
+    }
+
+    @Test
+    void lateAndRepeatedValuesEndNoHoldUnlessAnOldOneIsTrusted() {
+        ProgressCheck check = ProgressCheck.EVERY_CLAIM_IS_QUEUED_SOON;
+
+        runSeeds(check, Store.DISORDERED_VALUES);
+
+        assertThatThrownBy(() -> check.run(0, Store.DISORDERED_VALUES, Bug.OLD_VALUE_TRUSTED))
+                .hasMessageContaining("a carried value has ended a hold");
     }
 
     @ParameterizedTest

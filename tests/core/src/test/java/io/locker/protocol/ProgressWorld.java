@@ -7,9 +7,11 @@ import io.locker.api.LockName;
 import io.locker.memory.MemoryBackendProvider;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
+import io.locker.spi.ChangeFeed;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore;
+import io.locker.spi.VersionedStore.Item;
 import io.locker.statemachine.Demand;
 import io.locker.testkit.ForwardingVersionedStore;
 import io.locker.testsupport.sim.world.EventScheduler;
@@ -41,8 +43,12 @@ final class ProgressWorld implements AutoCloseable {
     enum Store {
         /** A versioned store without a change feed. */
         POLLED,
-        /** A versioned store with one. */
+        /** A versioned store with a feed that names the key. */
         FEED,
+        /** A versioned store with a feed that carries the value. */
+        VALUES,
+        /** The same with values that are late, repeated and out of order. */
+        DISORDERED_VALUES,
         /** A store with an inbox and wake-ups of its own. */
         INBOX,
         /** The same with wake-ups that take up to 20 ms more, because the clients poll for them. */
@@ -51,9 +57,13 @@ final class ProgressWorld implements AutoCloseable {
         boolean hasInbox() {
             return this == INBOX || this == SLOW_INBOX;
         }
+
+        boolean carriesValues() {
+            return this == VALUES || this == DISORDERED_VALUES;
+        }
     }
 
-    /** A mistake that stops or slows the work, but never lets two clients hold the lock. */
+    /** A mistake that stops, slows or disturbs the work. */
     enum Bug {
         NONE,
         LATE_GRANT_PASSED_ON,
@@ -63,7 +73,9 @@ final class ProgressWorld implements AutoCloseable {
         POLLS_IGNORE_THE_QUEUE,
         NO_BACK_OFF,
         LEAVER_CHECKS_NOBODY,
-        FAILURE_IS_FINAL
+        FAILURE_IS_FINAL,
+        OLD_VALUE_TRUSTED,
+        RELEASE_AWAITS_NO_CLAIM
     }
 
     private static final AtomicLong WORLDS = new AtomicLong();
@@ -103,8 +115,9 @@ final class ProgressWorld implements AutoCloseable {
         this.bug = bug;
         random = new SeededRandom(seed);
         threads = new SimThreads(new SimProcess(timeline, random, new LocalClock(timeline, 0, 0)), random);
-        server = store == Store.FEED
-                ? new MemoryVersionedServer(threads, Feature.CLOCK, Feature.FEED)
+        Feature feed = store.carriesValues() ? Feature.VALUE_FEED : Feature.FEED;
+        server = store == Store.FEED || store.carriesValues()
+                ? new MemoryVersionedServer(threads, Feature.CLOCK, feed)
                 : new MemoryVersionedServer(threads, Feature.CLOCK);
     }
 
@@ -199,6 +212,7 @@ final class ProgressWorld implements AutoCloseable {
     final class Link implements TimeSource {
         private final long roundTrip;
         private boolean isOpen;
+        private boolean isDelivering;
 
         Link(long roundTrip) {
             this.roundTrip = roundTrip;
@@ -210,6 +224,15 @@ final class ProgressWorld implements AutoCloseable {
 
         long wakeUpDelay() {
             return oneWay() + (store == Store.SLOW_INBOX ? random.between(0, 20 * MILLI) : 0);
+        }
+
+        /** Delivers a value of the feed. Only the timers that this sets run. */
+        void deliver(long delay, Runnable notification) {
+            threads.at(nanos() + delay, () -> {
+                isDelivering = true;
+                notification.run();
+                isDelivering = false;
+            });
         }
 
         <T> T send(Supplier<T> request) {
@@ -234,7 +257,7 @@ final class ProgressWorld implements AutoCloseable {
 
         @Override
         public Timer at(long atNanos, Runnable task) {
-            return () -> {};
+            return isDelivering ? threads.at(atNanos, task) : () -> {};
         }
 
         @Override
@@ -273,6 +296,48 @@ final class ProgressWorld implements AutoCloseable {
         @Override
         public List<Item> list(String prefix, String after, int limit, Duration timeout) {
             return link.send(() -> super.list(prefix, after, limit, timeout));
+        }
+
+        @Override
+        public Optional<ChangeFeed> changeFeed() {
+            return super.changeFeed()
+                    .map(feed -> (subscriber, listener) -> feed.subscribe(subscriber, new DistantFeed(listener, link)));
+        }
+    }
+
+    /** Delays values below the adapter, which learns from them. The client delays the other wake-ups. */
+    private final class DistantFeed implements ChangeFeed.Listener {
+        private final ChangeFeed.Listener listener;
+        private final Link link;
+        private long lastArrival;
+
+        DistantFeed(ChangeFeed.Listener listener, Link link) {
+            this.listener = listener;
+            this.link = link;
+        }
+
+        @Override
+        public void written(Item item) {
+            if (store == Store.VALUES) {
+                // A server takes longer for an event than for a response.
+                lastArrival = Math.max(lastArrival + 1, link.nanos() + 2 * link.oneWay());
+                link.deliver(lastArrival - link.nanos(), () -> listener.written(item));
+                return;
+            }
+            do {
+                long longest = random.pick(List.of(1L, 1L, 30L, 1_000L)) * MILLI;
+                link.deliver(link.oneWay() + random.between(0, longest), () -> listener.written(item));
+            } while (random.chance(400));
+        }
+
+        @Override
+        public void changed(String key) {
+            listener.changed(key);
+        }
+
+        @Override
+        public void gap() {
+            listener.gap();
         }
     }
 }

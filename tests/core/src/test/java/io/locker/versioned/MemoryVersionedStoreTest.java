@@ -36,7 +36,7 @@ final class MemoryVersionedStoreTest {
     class WithClockFeedAndBulkWrites extends StoreContract {
         @Override
         protected StoreSubject newSubject() {
-            return subject(Feature.CLOCK, Feature.FEED, Feature.BULK_WRITES);
+            return subject(Feature.CLOCK, Feature.VALUE_FEED, Feature.BULK_WRITES);
         }
     }
 

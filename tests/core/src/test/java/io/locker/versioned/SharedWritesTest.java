@@ -34,8 +34,8 @@ final class SharedWritesTest {
     private static final int CALLERS = 12;
 
     private final MemoryVersionedServer server = new MemoryVersionedServer(TimeSource.system(), Feature.BULK_WRITES);
-    private final SharedWrites shared = new SharedWrites(
-            new SlowStore(), new Timing(TimeSource.system(), TIMEOUT, true));
+    private final SharedWrites shared =
+            new SharedWrites(new SlowStore(), new Timing(TimeSource.system(), TIMEOUT, true));
     private final AtomicInteger keys = new AtomicInteger();
 
     /** The batches of several writes. */

@@ -22,6 +22,6 @@ final class VersionedLockContractTest extends LockContract {
     @Override
     protected LockSubject newSubject() {
         return new VersionedLockSubject(
-                new MemoryVersionedServer(clock(), Feature.CLOCK, Feature.FEED, Feature.BULK_WRITES));
+                new MemoryVersionedServer(clock(), Feature.CLOCK, Feature.VALUE_FEED, Feature.BULK_WRITES));
     }
 }

@@ -10,20 +10,24 @@ import io.locker.internal.store.BulkWriteStore.Write;
 import io.locker.memory.VirtualTime;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
+import io.locker.spi.ChangeFeed;
 import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;
 import io.locker.spi.StoreBackend;
+import io.locker.spi.StoreSessions.NewSession;
 import io.locker.spi.Swap;
 import io.locker.spi.VersionedStore;
 import io.locker.spi.VersionedStore.Item;
 import io.locker.spi.VersionedStore.Put;
 import io.locker.testkit.ForwardingVersionedStore;
+import io.locker.testkit.WakeRecorder;
 import io.locker.testsupport.sim.world.SeededRandom;
 import io.locker.testsupport.versioned.MemoryVersionedServer;
 import io.locker.testsupport.versioned.MemoryVersionedServer.Feature;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +41,8 @@ import org.jspecify.annotations.Nullable;
  * Clients that create, change and delete locks through the real adapter, and are paused between any two requests.
  * Requests and responses are lost, writes arrive late, reads of locks lag, and clients crash. The server's clock stands
  * still, so only the floor keeps revisions rising. Half of the clients have bulk writes, which can be paused or cut
- * short between any two steps. The others send the requests of every release that has none.
+ * short between any two steps. The others send the requests of every release that has none. At any time, a feed may
+ * deliver any value that a lock has ever had.
  */
 final class VersionedWorld {
     /** A mistake of the adapter or of a store, planted between the two. */
@@ -62,16 +67,20 @@ final class VersionedWorld {
     private final VersionedHistoryCheck check = new VersionedHistoryCheck(server);
     private final List<Supplier<?>> delayed = new ArrayList<>();
     private final List<String> trace = new ArrayList<>();
+    private final Set<Item> pastValues = new LinkedHashSet<>();
     private final SeededRandom random;
+    private final SeededRandom feedRandom;
     private final TurnTaking turns;
     private final LaggingReplica replica;
     private final Bug bug;
     private final int faultPermille;
     private int posts;
+    private int sessions;
 
     VersionedWorld(long seed, Bug bug) {
         this.bug = bug;
         random = new SeededRandom(seed);
+        feedRandom = new SeededRandom(~seed);
         turns = new TurnTaking(random);
         replica = new LaggingReplica(server, seed);
         faultPermille = random.pick(List.of(0, 20, 80));
@@ -94,6 +103,7 @@ final class VersionedWorld {
                 StoreBackend backend = VersionedBackend.open(
                         new Connection(server.connect(time)),
                         new OpenRequest(BackendUri.parse("test:store"), TIMEOUT, time));
+                backend.sessions().open(new NewSession("client" + ++sessions, TIMEOUT, ""), new WakeRecorder());
                 for (int calls = 1 + random.below(3); calls > 0; calls--) {
                     useLock(backend, NAMES.get(random.chance(800) ? 0 : 1));
                 }
@@ -133,9 +143,25 @@ final class VersionedWorld {
         private final VersionedStore direct = server.connect(time);
         private final boolean hasBulkWrites = random.chance(500);
         private Optional<Item> earlyFloor = Optional.empty();
+        private ChangeFeed.@Nullable Listener feed;
 
         Connection(VersionedStore target) {
             super(target);
+        }
+
+        @Override
+        public Optional<ChangeFeed> changeFeed() {
+            return Optional.of((subscriber, listener) -> {
+                feed = listener;
+                return () -> {};
+            });
+        }
+
+        private void deliverPastValue() {
+            pastValues.addAll(server.items().subMap("l", "m").values());
+            if (feed != null && !pastValues.isEmpty() && feedRandom.chance(150)) {
+                feed.written(feedRandom.pick(List.copyOf(pastValues)));
+            }
         }
 
         @Override
@@ -223,6 +249,7 @@ final class VersionedWorld {
         private void beforeRequest(String operation, String key) {
             turns.step();
             replica.follow();
+            deliverPastValue();
             trace.add(operation + " " + key);
             if (!delayed.isEmpty() && random.chance(100)) {
                 Object unused = delayed.remove(random.below(delayed.size())).get();

@@ -36,8 +36,10 @@ public final class MemoryVersionedServer implements VersionedStoreSubject {
         CLOCK,
         /** The time takes a request of its own. */
         CLOCK_ON_REQUEST,
-        /** A change feed. */
+        /** A change feed that names the key. */
         FEED,
+        /** A change feed that carries the value. */
+        VALUE_FEED,
         /** Several keys in one read. */
         BATCHES,
         /** Several keys in one write. */
@@ -144,9 +146,17 @@ public final class MemoryVersionedServer implements VersionedStoreSubject {
             if (version.isPresent()) {
                 put.subscribers().stream()
                         .flatMap(subscriber -> Optional.ofNullable(listeners.get(subscriber)).stream())
-                        .forEach(listener -> listener.changed(put.key()));
+                        .forEach(listener -> announce(new Item(put.key(), put.value(), put.value()), listener));
             }
             return version;
+        }
+
+        private void announce(Item item, ChangeFeed.Listener listener) {
+            if (features.contains(Feature.VALUE_FEED)) {
+                listener.written(item);
+            } else {
+                listener.changed(item.key());
+            }
         }
 
         @Override
@@ -250,7 +260,8 @@ public final class MemoryVersionedServer implements VersionedStoreSubject {
 
         @Override
         public Optional<ChangeFeed> changeFeed() {
-            return features.contains(Feature.FEED) ? Optional.of(this::subscribe) : Optional.empty();
+            boolean exists = features.contains(Feature.FEED) || features.contains(Feature.VALUE_FEED);
+            return exists ? Optional.of(this::subscribe) : Optional.empty();
         }
 
         private ChangeFeed.Subscription subscribe(String subscriber, ChangeFeed.Listener listener) {
