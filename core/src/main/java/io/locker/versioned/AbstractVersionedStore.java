@@ -127,7 +127,7 @@ public abstract class AbstractVersionedStore implements VersionedStore {
 
     @Override
     public final void readClock(Duration timeout) {
-        boolean unused = runner.run(Kind.CLOCK, timeout, attempt -> {
+        runner.run(Kind.CLOCK, timeout, attempt -> {
             readClock(attempt);
             return true;
         });

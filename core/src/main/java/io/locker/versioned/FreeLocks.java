@@ -52,7 +52,7 @@ final class FreeLocks {
      * Records the state of a key. Responses can arrive out of order, so a pending deletion is dropped only if this
      * state is known to be later.
      *
-     * @param replaced the version that this client's write has replaced; null after a read
+     * @param replaced the version that this client's write has replaced; null if the client has only seen the state
      */
     void observe(String key, KnownLock known, @Nullable String replaced) {
         String version = known.version();

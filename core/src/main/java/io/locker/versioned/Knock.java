@@ -91,7 +91,7 @@ final class Knock {
         Known known = own.get();
         if (known != null) {
             try {
-                boolean unused = client.delete(Keys.ofKnock(lockKey), known.version, deadline);
+                client.delete(Keys.ofKnock(lockKey), known.version, deadline);
             } catch (LockException e) {
                 // The next client that waits for it, or a sweep, removes it.
             }
@@ -107,7 +107,7 @@ final class Knock {
         for (int polls = 1; current != null && current.equals(first); polls++) {
             long now = client.time().nanos();
             if (current.endsAt - now <= 0) {
-                boolean unused = client.delete(Keys.ofKnock(lockKey), current.version, deadline);
+                client.delete(Keys.ofKnock(lockKey), current.version, deadline);
                 break;
             }
             long spare = client.latency().spareTime(deadline);

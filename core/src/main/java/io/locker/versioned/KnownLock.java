@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The value that a lock's key had at some time.
  *
- * @param value the value
  * @param version its version; null if the key was absent
  * @param floorWasRead whether this client has read the floor since it saw that version
  */

@@ -25,10 +25,8 @@ final class LockWriter {
     /**
      * What an attempt writes.
      *
-     * @param key the lock's key
      * @param next the new document and inbox, with the revision and the time of the old document
      * @param revises whether the document is new
-     * @param wake the sessions to wake
      */
     record Edit(String key, LockValue next, boolean revises, Set<String> wake) {}
 
@@ -130,11 +128,7 @@ final class LockWriter {
         return time.exists() ? time.latest() : time.timeOfDay();
     }
 
-    /**
-     * Records the state of a key for later writes, and for its deletion.
-     *
-     * @param replaced the version that this client's write has replaced; null after a read
-     */
+    /** Records the state of a key for later writes, and for its {@linkplain FreeLocks#observe deletion}. */
     KnownLock remember(String key, KnownLock known, @Nullable String replaced) {
         cache.put(key, known);
         floor.observe(known.value().revision());

@@ -75,7 +75,7 @@ final class PlainStore extends AbstractVersionedStore implements BulkWriteStore 
 
     @Override
     public void deleteAll(Map<String, String> versions, Duration timeout) {
-        boolean unused = runner.run(Kind.WRITE, timeout, attempt -> {
+        runner.run(Kind.WRITE, timeout, attempt -> {
             ((BulkWriteStore) store).deleteAll(versions, attempt.remaining());
             return true;
         });

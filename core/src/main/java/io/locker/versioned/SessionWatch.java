@@ -45,8 +45,6 @@ final class SessionWatch {
     /**
      * What this client knows about a session. Times are on the client's clock, in nanoseconds.
      *
-     * @param version the version of the key
-     * @param value its value
      * @param knownSince when the session was first seen
      * @param unchangedSince when this version was first seen
      * @param checkedAt when this version was last seen
@@ -104,7 +102,7 @@ final class SessionWatch {
     private void bury(Item item, long sentAt, Deadline deadline) {
         // A refused delete means either a heartbeat, or that another client was faster.
         if (hasExpired(item, sentAt, deadline) && !delete(item, deadline)) {
-            Optional<Item> unused = readOrMarkDead(item.key(), true, deadline);
+            readOrMarkDead(item.key(), true, deadline);
         }
     }
 

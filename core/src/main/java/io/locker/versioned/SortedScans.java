@@ -32,11 +32,8 @@ final class SortedScans {
     }
 
     /**
-     * Returns one page.
-     *
-     * @param prefix the prefix of the locks' names
-     * @param after the key after which the page starts
-     * @param isListed selects the items; the same for all calls with this prefix
+     * Returns the page after a key, for a prefix of the locks' names. All calls with one prefix must have the same
+     * {@code isListed}.
      */
     List<Item> page(String prefix, String after, int limit, Predicate<Item> isListed) {
         List<Item> items = take(prefix, after);

@@ -85,6 +85,6 @@ public final class StoreAddress {
      * @throws IllegalArgumentException if there is only a user, or only a password
      */
     public void requireUserAndPasswordOrNeither() {
-        Optional<Credentials> unused = authority.userAndPassword(login.source());
+        authority.userAndPassword(login.source());
     }
 }

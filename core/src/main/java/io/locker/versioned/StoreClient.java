@@ -150,7 +150,7 @@ final class StoreClient {
             return;
         }
         verifyConditions(deadline);
-        boolean unused = retryable(() -> send(deadline, timeout -> {
+        retryable(() -> send(deadline, timeout -> {
             bulk.deleteAll(versions, timeout);
             return true;
         }));

@@ -252,7 +252,7 @@ public final class StoreRunner implements AutoCloseable {
         CompletableFuture<?> done = runOnNewThread(
                 action, silent && timeout.compareTo(SILENT_CLOSE_WAIT) > 0 ? SILENT_CLOSE_WAIT : timeout);
         if (done.isDone()) {
-            Object unused = Futures.join(done);
+            Futures.join(done);
         }
     }
 

@@ -14,7 +14,8 @@ import java.time.Duration;
 record Timing(TimeSource time, Duration requestTimeout, boolean waits) {
 
     static Timing of(OpenRequest request) {
-        return new Timing(request.time(), request.requestTimeout(), request.time().followsRealTime());
+        return new Timing(
+                request.time(), request.requestTimeout(), request.time().followsRealTime());
     }
 
     /** Pauses the caller for the given nanoseconds, if calls may wait. */

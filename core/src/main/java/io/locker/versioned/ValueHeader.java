@@ -7,10 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The first line of every value in format 1: {@code locker 1 NONCE FIRST SECOND}. The nonce makes each value unique, so
- * that a version that is a digest of the value never returns.
- *
- * @param first a number whose meaning depends on the kind of key; not negative
- * @param second another such number
+ * that a version that is a digest of the value never returns. Both numbers are not negative, and their meaning depends
+ * on the kind of key.
  */
 record ValueHeader(long first, long second) {
     private static final String FORMAT = "locker 1 ";

@@ -35,12 +35,7 @@ final class WriteRace {
     private int decided;
     private Optional<String> fault = Optional.empty();
 
-    /**
-     * What the races showed.
-     *
-     * @param decided the number of races in which the server accepted one write and refused all others
-     * @param fault what the server did wrong, if anything
-     */
+    /** How many races had one accepted write while all others were refused, and what the server did wrong. */
     record Outcome(int decided, Optional<String> fault) {}
 
     private WriteRace(VersionedStore store, Duration timeout) {

@@ -123,7 +123,7 @@ final class AwsProfiles {
                 } else {
                     System.setProperty(copy.property, copy.original);
                 }
-                boolean unused = copy.file.toFile().delete();
+                copy.file.toFile().delete();
             }
         } finally {
             MUTEX.unlock();

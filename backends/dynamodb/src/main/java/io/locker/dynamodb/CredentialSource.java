@@ -28,7 +28,6 @@ import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
  * The one source of a client's credentials. The SDK's default chain tries the next source if one fails, and that one
  * may belong to another account, whose table has other locks.
  *
- * @param name names the source in messages
  * @param isService whether a failure without a known cause may pass
  * @param factory creates a provider that reads the source afresh
  */

@@ -15,11 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A parsed {@code dynamodb:} address.
  *
- * @param options the table and the namespace
- * @param region the region of the table
  * @param endpoint the URL of the server; null for the region's own
  * @param login the id and the secret of an access key, or neither
- * @param tls the certificates to trust
  */
 record DynamoDbAddress(
         DynamoDbOptions options, String region, @Nullable URI endpoint, StoreAddress login, StoreTls tls) {

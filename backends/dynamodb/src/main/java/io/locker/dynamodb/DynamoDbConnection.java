@@ -19,10 +19,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClientBuilder;
 /**
  * A client of the SDK, with the actions that only its owner may take.
  *
- * @param client the client
- * @param credentials what signs the requests
  * @param suspend closes the client's connections
- * @param close closes the client
  * @param proxyField names the proxies in a message, after a space; empty if there is none
  */
 record DynamoDbConnection(

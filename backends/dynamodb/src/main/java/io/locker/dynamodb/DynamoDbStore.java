@@ -133,7 +133,7 @@ final class DynamoDbStore extends AbstractVersionedStore {
 
     private boolean write(Attempt attempt, Call<Object> call) {
         try {
-            Object unused = requests.send(attempt, table, call);
+            requests.send(attempt, table, call);
             return true;
         } catch (ConditionalCheckFailedException e) {
             return false;

@@ -18,11 +18,7 @@ import software.amazon.awssdk.services.dynamodb.model.ResourceNotFoundException;
 import software.amazon.awssdk.services.dynamodb.model.StreamViewType;
 import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 
-/**
- * A table that is suitable for locks.
- *
- * @param description the table's settings
- */
+/** A table that is suitable for locks. */
 record DynamoDbTable(TableDescription description) {
     /** Reads the settings of a table, and refuses one that is missing or unsuitable. */
     static DynamoDbTable describe(DynamoDbClient client, DynamoDbRequests requests, String table, Duration timeout) {
@@ -57,7 +53,7 @@ record DynamoDbTable(TableDescription description) {
     private static boolean isLegacyGlobalTable(
             DynamoDbClient client, DynamoDbRequests requests, String table, Duration timeout) {
         try {
-            Object unused = requests.run(
+            requests.run(
                     Kind.READ,
                     table,
                     timeout,

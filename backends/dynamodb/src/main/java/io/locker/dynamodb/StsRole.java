@@ -21,7 +21,6 @@ import software.amazon.awssdk.utils.SdkAutoCloseable;
  * <p>The library does not bring {@code sts} or {@code sso}. Their presence changes which identity the SDK's default
  * chain finds, and so could change that of the application's clients.
  *
- * @param role assumes the role, and renews its credentials
  * @param sts the client, which closes the credentials that it signs with
  */
 record StsRole(StsCredentialsProvider role, StsClient sts) implements AwsCredentialsProvider, SdkAutoCloseable {

@@ -7,12 +7,8 @@ import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
 /**
- * A response of the API server, or of a proxy in front of it.
- *
- * @param status the HTTP status
- * @param body the parsed body; empty for a watch that has started
- * @param date the header {@code Date}, or an empty string
- * @param retryAfter the header {@code Retry-After}, or an empty string
+ * A response of the API server, or of a proxy in front of it. A missing header is an empty string, and the body of a
+ * watch that has started is empty.
  */
 record ApiResponse(int status, Node body, String date, String retryAfter) {
     /** A longer pause would end holds with the default lease, whose waiters would then add to the load. */

@@ -5,19 +5,14 @@ import io.locker.spi.HostPort;
 import java.util.List;
 
 /**
- * Where a client keeps its locks. It never changes while the client runs; only the credentials do.
- *
- * @param endpoint the API server
- * @param routes the ways to it, in the order in which they are tried
- * @param namespace the namespace of the Leases
- * @param logins the credentials
+ * Where a client keeps its locks. It never changes while the client runs; only the credentials do. The routes are tried
+ * in their order.
  */
 record Cluster(Endpoint endpoint, List<Route> routes, String namespace, LoginSource logins) {
 
     /**
      * The location of an API server.
      *
-     * @param server the host and port to connect to
      * @param certifiedName the name that the server's certificate must have
      * @param path what precedes each path of the API, as behind a gateway; usually empty
      */

@@ -25,9 +25,7 @@ import java.util.stream.Stream;
  * {@code KUBECONFIG}, the pod, and {@code ~/.kube/config}. A source that applies but is unusable is an error, because
  * the next one might lead to other locks.
  *
- * @param environment the variables of the process
  * @param serviceAccount the directory in which a pod finds its service account
- * @param home the user's home directory
  */
 record ClusterLocator(Map<String, String> environment, Path serviceAccount, UserHome home) {
 

@@ -2,6 +2,7 @@ package io.locker.kubernetes;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.credentials.CredentialsDelayed;
 import io.locker.internal.credentials.FetchLimit;
 import io.locker.internal.credentials.SpareCredentials;
@@ -109,7 +110,7 @@ final class CredentialPlugin implements AutoCloseable {
         if (needed != null) {
             time.await(deadline(), needed.result());
             try {
-                Credential unused = resultOf(needed);
+                resultOf(needed);
             } catch (BackendUnavailableException e) {
                 // The plugin has worked before, so its identity provider may only be unreachable.
                 throw CredentialsDelayed.error(String.valueOf(e.getMessage()), null);
@@ -150,10 +151,11 @@ final class CredentialPlugin implements AutoCloseable {
         run = next;
         command = wanted;
         startedAt = time.nanos();
-        TimeSource.Timer limit =
-                time.at(startedAt + FetchLimit.nanos(timeout), () -> Daemons.start("plugin", next::abort));
+        TimeSource.Timer limit = time.at(
+                startedAt + FetchLimit.nanos(timeout),
+                () -> DaemonThreads.start("locker-kubernetes-plugin", next::abort));
         CompletableFuture<?> unused = next.result().whenComplete((result, failure) -> limit.cancel());
-        Daemons.start("plugin", next::run);
+        DaemonThreads.start("locker-kubernetes-plugin", next::run);
         return next;
     }
 

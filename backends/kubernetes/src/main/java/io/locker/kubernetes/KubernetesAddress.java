@@ -10,12 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A parsed {@code kubernetes:} address.
- *
- * @param uri the address, whose parameters are known to fit together
- * @param server the API server; null for that of the pod or the kubeconfig
- * @param namespace empty for that of the pod or the kubeconfig
- * @param prefix what the names of the Leases begin with
+ * A parsed {@code kubernetes:} address, whose parameters are known to fit together. A null server or an empty namespace
+ * stands for that of the pod or the kubeconfig.
  */
 record KubernetesAddress(BackendUri uri, @Nullable HostPort server, String namespace, String prefix) {
     static final int HTTPS_PORT = 443;

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * How items are stored as Leases, and the requests for them.
+ * How items are stored as Leases, whose names begin with the prefix, and the requests for them.
  *
  * <p>A key is too long for a name, so a Lease is named by its hash, and has key and value in annotations. A version is
  * the Lease's UID and resource version. With the resource version alone, an update would recreate a deleted Lease.
@@ -30,9 +30,6 @@ import java.util.stream.Collectors;
  *
  * <p>A label repeats the hash of the name. A field selector matches one name, but a label selector matches a set. A
  * Lease that such a list lacks is read by name, because earlier releases do not write the label.
- *
- * @param namespace the namespace of the Leases
- * @param prefix what their names begin with
  */
 record LeaseLayout(String namespace, String prefix) {
     /** All annotations of an object have 256 KiB together. The rest is for the key and the names. */

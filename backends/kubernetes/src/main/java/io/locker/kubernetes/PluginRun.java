@@ -3,6 +3,7 @@ package io.locker.kubernetes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.credentials.CredentialsDelayed;
 import io.locker.kubernetes.LoginSource.Identity;
 import java.io.ByteArrayOutputStream;
@@ -22,7 +23,6 @@ final class PluginRun {
     /**
      * How a plugin is started.
      *
-     * @param words the program and its arguments
      * @param variables what is added to the environment of this process
      * @param installHint the kubeconfig's advice if the program is missing
      */
@@ -82,8 +82,8 @@ final class PluginRun {
 
     private String output(Process process) throws IOException {
         process.getOutputStream().close();
-        CompletableFuture<Void> errorsRead =
-                CompletableFuture.runAsync(() -> readErrors(process), task -> Daemons.start("plugin", task));
+        CompletableFuture<Void> errorsRead = CompletableFuture.runAsync(
+                () -> readErrors(process), task -> DaemonThreads.start("locker-kubernetes-plugin", task));
         byte[] output;
         try (InputStream stream = process.getInputStream()) {
             output = stream.readNBytes(MAX_OUTPUT_BYTES + 1);

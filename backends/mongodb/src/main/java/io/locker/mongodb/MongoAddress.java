@@ -26,12 +26,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A parsed {@code mongodb:} or {@code mongodb+srv:} address. Parsing sends no DNS query.
- *
- * @param uri the address, with the usual spelling of each parameter
- * @param namespace the database and the collection of the locks
- * @param authority the hosts, the user and the password
- * @param tls the files for TLS; null without TLS
+ * A parsed {@code mongodb:} or {@code mongodb+srv:} address. Parsing sends no DNS query. The URI has the usual spelling
+ * of each parameter, and {@code tls} is null without TLS.
  */
 record MongoAddress(
         BackendUri uri,
@@ -127,7 +123,7 @@ record MongoAddress(
     private void validate() {
         String text = connectionString(authority.password().isEmpty() ? null : "hidden");
         try {
-            MongoClientSettings unused = MongoClientSettings.builder()
+            MongoClientSettings.builder()
                     .applyConnectionString(new ConnectionString(text, (name, type) -> List.of()))
                     .build();
         } catch (IllegalArgumentException | UnsupportedOperationException e) {

@@ -31,11 +31,7 @@ import org.bson.BsonValue;
  * last, so that a refused one skips no creation.
  */
 final class MongoBatch {
-    /**
-     * A write with its place among the caller's writes.
-     *
-     * @param placeholderVersion empty for a replacement
-     */
+    /** A write with its place among the caller's writes. The placeholder's version is empty for a replacement. */
     private record Member(int position, Write write, String placeholderVersion, String version) {}
 
     private final List<Member> creations = new ArrayList<>();

@@ -4,6 +4,7 @@ import com.mongodb.MongoClientSettings;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.connection.ServerDescription;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.versioned.StorePassword;
 import java.time.Duration;
 import java.util.List;
@@ -93,7 +94,7 @@ interface MongoClientSource {
             MongoClient client = current.getAndSet(null);
             if (client != null) {
                 // Closing ends the driver's sessions on the server, which may not respond.
-                MongoConnection.startThread("locker-mongodb-close", client::close);
+                DaemonThreads.start("locker-mongodb-close", client::close);
             }
         }
     }

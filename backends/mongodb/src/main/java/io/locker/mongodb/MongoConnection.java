@@ -70,13 +70,6 @@ final class MongoConnection implements AutoCloseable {
                 new MongoClientSource.Owned(address, request.requestTimeout()), address.namespace(), request);
     }
 
-    /** Starts a daemon thread that inherits no thread-local values. */
-    static void startThread(String name, Runnable task) {
-        Thread thread = new Thread(null, task, name, 0, false);
-        thread.setDaemon(true);
-        thread.start();
-    }
-
     StoreRunner runner() {
         return runner;
     }

@@ -31,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  * Translates the driver's failures. The outcome of a write is unknown unless the failure proves that it changed
  * nothing.
  *
- * @param namespace the collection of the locks
- * @param servers what the driver knows of the servers
  * @param source the origin of the client, which knows more about a refused login or a missing server
  */
 record MongoErrors(MongoNamespace namespace, List<ServerDescription> servers, MongoClientSource source) {

@@ -3,6 +3,7 @@ package io.locker.mongodb;
 import com.mongodb.ServerAddress;
 import com.mongodb.connection.ServerDescription;
 import io.locker.api.LockException;
+import io.locker.internal.concurrent.Uninterruptibly;
 import io.locker.internal.hosts.HostAddress;
 import io.locker.internal.hosts.Voters;
 import io.locker.spi.BackendProvider.OpenRequest;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
@@ -109,7 +109,7 @@ final class MongoMembers {
         long deadline = request.time().nanos() + request.requestTimeout().toNanos();
         while (dataMembers().anyMatch(server -> !server.isOk() && server.getException() == null)
                 && request.time().nanos() - deadline < 0) {
-            boolean unused = request.time().await(request.time().nanos() + POLL.toNanos(), new CompletableFuture<>());
+            Uninterruptibly.pause(request.time(), POLL.toNanos());
         }
         List<ServerDescription> known = dataMembers().toList();
         List<ServerAddress> working = known.stream()

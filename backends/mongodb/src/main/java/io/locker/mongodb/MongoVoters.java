@@ -12,10 +12,8 @@ import org.bson.BsonInt32;
 import org.bson.BsonValue;
 
 /**
- * Finds the voters of a replica set that cannot confirm a write.
- *
- * @param config the configuration in the response to {@code replSetGetConfig}
- * @param status the primary's response to {@code replSetGetStatus}
+ * Finds the voters of a replica set that cannot confirm a write, from the configuration in the response to
+ * {@code replSetGetConfig} and the primary's response to {@code replSetGetStatus}.
  */
 record MongoVoters(BsonDocument config, BsonDocument status) {
     /** An idle primary writes every ten seconds, so a sound secondary can seem that far behind. */

@@ -10,7 +10,6 @@ import com.mongodb.client.model.FindOneAndUpdateOptions;
 import com.mongodb.client.model.Projections;
 import com.mongodb.client.model.ReturnDocument;
 import com.mongodb.client.model.Updates;
-import com.mongodb.client.result.UpdateResult;
 import io.locker.api.FencingToken;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
@@ -129,7 +128,7 @@ public final class MongoDocumentGuard<T> {
      * and does wait. It is a second request because the server may have joined a replica set since it was asked.
      */
     private void awaitJournal(Offer offer) {
-        UpdateResult unused = documents
+        documents
                 .withWriteConcern(WriteConcern.W1.withJournal(true))
                 .updateOne(Filters.in("_id", List.of()), record(offer));
     }
