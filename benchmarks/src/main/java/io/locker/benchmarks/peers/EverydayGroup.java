@@ -22,6 +22,7 @@ final class EverydayGroup implements AutoCloseable {
     private final Run run;
     private final Servers servers;
     private final Servers baselineServers;
+    private final Map<Entrant, Servers> ownServers = new TreeMap<>();
     private final List<Entrant> members = new ArrayList<>();
     private final Map<Entrant, EverydayClient> warm = new TreeMap<>();
 
@@ -73,8 +74,14 @@ final class EverydayGroup implements AutoCloseable {
         });
     }
 
-    /** The baseline shares no server that runs Locker's code, which a database does in its procedures. */
+    /**
+     * The baseline shares no server that runs Locker's code, which a database does in its procedures. Nobody shares a
+     * MongoDB, because the change streams of idle clients read every write of the others.
+     */
     private Servers serversOf(Entrant entrant) {
+        if (entrant.backend() == Backend.MONGODB) {
+            return ownServers.computeIfAbsent(entrant, first -> servers.another());
+        }
         boolean runsLockersCode =
                 Set.of(Backend.POSTGRESQL, Backend.MYSQL, Backend.LOCKER).contains(entrant.backend());
         return entrant.baseline() && runsLockersCode ? baselineServers : servers;
@@ -115,6 +122,8 @@ final class EverydayGroup implements AutoCloseable {
             for (EverydayClient client : warm.values()) {
                 client.close();
             }
+        } finally {
+            ownServers.values().forEach(Servers::close);
         }
     }
 }

@@ -58,6 +58,11 @@ final class Servers implements AutoCloseable {
         settings.text("mysql", "");
     }
 
+    /** Returns further servers with the same settings. None is started yet. */
+    Servers another() {
+        return new Servers(settings, lockerOptions);
+    }
+
     /** Returns the address of a server, which is started if it is needed for the first time. */
     String address(Backend backend) {
         return addresses.computeIfAbsent(backend, this::find);
