@@ -37,16 +37,16 @@ final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
     private final Capabilities capabilities;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    VersionedStoreAdapter(VersionedStore store, OpenRequest request) {
+    VersionedStoreAdapter(VersionedStore store, OpenRequest request, Timing timing) {
         capabilities = capabilitiesOf(store);
-        client = new StoreClient(store, request);
+        client = new StoreClient(store, request, timing);
         time = new StoreTime(store, request.time());
         floor = new RevisionFloor(client, time);
         VersionCache cache = new VersionCache();
         freeLocks = new FreeLocks(client, floor, cache);
         records = new LockRecords(client, time, floor, cache, freeLocks);
         listing = new LockListing(client, time, records);
-        sessions = new VersionedSessions(client, time, freeLocks);
+        sessions = new VersionedSessions(client, time, records, freeLocks);
     }
 
     private static Capabilities capabilitiesOf(VersionedStore store) {
@@ -69,7 +69,7 @@ final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
     void setUp() {
         client.verifyConditions();
         if (!isSetUp()) {
-            boolean unused = client.opening(deadline -> {
+            client.opening(deadline -> {
                 floor.raiseTo(0, deadline);
                 return true;
             });
@@ -83,9 +83,9 @@ final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
     }
 
     private boolean isSetUp(Deadline deadline) {
-        boolean exists = floor.exists(deadline);
+        boolean exists = floor.refresh(deadline);
         time.refresh(deadline);
-        long unused = time.earliest(); // fails now, and not after a write, if the server reports no time
+        time.earliest(); // fails now, and not after a write, if the server reports no time
         return exists;
     }
 
