@@ -15,7 +15,6 @@
 
   <properties>
     <test.secondRuns>1</test.secondRuns>
-    <test.notInBare>ci</test.notInBare>
     <module.name>io.locker.cli</module.name>
     <!-- Each test starts some processes. -->
     <test.threadsPerCore>2</test.threadsPerCore>

@@ -16,7 +16,6 @@
 
   <properties>
     <test.secondRuns>1</test.secondRuns>
-    <test.notInBare>ci</test.notInBare>
     <module.name>io.locker.jdbc</module.name>
     <doclint.packages>io.locker.jdbc.postgresql,io.locker.jdbc.mysql,io.locker.jdbc.portable</doclint.packages>
   </properties>

@@ -30,17 +30,15 @@ final class PlantedFaultsTest {
         commands.close();
     }
 
-    /** Each class of rows has a line here. {@code -Dtest.faults=TEXT} selects the rows with a text in their name. */
     static Stream<Fault> faults() {
         return selected(Stream.of(
                 // The databases that a client cannot use.
                 UnfitDatabases.ROWS,
                 // Jobs that fail, die or are overdue.
-                TroubledJobs.ROWS,
-                // Addresses with several hosts.
-                SeveralHosts.ROWS));
+                TroubledJobs.ROWS));
     }
 
+    /** {@code -Dtest.faults=TEXT} selects the rows with a text in their name. */
     private static Stream<Fault> selected(Stream<List<Fault>> tables) {
         return tables.flatMap(List::stream)
                 .filter(fault -> fault.name().contains(System.getProperty("test.faults", "")));
@@ -60,14 +58,14 @@ final class PlantedFaultsTest {
         }
     }
 
-    static Stream<Fault> brokerFaults() {
-        return UnfitDatabases.BROKER_ROWS.stream();
+    static Stream<Fault> costlyFaults() {
+        return selected(Stream.of(SeveralHosts.ROWS, UnfitDatabases.BROKER_ROWS));
     }
 
     @Tag("slow")
     @ParameterizedTest
-    @MethodSource("brokerFaults")
-    void eachToolReportsAPlantedFaultOnTheBrokers(Fault fault, @TempDir Path folder) throws Exception {
+    @MethodSource("costlyFaults")
+    void eachToolReportsAPlantedFaultOnClustersAndBrokers(Fault fault, @TempDir Path folder) throws Exception {
         eachToolReportsAPlantedFaultButNotAHealthySetUp(fault, folder);
     }
 

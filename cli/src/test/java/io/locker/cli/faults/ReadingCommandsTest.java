@@ -59,15 +59,15 @@ final class ReadingCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"mysql", "mysql-database", "redis", "zookeeper", "mongodb", "kubernetes", "dynamodb"})
+    @ValueSource(strings = {"mysql", "redis", "zookeeper"})
     void anUnusedAddressStaysUnusedOnTheOtherStores(String backend, @TempDir Path folder) throws Exception {
         assertReportsAndCreatesNothing(UnusedPlace.on(backend, folder));
     }
 
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(strings = {"kafka", "rabbitmq"})
-    void anUnusedAddressStaysUnusedOnTheBrokers(String backend, @TempDir Path folder) throws Exception {
+    @ValueSource(strings = {"mysql-database", "mongodb", "kubernetes", "dynamodb", "kafka", "rabbitmq"})
+    void anUnusedAddressStaysUnusedOnTheOtherServers(String backend, @TempDir Path folder) throws Exception {
         assertReportsAndCreatesNothing(UnusedPlace.on(backend, folder));
     }
 

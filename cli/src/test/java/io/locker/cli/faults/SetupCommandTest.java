@@ -85,6 +85,7 @@ final class SetupCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void missingAndOldProceduresAreInstalledInMysql(@TempDir Path folder) throws Exception {
         String at = UnusedPlace.on("mysql", folder).address();
         setUp(at);

@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 
 /** The command on dynalite, which stands in for DynamoDB. */
-@Tag("ci")
+@Tag("slow")
 final class DynamoDbCommandTest extends VersionedStoreCommandTest {
     private final String address = DynaliteLaunchConfig.address(
             TestServers.shared(DynaliteLaunchConfig.PLAIN).port(),

@@ -65,6 +65,7 @@ final class JobFaultsTest extends CommandTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void theJobsCommandReportsEachStateOfAJob(Situation situation) throws IOException {
         Path script = Files.writeString(file("job.sh"), "#!/bin/sh\n");
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));

@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 
 /** The command on a Kubernetes API server, with the Role that Locker ships. */
-@Tag("ci")
+@Tag("slow")
 final class KubernetesCommandTest extends VersionedStoreCommandTest {
     private final String address =
             TestServers.shared(KubernetesLaunchConfig.PLAIN).url() + "&prefix=" + UUID.randomUUID();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The command on locks in a MariaDB database. */
-@Tag("ci")
+@Tag("slow")
 final class MariaDbCommandTest extends ServerBackendCommandTest {
     private static final AtomicInteger NUMBERS = new AtomicInteger();
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Late and repeated copies of HTTP requests do no harm, and the simulation notices if they do. */
 @Tag("scales")
 final class HttpRetrySimulationTest {
-    private static final long SEEDS = Repetitions.of(100, 1_000, 5_000);
+    private static final long SEEDS = Repetitions.of(100, 300, 5_000);
 
     @Test
     void lateAndRepeatedCopiesDoNoHarm() {

@@ -22,6 +22,7 @@ final class ClientToolsTest {
     Path directory;
 
     @Test
+    @Tag("slow")
     void anEditableInstallationLoadsTheSources() {
         ClientInstallation installation = new ClientInstallation(directory, Interpreters.ofSystem());
         installation.pip("--target", ".", "--editable", ClientInstallation.CHECKOUT + "/clients/python");

@@ -106,6 +106,7 @@ final class HostNamesTest {
     }
 
     @Test
+    @Tag("slow")
     void anExistingClusterKeepsItsNamesEvenOnANewDisk() throws IOException {
         startCluster();
 

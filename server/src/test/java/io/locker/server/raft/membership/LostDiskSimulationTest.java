@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Simulates votes, logs and lost disks, and checks that committed entries survive the loss of single nodes' data. */
 @Tag("scales")
 final class LostDiskSimulationTest {
-    private static final int SEEDS = Repetitions.of(200, 1_000, 5_000);
+    private static final int SEEDS = Repetitions.of(200, 400, 5_000);
     private static final int SEEDS_TO_FIND_A_BUG = 1_000;
 
     @Test

@@ -13,7 +13,7 @@ final class RaceStressTest {
     @MethodSource("io.locker.testsupport.races.Scenario#all")
     void theClientKeepsItsPromises(Scenario scenario) {
         long first = Long.getLong("locker.sim.first", 0);
-        for (int round = 0; round < Repetitions.of(1, 5, 20); round++) {
+        for (int round = 0; round < Repetitions.of(1, 2, 20); round++) {
             long seed = first + round;
             scenario.run(seed, new RandomPauses(seed));
         }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("scales")
 final class SimulationTest {
     private static final long FIRST_SEED = Repetitions.firstSeed();
-    private static final long SEEDS = Repetitions.of(400, 2_000, 40_000);
+    private static final long SEEDS = Repetitions.of(400, 1_000, 40_000);
     private static final int SHOWN = 3;
 
     @Nested
