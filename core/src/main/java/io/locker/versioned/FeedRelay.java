@@ -46,7 +46,7 @@ final class FeedRelay implements ChangeFeed.Listener {
         long wait = record == null ? 0 : records.takeWaitForClaim(name, item, session);
         if (record == null) {
             listener.wake(name);
-        } else if (wait == 0 || !record.inbox().isEmpty()) {
+        } else if (wait == 0) {
             listener.wake(name, record, true);
         } else {
             awaitingClaim.put(name, record);

@@ -37,6 +37,14 @@ final class Latency {
         return 4 * attempt();
     }
 
+    /**
+     * Returns the nanoseconds that a holder can wait for another client's claim, and still release in time. Clients
+     * that take turns rarely read, so the time of the last read may be long out of date.
+     */
+    long waitForClaim() {
+        return Math.min(Math.max(2_000_000, 4 * write), timeout / 10);
+    }
+
     /** Returns how many nanoseconds a call can spend on other clients, and still keep half of its timeout. */
     long spareTime(Deadline deadline) {
         return deadline.remaining().toNanos() - timeout / 2 - 2 * attempt();

@@ -3,6 +3,7 @@ package io.locker.versioned;
 import static io.locker.versioned.VersionedScene.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
@@ -12,6 +13,7 @@ import io.locker.protocol.LockOperation;
 import io.locker.protocol.StoreLockClient;
 import io.locker.protocol.StoreLockSettings;
 import io.locker.protocol.TokenFloor;
+import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.ChangeFeed;
 import io.locker.spi.LockRecord;
 import io.locker.spi.StoreBackend;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.Test;
 /** What the adapter and the protocol make of the values in a feed. Each test decides when they arrive. */
 final class CarriedValueTest {
     private static final String KEY = Keys.ofLock(NAME.value());
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
 
     private final VersionedScene scene = new VersionedScene(Feature.CLOCK, Feature.VALUE_FEED);
     private final Client one = new Client("one");
@@ -96,6 +99,64 @@ final class CarriedValueTest {
 
         assertThat(one.drive()).isEqualTo(1);
         assertThat(three.backend.read(NAME).isEmpty()).isTrue();
+    }
+
+    @Test
+    void aReleaseDoesNotWaitUnlessAClaimFollowedTheLastGrant() {
+        handOverToTwo();
+        two.receiveAll();
+
+        handBackToOne();
+
+        assertThat(one.release()).isEqualTo(1);
+    }
+
+    @Test
+    void aClientThatHasWaitedInVainDoesNotWaitAtItsNextTurn() {
+        takeTurnsUntilOneHolds();
+        scene.time.advance(Duration.ofMillis(2));
+        handOnToTwo();
+
+        handBackToOne();
+
+        assertThat(one.release()).isEqualTo(1);
+    }
+
+    @Test
+    void aSlowReadDoesNotLengthenTheWaitForAClaim() {
+        takeTurnsUntilOneHolds();
+        handOnToTwo();
+        one.roundTrip = Duration.ofMillis(90);
+        one.backend.read(NAME);
+        one.roundTrip = Duration.ZERO;
+        handBackToOne();
+        assertThat(one.release()).isZero();
+
+        scene.time.advance(Duration.ofMillis(2));
+
+        assertThat(one.drive()).isEqualTo(1);
+    }
+
+    @Test
+    void theWaitForAClaimTakesAtMostATenthOfTheRequestTimeout() {
+        one.roundTrip = Duration.ofMillis(90);
+        takeTurnsUntilOneHolds();
+        assertThat(one.release()).isZero();
+
+        scene.time.advance(REQUEST_TIMEOUT.dividedBy(10));
+
+        assertThat(one.drive()).isEqualTo(1);
+    }
+
+    @Test
+    void aSharedHoldAwaitsNoClaim() {
+        takeTurnsUntilOneHolds();
+        handOnToTwo();
+        one.demand = Demand.of(LockMode.SHARED);
+
+        handBackToOne();
+
+        assertThat(one.release()).isEqualTo(1);
     }
 
     @Test
@@ -170,10 +231,24 @@ final class CarriedValueTest {
         two.receiveAll();
     }
 
-    /** Both clients have then received a value, and the first has claimed the lock right after handing it over. */
+    /** The first client has then claimed the lock right after handing it over, and a claim followed its last grant. */
     private void takeTurnsUntilOneHolds() {
         handOverToTwo();
         two.receiveAll();
+        handBackToOne();
+        handOnToTwo();
+        handBackToOne();
+    }
+
+    private void handOnToTwo() {
+        two.acquire();
+        one.receiveAll();
+        one.release();
+        two.receiveAll();
+        assertThat(two.holds()).isTrue();
+    }
+
+    private void handBackToOne() {
         one.acquire();
         two.receiveAll();
         two.release();
@@ -189,11 +264,25 @@ final class CarriedValueTest {
         private final StoreBackend backend;
         private final StoreLockClient protocol;
         private ChangeFeed.Listener relay = new HeldBack(events);
+        private Duration roundTrip = Duration.ZERO;
+        private Demand demand = Demand.exclusive();
         private long claims;
 
         Client(String session) {
             this.session = session;
             store = new MeteredStore(new ForwardingVersionedStore(scene.connect()) {
+                @Override
+                public Optional<Item> get(String key, Duration timeout) {
+                    scene.time.advance(roundTrip);
+                    return super.get(key, timeout);
+                }
+
+                @Override
+                public Optional<String> put(Put put, Duration timeout) {
+                    scene.time.advance(roundTrip);
+                    return super.put(put, timeout);
+                }
+
                 @Override
                 public Optional<ChangeFeed> changeFeed() {
                     return super.changeFeed().map(feed -> (subscriber, listener) -> {
@@ -202,7 +291,8 @@ final class CarriedValueTest {
                     });
                 }
             });
-            backend = CallerThreadBackend.open(store, scene.request);
+            backend =
+                    CallerThreadBackend.open(store, new OpenRequest(scene.request.uri(), REQUEST_TIMEOUT, scene.time));
             StoreLockSettings settings = StoreLockSettings.of(
                             backend.capabilities().lookAgain().toNanos(), StateMachineLimits.defaults())
                     .with(backend.profile());
@@ -219,7 +309,7 @@ final class CarriedValueTest {
         }
 
         void acquire() {
-            Claim claim = Claim.of(new ClaimId(session, ++claims), Demand.exclusive(), ClaimOrigin.NONE);
+            Claim claim = Claim.of(new ClaimId(session, ++claims), demand, ClaimOrigin.NONE);
             protocol.want(new LockOperation.Acquire(claim, LockOperation.WaitMode.QUEUE), now());
             drive();
         }
