@@ -111,6 +111,7 @@ final class ArchitectureRules {
                         "java.nio",
                         "java.nio.charset",
                         "org.jspecify.annotations",
+                        "org.jetbrains.annotations",
                         in("queue"),
                         in("statemachine"),
                         in("api"));
