@@ -1,7 +1,10 @@
 package io.locker.houserules;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -80,15 +83,18 @@ final class ModuleRules {
         return breaches;
     }
 
-    /** The lock state machine may change its shape as long as only these have to follow. */
+    /**
+     * The lock state machine may change its shape as long as only these have to follow. Others may ask the codec about
+     * a document's text, so that they need not know it.
+     */
     ArchRule fewSeeTheMachine() {
         return noClasses()
                 .that()
                 .resideOutsideOfPackages(packages(
                         Stream.concat(Stream.of(root), SEES_THE_MACHINE.stream().map(this::in))))
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(in("statemachine"), in("replica"), in("tableclient"));
+                .dependOnClassesThat(resideInAnyPackage(in("statemachine"), in("replica"), in("tableclient"))
+                        .and(not(simpleName("LockDocumentCodec"))));
     }
 
     /** A room of a module sees its own packages and those of the rooms named, and of the module nothing else. */
