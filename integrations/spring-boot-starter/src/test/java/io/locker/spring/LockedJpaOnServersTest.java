@@ -40,6 +40,7 @@ class LockedJpaOnServersTest {
     }
 
     @Test
+    @Tag("slow")
     void noUpdateIsLostOnMariaDb() throws ExecutionException {
         try (TestServer server = TestServers.own(new MariaDbLaunchConfig())) {
             String url = "jdbc:mariadb://127.0.0.1:" + server.port() + "/%s?user=root";

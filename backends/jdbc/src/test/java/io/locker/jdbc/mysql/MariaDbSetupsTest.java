@@ -147,6 +147,7 @@ final class MariaDbSetupsTest {
 
     /** Writes stay in their commit, where it would be unsafe to kill them. */
     @Test
+    @Tag("slow")
     void writesThatWaitForAReplicaCountAgainstTheLimit() {
         try (TestServer server = TestServers.own(new MariaDbLaunchConfig("--log-bin=log", "--server-id=1"))) {
             MysqlTestSchema schema = MysqlTestSchema.empty(server);

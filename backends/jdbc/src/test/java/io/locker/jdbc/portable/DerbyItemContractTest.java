@@ -5,7 +5,7 @@ import io.locker.testkit.VersionedStoreSubject;
 import org.junit.jupiter.api.Tag;
 
 /** The contract of versioned stores on Derby. */
-@Tag("ci")
+@Tag("slow")
 final class DerbyItemContractTest extends VersionedStoreContract {
     @Override
     protected VersionedStoreSubject createSubject() {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 
 /** The outage contract on an H2 server, whose driver ignores JDBC's network timeout and cannot abort a connection. */
-@Tag("ci")
+@Tag("slow")
 final class H2OutageContractTest extends OutageContract {
     private static final int COLLECTIONS = 5;
 

@@ -5,7 +5,7 @@ import io.locker.testkit.StoreSubject;
 import org.junit.jupiter.api.Tag;
 
 /** The store contract on HSQLDB. */
-@Tag("ci")
+@Tag("slow")
 final class HsqldbStoreContractTest extends StoreContract {
     @Override
     protected StoreSubject newSubject() {

@@ -63,6 +63,7 @@ class VersionedStoresTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"jdbc", "mongodb", "dynamodb", "kubernetes"})
+    @Tag("slow")
     void theApplicationStartsWhileTheStoreIsDown(String store) {
         TestServer server = server(store);
         int port = TestServers.freePort();
