@@ -48,6 +48,7 @@ class GuardPackagesTest {
                         "com.sun.net.httpserver..",
                         SERVLETS,
                         "org.jspecify.annotations",
+                        "org.jetbrains.annotations",
                         "io.locker.api",
                         "io.locker.internal..",
                         ROOT,
