@@ -10,6 +10,7 @@ import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore;
 import io.locker.spi.VersionedStore.Item;
 import io.locker.testkit.VersionedStoreSubject;
+import io.locker.testsupport.sim.world.SimThreads;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -59,7 +60,9 @@ public final class MemoryVersionedServer implements VersionedStoreSubject {
     public MemoryVersionedServer(TimeSource time, Feature... features) {
         this.time = time;
         this.features = Set.of(features);
-        epoch = Instant.now().minusNanos(time.nanos());
+        // The fraction of the second decides when the reported time steps, and would change a simulated world.
+        Instant now = time instanceof SimThreads ? Instant.now().truncatedTo(ChronoUnit.SECONDS) : Instant.now();
+        epoch = now.minusNanos(time.nanos());
     }
 
     /** Sets the server's clock forward or back. */
@@ -144,7 +147,9 @@ public final class MemoryVersionedServer implements VersionedStoreSubject {
                 return Optional.of(put.value());
             });
             if (version.isPresent()) {
+                // The order of a set differs between JVMs, and would change a simulated world.
                 put.subscribers().stream()
+                        .sorted()
                         .flatMap(subscriber -> Optional.ofNullable(listeners.get(subscriber)).stream())
                         .forEach(listener -> announce(new Item(put.key(), put.value(), put.value()), listener));
             }
