@@ -13,15 +13,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import kotlin.coroutines.EmptyCoroutineContext;
 import kotlinx.coroutines.flow.Flow;
 import kotlinx.coroutines.flow.FlowKt;
+import kotlinx.coroutines.flow.StateFlowKt;
 import kotlinx.coroutines.reactor.ReactorFlowKt;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscriber;
@@ -377,6 +380,22 @@ class ServerResponseTest {
     void aFilterFindsAPublisherOfTheApplicationsOwnClass() {
         Page page = new Page(Flux.just("done"));
         assertThat(seenByFilter(page)).isSameAs(page);
+    }
+
+    static Stream<Object> subtypes() {
+        Flux<String> work = Flux.just("done");
+        return Stream.of(
+                work.publish(),
+                work.parallel(),
+                work.groupBy(String::length).blockLast(),
+                StateFlowKt.MutableStateFlow("done"),
+                FlowKt.asSharedFlow(StateFlowKt.MutableStateFlow("done")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("subtypes")
+    void aFilterFindsAPublisherWithMethodsOfItsOwnAsItIs(Object entity) {
+        assertThat(seenByFilter(entity)).isSameAs(entity);
     }
 
     @Test

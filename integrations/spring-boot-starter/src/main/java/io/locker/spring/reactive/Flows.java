@@ -6,6 +6,7 @@ import kotlin.coroutines.CoroutineContext;
 import kotlin.coroutines.EmptyCoroutineContext;
 import kotlinx.coroutines.Job;
 import kotlinx.coroutines.flow.Flow;
+import kotlinx.coroutines.flow.SharedFlow;
 import kotlinx.coroutines.reactive.ReactiveFlowKt;
 import kotlinx.coroutines.reactor.MonoKt;
 import kotlinx.coroutines.reactor.ReactorContext;
@@ -41,6 +42,10 @@ final class Flows {
                 .collect((value, next) -> collector.emit(value == null ? NULL : value, next), collecting);
         return Flux.deferContextual(subscriber ->
                 ReactorFlowKt.asFlux(withoutNulls, collectorIn(subscriber).minusKey(Job.Key)));
+    }
+
+    static boolean isShared(Object flow) {
+        return flow instanceof SharedFlow;
     }
 
     /** Returns the context of the coroutine that collects the result of {@link #fromFlux}. */

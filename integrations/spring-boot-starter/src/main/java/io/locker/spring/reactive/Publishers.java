@@ -4,10 +4,14 @@ import io.locker.spring.hold.Body;
 import io.locker.spring.method.ReturnKind;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Processor;
 import org.reactivestreams.Publisher;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
+import reactor.core.publisher.ConnectableFlux;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.GroupedFlux;
+import reactor.core.publisher.ParallelFlux;
 
 /** Converts between a {@code Flux} and what the advice of a reactive method passes on. */
 final class Publishers {
@@ -41,11 +45,11 @@ final class Publishers {
 
     /**
      * Applies an operator to a plain {@code Mono}, {@code Flux} or flow, and keeps that type. Returns other values as
-     * they are, because a future would subscribe at once, and the application may cast to a class of its own.
+     * they are, because a future would subscribe at once, and the application may cast to a subtype.
      */
     static @Nullable Object transformed(@Nullable Object value, UnaryOperator<Flux<Object>> operator) {
         ReactiveAdapter adapter = adapterOf(value);
-        if (value == null || adapter == null || !isPlain(value.getClass())) {
+        if (value == null || adapter == null || !isPlain(value.getClass()) || isSubtype(value, adapter)) {
             return value;
         }
         Flux<Object> work = operator.apply(toFlux(value));
@@ -57,6 +61,16 @@ final class Publishers {
     /** Kotlin inlines many operators of a flow as anonymous classes. */
     private static boolean isPlain(Class<?> type) {
         return type.isAnonymousClass() || type.getPackageName().matches("(reactor\\.core|kotlinx\\.coroutines)\\..+");
+    }
+
+    /** Returns whether the value is of a library's public subtype, whose methods a plain one lacks. */
+    private static boolean isSubtype(Object value, ReactiveAdapter adapter) {
+        return isFlow(adapter)
+                ? Flows.isShared(value)
+                : value instanceof ConnectableFlux
+                        || value instanceof GroupedFlux
+                        || value instanceof ParallelFlux
+                        || value instanceof Processor;
     }
 
     static @Nullable ReactiveAdapter adapterOf(@Nullable Object value) {
