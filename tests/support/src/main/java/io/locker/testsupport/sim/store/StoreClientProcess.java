@@ -47,6 +47,7 @@ final class StoreClientProcess implements CallerProcess {
     private final LingerDeadlines lingering = new LingerDeadlines();
     private final TokenFloor floor = new TokenFloor(true);
     private final Map<ClaimId, Caller> callers = new LinkedHashMap<>();
+    private final List<Withdrawal> withdrawals = new ArrayList<>();
     /** Until when lock clients look at nothing; only as a planted bug. */
     private final Map<LockName, Long> rests = new LinkedHashMap<>();
 
@@ -56,6 +57,8 @@ final class StoreClientProcess implements CallerProcess {
     private long alarm = Long.MAX_VALUE;
     private boolean closing;
     private boolean gathering;
+
+    private record Withdrawal(LockName name, ClaimId claim, long at) {}
 
     StoreClientProcess(StoreWorld world, int number, SimProcess host, NetworkLink wire) {
         this.world = world;
@@ -102,12 +105,28 @@ final class StoreClientProcess implements CallerProcess {
     public void want(LockName name, LockOperation operation, Caller caller) {
         trace.detail("caller wants", caller.number(), operation);
         callers.put(operation.id(), caller);
+        if (operation instanceof LockOperation.Withdraw) {
+            withdrawals.add(
+                    new Withdrawal(name, operation.id(), world.timeline().now()));
+        }
         StoreLockClient lockClient = lockClient(name);
         lockClient.want(
                 world.rules().has(PlantedBug.NUMBER_GUESSED) ? BuggyStoreRequests.ticket(operation) : operation,
                 host.clock().now());
         tell(lockClient);
         pump();
+    }
+
+    /**
+     * Returns whether the claim is of this process, and another of its claims awaited the lock until the given time or
+     * later. One write can add and withdraw that claim, so the store may never show it.
+     */
+    boolean hadOtherWaiter(LockName name, ClaimId claim, long since) {
+        return callers.containsKey(claim)
+                && withdrawals.stream()
+                        .anyMatch(other -> other.name().equals(name)
+                                && !other.claim().equals(claim)
+                                && other.at() >= since);
     }
 
     @Override

@@ -278,7 +278,8 @@ public final class StoreWorld implements SimulatedWorld {
 
     @Override
     public void busy(LockName name, ClaimId claim, long askedAt) {
-        if (ledger.book(name).idleSince() <= askedAt) {
+        if (ledger.book(name).idleSince() <= askedAt
+                && processes.stream().noneMatch(process -> process.hadOtherWaiter(name, claim, askedAt))) {
             throw new Violation(
                     CheckedProperty.HONESTY, "A lock with no holders or waiters was reported as busy. claim=" + claim);
         }
