@@ -26,9 +26,11 @@ final class KafkaCommandTest extends ServerBackendCommandTest {
 
         TestProcess locker = run("--at", "kafka://127.0.0.1:" + port, "a", "--", "true");
 
-        assertThat(locker.exitCode(Duration.ofSeconds(15))).isEqualTo(69);
+        // Kafka's client would give up only after a minute.
+        assertThat(locker.exitCode(Duration.ofSeconds(50))).isEqualTo(69);
         assertThat(locker.err())
-                .startsWith("locker: Kafka cannot be reached, or did not respond in time. servers=127.0.0.1:" + port);
+                .startsWith("locker: Kafka cannot be reached, or did not respond in time. servers=127.0.0.1:" + port)
+                .contains("timeout=5000ms");
         assertThat(locker.err().lines()).hasSize(1);
     }
 
