@@ -2,29 +2,31 @@
 
 from __future__ import annotations
 
-import asyncio
 import functools
 import inspect
-from collections.abc import AsyncGenerator, Callable, Generator
-from contextlib import AbstractAsyncContextManager, AbstractContextManager, suppress
-from typing import TYPE_CHECKING, Any
+from collections.abc import AsyncGenerator, Awaitable, Callable, Generator
+from contextlib import AbstractAsyncContextManager, AbstractContextManager
+from typing import Any, Protocol
 
-if TYPE_CHECKING:
-    from ._lock import Lock
+from ._threads import current_task
 
 Function = Callable[..., Any]
 
 
-def current_task() -> asyncio.Task[Any] | None:
-    with suppress(RuntimeError):
-        return asyncio.current_task()
-    return None
+class _Context(Protocol):
+    def __enter__(self) -> object: ...
+
+    def __exit__(self, kind: type[BaseException] | None, *rest: object) -> None: ...
+
+    def __aenter__(self) -> Awaitable[object]: ...
+
+    async def __aexit__(self, kind: type[BaseException] | None, *rest: object) -> None: ...
 
 
 class Decorator:
     """Enters a lock for each call: with `with`, or with `async with` for the kinds of `async def`."""
 
-    def __init__(self, lock: Lock) -> None:
+    def __init__(self, lock: _Context) -> None:
         self._lock = lock
 
     def wrap(self, function: Function) -> Function:

@@ -10,8 +10,7 @@ from types import FrameType
 from typing import NamedTuple
 
 from ._claim import Claim
-from ._decorator import current_task
-from ._threads import current_thread
+from ._threads import current_task, current_thread
 
 _PROTOCOL = ("__enter__", "__exit__", "__aenter__", "__aexit__")
 _numbers = itertools.count()

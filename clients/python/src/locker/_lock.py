@@ -10,14 +10,14 @@ from collections.abc import Callable, Coroutine
 from typing import Any, TypeVar, cast
 
 from ._claim import Claim, ClientState, closed_error
-from ._decorator import Decorator, current_task
+from ._decorator import Decorator
 from ._entries import Call, Ending, Entries
 from ._errors import BusyError, LostError
 from ._hold import Hold
 from ._node import Request
 from ._session import LockRequest, lock_path, node_timeout
 from ._shutdown import watch_child_exit
-from ._threads import current_thread, silent_exit
+from ._threads import current_task, current_thread, silent_exit
 from ._worker import worker
 
 F = TypeVar("F", bound=Callable[..., Any])

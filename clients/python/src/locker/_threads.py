@@ -5,6 +5,7 @@ Their patched mutexes can deadlock between real threads. So the worker takes non
 
 from __future__ import annotations
 
+import asyncio
 import encodings.idna  # noqa: F401 - or else the first name lookup would import it
 import importlib
 import logging
@@ -13,6 +14,7 @@ import threading
 import time
 from collections import deque
 from collections.abc import Callable
+from contextlib import suppress
 from functools import partial
 from typing import Any
 
@@ -67,6 +69,12 @@ def current_thread() -> object:
     elif not _patched_by_eventlet():
         return threading.current_thread()
     return sys.modules["greenlet"].getcurrent()
+
+
+def current_task() -> asyncio.Task[Any] | None:
+    with suppress(RuntimeError):
+        return asyncio.current_task()
+    return None
 
 
 def other_threads() -> Callable[[object], bool]:
