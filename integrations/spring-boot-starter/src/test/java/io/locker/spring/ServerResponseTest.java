@@ -41,6 +41,7 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 import org.springframework.web.server.WebHandler;
+import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -382,9 +383,25 @@ class ServerResponseTest {
         assertThat(seenByFilter(page)).isSameAs(page);
     }
 
+    interface Paged extends Publisher<String> {}
+
+    abstract static class Listing extends Flux<String> {}
+
     static Stream<Object> subtypes() {
         Flux<String> work = Flux.just("done");
         return Stream.of(
+                new Paged() {
+                    @Override
+                    public void subscribe(Subscriber<? super String> subscriber) {
+                        work.subscribe(subscriber);
+                    }
+                },
+                new Listing() {
+                    @Override
+                    public void subscribe(CoreSubscriber<? super String> subscriber) {
+                        work.subscribe(subscriber);
+                    }
+                },
                 work.publish(),
                 work.parallel(),
                 work.groupBy(String::length).blockLast(),

@@ -60,7 +60,10 @@ final class Publishers {
 
     /** Kotlin inlines many operators of a flow as anonymous classes. */
     private static boolean isPlain(Class<?> type) {
-        return type.isAnonymousClass() || type.getPackageName().matches("(reactor\\.core|kotlinx\\.coroutines)\\..+");
+        boolean isInlined = type.isAnonymousClass()
+                && type.getSuperclass() == Object.class
+                && type.getInterfaces()[0].getName().equals(ReturnKind.KOTLIN_FLOW);
+        return isInlined || type.getPackageName().matches("(reactor\\.core|kotlinx\\.coroutines)\\..+");
     }
 
     /** Returns whether the value is of a library's public subtype, whose methods a plain one lacks. */
