@@ -124,9 +124,8 @@ final class StoreClientProcess implements CallerProcess {
     boolean hadOtherWaiter(LockName name, ClaimId claim, long since) {
         return callers.containsKey(claim)
                 && withdrawals.stream()
-                        .anyMatch(other -> other.name().equals(name)
-                                && !other.claim().equals(claim)
-                                && other.at() >= since);
+                        .anyMatch(other ->
+                                other.name().equals(name) && !other.claim().equals(claim) && other.at() >= since);
     }
 
     @Override
