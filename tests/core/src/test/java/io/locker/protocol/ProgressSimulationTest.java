@@ -46,6 +46,11 @@ final class ProgressSimulationTest {
     }
 
     @Test
+    void aLongQueueThatTakesTurnsWithoutReadsNoticesAKnock() {
+        run(ProgressCheck.DISTANT_WRITER_JOINS_A_BUSY_QUEUE, Store.VALUES, 100_025_970);
+    }
+
+    @Test
     void lateAndRepeatedValuesEndNoHoldUnlessAnOldOneIsTrusted() {
         ProgressCheck check = ProgressCheck.EVERY_CLAIM_IS_QUEUED_SOON;
 
