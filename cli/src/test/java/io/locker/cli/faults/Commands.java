@@ -11,8 +11,10 @@ import java.util.regex.Pattern;
 final class Commands implements AutoCloseable {
     private static final Pattern END = Pattern.compile(CommandLoop.EXIT + "([0-9]+)\n");
 
+    /** A busy server can take longer than the default timeout, and no test of these commands is about time. */
     private final TestProcess loop = TestProcess.java(List.of(), CommandLoop.class)
             .environment(CloudIsolation::apply)
+            .environment("LOCKER_REQUEST_TIMEOUT", "30s")
             .start();
     private int consumed;
 
