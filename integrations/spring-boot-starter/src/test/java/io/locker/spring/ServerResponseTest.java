@@ -14,8 +14,11 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import kotlin.Unit;
+import kotlin.coroutines.Continuation;
 import kotlin.coroutines.EmptyCoroutineContext;
 import kotlinx.coroutines.flow.Flow;
+import kotlinx.coroutines.flow.FlowCollector;
 import kotlinx.coroutines.flow.FlowKt;
 import kotlinx.coroutines.flow.StateFlowKt;
 import kotlinx.coroutines.reactor.ReactorFlowKt;
@@ -421,14 +424,25 @@ class ServerResponseTest {
         assertThat(seenByFilter(future)).isSameAs(future);
     }
 
-    @Test
-    void aFlowThatIsTakenFromAResponseLocksAgainIfItIsLate() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFlowThatIsTakenFromAResponseLocksAgainIfItIsLate(boolean isInlined) {
         Iterable<String> work = () -> List.of("locked: " + locks.isLocked("a")).iterator();
-        Flow<?> flow = (Flow<?>) seenByFilter(FlowKt.asFlow(work));
+        Flow<?> flow = (Flow<?>) seenByFilter(isInlined ? inlined(FlowKt.asFlow(work)) : FlowKt.asFlow(work));
         awaitRelease();
         assertThat(ReactorFlowKt.<Object>asFlux(flow, EmptyCoroutineContext.INSTANCE)
                         .blockLast(Await.SOON))
                 .isEqualTo("locked: true");
+    }
+
+    /** Returns what Kotlin makes of an inline operator: an anonymous class in the application's package. */
+    private static Flow<String> inlined(Flow<String> upstream) {
+        return new Flow<>() {
+            @Override
+            public Object collect(FlowCollector<? super String> collector, Continuation<? super Unit> continuation) {
+                return upstream.collect(collector, continuation);
+            }
+        };
     }
 
     /** Serves a request whose filter reads the entity, and answers without it. */
