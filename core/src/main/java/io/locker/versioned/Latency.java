@@ -2,13 +2,17 @@ package io.locker.versioned;
 
 import io.locker.api.BackendUnavailableException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * How long the store took for its last read and its last write. The requests of a call share one timeout, so on a slow
  * store the call must waste none of them. This class is thread-safe.
  */
 final class Latency {
+    private static final int READ_OUTDATED_AFTER_WRITES = 8;
+
     private final long timeout;
+    private final AtomicLong writesSinceRead = new AtomicLong();
     private volatile long read;
     private volatile long write;
 
@@ -18,10 +22,12 @@ final class Latency {
 
     void readTook(long nanos) {
         read = nanos;
+        writesSinceRead.set(0);
     }
 
     void writeTook(long nanos) {
         write = nanos;
+        writesSinceRead.incrementAndGet();
     }
 
     /** Returns the nanoseconds that a read and a write take together, but at least a millisecond. */
@@ -45,9 +51,15 @@ final class Latency {
         return Math.min(Math.max(2_000_000, 4 * write), timeout / 10);
     }
 
-    /** Returns how many nanoseconds a call can spend on other clients, and still keep half of its timeout. */
+    /**
+     * Returns how many nanoseconds a call can spend on other clients, and still keep half of its timeout. An outdated
+     * read counts as no slower than a write. A client that wins every write reads only knocks, so one stalled read
+     * would otherwise keep it from ever reading again.
+     */
     long spareTime(Deadline deadline) {
-        return deadline.remaining().toNanos() - timeout / 2 - 2 * attempt();
+        boolean isOutdated = writesSinceRead.get() >= READ_OUTDATED_AFTER_WRITES;
+        long attempt = isOutdated ? Math.min(attempt(), 2 * write) : attempt();
+        return deadline.remaining().toNanos() - timeout / 2 - 2 * attempt;
     }
 
     /** Returns whether a call has no time for requests that it can do without. */

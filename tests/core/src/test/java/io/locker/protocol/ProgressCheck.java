@@ -128,6 +128,19 @@ enum ProgressCheck {
             }
         }
     },
+    /** The busy client wins every write, so no conflict makes it read again. */
+    DISTANT_WRITER_PASSES_A_BUSY_ONE_AFTER_A_STALL {
+        @Override
+        double run(Supplier<ProgressWorld> worlds) {
+            try (ProgressWorld world = worlds.get()) {
+                world.repeat(1, 5, client -> client.use(EXCLUSIVE, PATIENT, WORK));
+                world.run(200);
+                world.stallNextRead(1_500);
+                world.run(2_500);
+                return awaitDistantGrant(world, EXCLUSIVE);
+            }
+        }
+    },
     /** A distant client dies as soon as it has knocked. */
     DEAD_CLIENT_STOPS_NOBODY {
         @Override

@@ -95,6 +95,7 @@ final class ProgressWorld implements AutoCloseable {
     private boolean killsKnockers;
     private long serviceNanos;
     private long busyUntil;
+    private long stallNanos;
     private long holds;
     private long requests;
     private long unusedNanos;
@@ -178,6 +179,11 @@ final class ProgressWorld implements AutoCloseable {
             busyUntil = Math.max(busyUntil, timeline.now()) + serviceNanos;
             threads.sleep(busyUntil - timeline.now());
         }
+    }
+
+    /** Delays the next read of a versioned store, as a failover does. */
+    void stallNextRead(long millis) {
+        stallNanos = millis * MILLI;
     }
 
     void setDown(boolean down) {
@@ -276,6 +282,11 @@ final class ProgressWorld implements AutoCloseable {
 
         @Override
         public Optional<Item> get(String key, Duration timeout) {
+            long stall = stallNanos;
+            if (stall > 0) {
+                stallNanos = 0;
+                threads.sleep(stall);
+            }
             return link.send(() -> super.get(key, timeout)).filter(item -> bug != Bug.KNOCK_IGNORED || !isKnock(key));
         }
 
