@@ -58,6 +58,14 @@ public abstract class StoreFailoverContract {
      */
     protected abstract TestCluster startCluster(int size);
 
+    /**
+     * Waits until a restarted server can confirm writes, so that the next leader's death leaves a majority. The default
+     * does nothing, which suits a store that elects no leader without such a majority.
+     *
+     * @param cluster a cluster of three
+     */
+    protected void awaitReplication(TestCluster cluster) {}
+
     @Test
     @Tag("slow")
     final void locksSurviveTheDeathOfThreeLeadersInTurn() throws Exception {
@@ -67,6 +75,7 @@ public abstract class StoreFailoverContract {
                 leader.kill();
                 awaitEverybody(cluster, RECOVERY);
                 leader.restart();
+                awaitReplication(cluster);
                 awaitEverybody(cluster, RECOVERY);
             }
         });
@@ -111,6 +120,7 @@ public abstract class StoreFailoverContract {
                 frozen.forEach(FaultProxy::thaw);
                 awaitClients(CLIENTS, RECOVERY);
                 leader.restart();
+                awaitReplication(cluster);
             }
         });
     }
