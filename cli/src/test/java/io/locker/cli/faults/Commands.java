@@ -16,6 +16,7 @@ final class Commands implements AutoCloseable {
             .environment(CloudIsolation::apply)
             .environment("LOCKER_REQUEST_TIMEOUT", "30s")
             .start();
+
     private int consumed;
 
     /** The exit code of a command, and what it printed to both streams. */
