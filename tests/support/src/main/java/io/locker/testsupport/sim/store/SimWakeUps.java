@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * sends nor receives records.
  */
 final class SimWakeUps implements SimStore.Waker {
+    private static final long INBOX_DELAY = 2 * EventScheduler.MILLI;
+
     private final StoreWorld world;
     private final SeededRandom dice;
     private final boolean carries;
@@ -31,6 +33,11 @@ final class SimWakeUps implements SimStore.Waker {
                 || (bugs.isEmpty() && dice.chance(750));
         hasInbox = dice.chance(650);
         inboxFollows = hasInbox && bugs.isEmpty() && new SeededRandom(seed).chance(400);
+    }
+
+    /** Returns by how many nanoseconds an inbox may follow its record. A client with a posted claim needs both. */
+    long longestDelay() {
+        return carries && inboxFollows ? INBOX_DELAY : 0;
     }
 
     @Override
@@ -49,7 +56,7 @@ final class SimWakeUps implements SimStore.Waker {
         CarriedRecord carried = new CarriedRecord(hasInbox ? written : withoutInbox, hasInbox);
         if (inboxFollows) {
             deliver(session, name, new CarriedRecord(withoutInbox, CarriedRecord.Inbox.FOLLOWS));
-            world.timeline().after(dice.between(0, 2 * EventScheduler.MILLI), () -> deliver(session, name, carried));
+            world.timeline().after(dice.between(0, INBOX_DELAY), () -> deliver(session, name, carried));
         } else {
             deliver(session, name, carried);
         }

@@ -74,11 +74,11 @@ public final class StoreWorld implements SimulatedWorld {
         StoreCharacteristics rules = scenario.rules();
         refuses = scenario.lockSettings().limits().lock().waiting() < 100;
         storeClock = new StoreClock(timeline, scenario.conduct().drift().of(dice));
-        promptness =
-                new GrantDelayCheck(timeline, 8 * scenario.conduct().weather().most());
+        wakeUps = new SimWakeUps(this, seed, bugs);
+        long longestTrip = scenario.conduct().weather().most();
+        promptness = new GrantDelayCheck(timeline, 8 * longestTrip + wakeUps.longestDelay());
         fairness = new HandOverLimitCheck(timeline, scenario.lockSettings().handOvers(), scenario.unawareness());
         ledger = new StoreWriteChecker(new WorldCheckContext(), refuses);
-        wakeUps = new SimWakeUps(this, seed, bugs);
         store = new SimStore(new StoreBugs(rules, timeline, dice.split()), storeClock, trace, ledger, wakeUps);
         resource = new SimFencedResource(trace, !rules.has(PlantedBug.RESOURCE_UNFENCED));
         faults = new StoreWorldFaultInjector(this, dice.split());
