@@ -350,7 +350,7 @@ class ServerResponseTest {
     @Tag("ci")
     void aCopyThatIsBeingWrittenKeepsTheLockBeyondTheGracePeriod(String getter) throws Exception {
         CompletableFuture<Void> served = serve(
-                        with(getter, body.asMono()).flatMap(response -> copyOf(response, getter)))
+                        with(getter, body.asMono().hide()).flatMap(response -> copyOf(response, getter)))
                 .toFuture();
         Await.until("the body has begun", () -> body.currentSubscriberCount() > 0);
         handler.handleOther(ServerResponse.ok().body(Mono.just("unwritten"), String.class))
@@ -407,6 +407,11 @@ class ServerResponseTest {
                 },
                 work.publish(),
                 work.parallel(),
+                Sinks.empty().asMono(),
+                Sinks.one().asMono(),
+                Sinks.many().unicast().onBackpressureBuffer().asFlux(),
+                Sinks.many().multicast().directBestEffort().asFlux(),
+                Sinks.many().replay().all().asFlux(),
                 work.groupBy(String::length).blockLast(),
                 StateFlowKt.MutableStateFlow("done"),
                 FlowKt.asSharedFlow(StateFlowKt.MutableStateFlow("done")));

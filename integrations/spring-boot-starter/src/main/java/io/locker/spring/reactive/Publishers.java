@@ -12,6 +12,7 @@ import reactor.core.publisher.ConnectableFlux;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.GroupedFlux;
 import reactor.core.publisher.ParallelFlux;
+import reactor.core.publisher.Sinks;
 
 /** Converts between a {@code Flux} and what the advice of a reactive method passes on. */
 final class Publishers {
@@ -73,7 +74,9 @@ final class Publishers {
                 : value instanceof ConnectableFlux
                         || value instanceof GroupedFlux
                         || value instanceof ParallelFlux
-                        || value instanceof Processor;
+                        || value instanceof Processor
+                        || value instanceof Sinks.Empty
+                        || value instanceof Sinks.Many;
     }
 
     static @Nullable ReactiveAdapter adapterOf(@Nullable Object value) {
