@@ -237,7 +237,12 @@ class LockedMvcBodyTest {
         }
 
         MockHttpServletResponse postTo(String path, @Nullable String type) {
-            ServletInputStream stream = new DelegatingServletInputStream(this);
+            ServletInputStream stream = new DelegatingServletInputStream(this) {
+                @Override
+                public int read(byte[] buffer, int offset, int length) {
+                    return Upload.this.read(buffer, offset, length); // Spring's class would read single bytes
+                }
+            };
             var request = new MockHttpServletRequest("POST", path) {
                 @Override
                 public ServletInputStream getInputStream() {
