@@ -15,10 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each way to end has its exit code, and each fault one sentence. */
-@Tag("each-java")
 final class ExitCodeTest extends CommandTest {
 
     @Nested
+    @Tag("each-java")
     class OfTheCommand {
 
         @Test
@@ -83,6 +83,7 @@ final class ExitCodeTest extends CommandTest {
         }
 
         @Test
+        @Tag("each-java")
         void withAMissingFileForTlsIsRefused() {
             List<String> words =
                     List.of(Installation.shared().command().get(0), "ls", "--at", "etcds://127.0.0.1?ca=none");
@@ -132,6 +133,7 @@ final class ExitCodeTest extends CommandTest {
 
     @Nested
     @Tag("ci")
+    @Tag("each-java")
     class OfABadEnvironment {
 
         @Test
@@ -156,6 +158,7 @@ final class ExitCodeTest extends CommandTest {
     }
 
     @Nested
+    @Tag("each-java")
     class OfABusyLock {
 
         @Test
