@@ -158,7 +158,9 @@
     <test.aloneTags>alone</test.aloneTags>
     <!-- Tests run much code a few times, so it does not pay to optimize or to verify that code. Empty where
       they compute for minutes. -->
-    <test.jvm.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${test.jvm.unverified}</test.jvm.compiler>
+    <test.jvm.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${test.jvm.room} ${test.jvm.unverified}</test.jvm.compiler>
+    <!-- With the defaults, a large module compiles its code again and again, and collects whenever it loads classes. -->
+    <test.jvm.room>-XX:ReservedCodeCacheSize=200m -XX:MetaspaceSize=256m</test.jvm.room>
     <test.jvm.unverified>-XX:-PrintWarnings -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.unverified>
     <!-- Huge pages where the system offers them; the other options keep Java quiet where it does not. -->
     <test.jvm.pages>-XX:+UseTransparentHugePages ${test.jvm.quiet}</test.jvm.pages>

@@ -72,6 +72,8 @@ final class TestJvm {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx1g",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:ReservedCodeCacheSize=200m",
+                "-XX:MetaspaceSize=256m",
                 "-XX:+UseSerialGC",
                 "-cp",
                 Checkout.join(Stream.concat(own.stream(), jars)),
