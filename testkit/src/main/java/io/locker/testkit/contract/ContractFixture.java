@@ -12,6 +12,7 @@ import io.locker.testkit.Await;
 import io.locker.testkit.SkippingTime;
 import io.locker.testkit.contract.LockSubject.Client;
 import io.locker.testkit.fault.Fault;
+import io.locker.testkit.process.LockTakerProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,6 +140,11 @@ final class ContractFixture {
     /** Skips the test unless the backend is fast enough for hundreds of writes. */
     void requiresManyWrites() {
         assumeTrue(subject.supportsManyWrites(), "The test needs more writes than the backend can handle.");
+    }
+
+    /** Freezes a process at a moment when that blocks no other client. */
+    void freeze(LockTakerProcess process) {
+        subject.betweenWrites(process::freeze);
     }
 
     /** Skips the test unless the subject can do all of this harm. */

@@ -78,6 +78,16 @@ public interface LockSubject extends AutoCloseable {
         return Duration.ZERO;
     }
 
+    /**
+     * Runs an action that freezes a client's process. A backend that a client blocks during its writes, such as a
+     * shared file, overrides this method to run the action while no client writes.
+     *
+     * @param freeze returns when the process has stopped
+     */
+    default void betweenWrites(Runnable freeze) {
+        freeze.run();
+    }
+
     /** Disposes of the backend and all its data. */
     @Override
     void close();

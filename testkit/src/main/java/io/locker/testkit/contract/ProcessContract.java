@@ -141,7 +141,7 @@ abstract class ProcessContract extends ContractPart {
         frozen.ask("write " + fixture().name() + " " + resource(), "accepted");
         queueUp(next);
 
-        frozen.freeze();
+        fixture().freeze(frozen);
         Await.letPass(SHORT_LEASE.dividedBy(2)); // a shorter pause is not blamed for a loss
         next.await("held " + fixture().name());
         next.ask("write " + fixture().name() + " " + resource(), "accepted");
@@ -167,7 +167,7 @@ abstract class ProcessContract extends ContractPart {
         LockTakerProcess frozen = process("frozen", ContractFixture.LONG_LEASE);
         hold(frozen);
 
-        frozen.freeze();
+        fixture().freeze(frozen);
         Await.letPass(Duration.ofMillis(500));
         frozen.thaw();
 

@@ -35,7 +35,7 @@ final class FileLockSubject extends StoreLockSubject {
         if (Files.notExists(directory.resolve("locker.db"))) {
             return Optional.of(rows);
         }
-        try (Connection database = DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("locker.db"));
+        try (Connection database = connect();
                 Statement statement = database.createStatement()) {
             for (String table : TABLES) {
                 addRows(statement, table, rows);
@@ -44,6 +44,23 @@ final class FileLockSubject extends StoreLockSubject {
             throw new IllegalStateException("The database cannot be looked at. directory=" + directory, e);
         }
         return Optional.of(rows);
+    }
+
+    /** Takes SQLite's write lock, so that the process cannot have it. */
+    @Override
+    public void betweenWrites(Runnable freeze) {
+        try (Connection database = connect();
+                Statement statement = database.createStatement()) {
+            statement.execute("pragma busy_timeout = 60000");
+            statement.execute("begin immediate");
+            freeze.run();
+        } catch (SQLException e) {
+            throw new IllegalStateException("The database cannot be locked. directory=" + directory, e);
+        }
+    }
+
+    private Connection connect() throws SQLException {
+        return DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("locker.db"));
     }
 
     private static void addRows(Statement statement, String table, List<String> rows) throws SQLException {
