@@ -42,7 +42,7 @@ final class FullTierScriptTest {
         script(".ci/full", Files.readString(Path.of("../../.ci/full")));
         script(".ci/provision", "");
         script(".ci/schedules", "echo '1 passed, 0 failed'");
-        script("mvnw", "case $* in *verify) eval \"$TESTS\" ;; esac");
+        script("mvnw", "case $* in *' test') eval \"$TESTS\" ;; esac");
         bash("git init && git add . && git -c user.name=test -c user.email=test commit -m test")
                 .run()
                 .requireSuccess();
