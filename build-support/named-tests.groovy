@@ -20,7 +20,8 @@ static List<List<String>> reportedTests(MavenSession build) {
     reports.collectMany { new XmlSlurper().parse(it).testcase.list() }.collectMany { test ->
         String type = test.@classname.text().replace('.', '/')
         String method = test.@name.text().find(/^\w*/)
-        [type, type.takeBefore('$') ?: type].collect { [it + '.class', method] }
+        String suite = test.parent().@name.text().replace('.', '/') // differs for a nested class that is inherited
+        [type, type.takeBefore('$') ?: type, suite].collect { [it + '.class', method] }
     }
 }
 

@@ -32,6 +32,8 @@ final class NamedTestsTest {
                         void works() {}
                     }
                 }
+
+                class HeirTest extends TaggedTest {}
                 """);
         Files.writeString(MODULE.resolve("pom.xml"), """
                 <project xmlns="http://maven.apache.org/POM/4.0.0">
@@ -71,5 +73,11 @@ final class NamedTestsTest {
     @Tag("slow")
     void aNameThatMatchesPasses() {
         assertThat(maven("TaggedTest").requireSuccess()).contains(ONE_HAS_RUN);
+    }
+
+    @Test
+    @Tag("slow")
+    void aClassThatOnlyInheritsNestedTestsMatches() {
+        assertThat(maven("HeirTest").requireSuccess()).contains(ONE_HAS_RUN);
     }
 }
