@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which users may use the files of a backend. */
 @Tag("ci")
@@ -140,6 +142,37 @@ final class FilePermissionsTest {
                 assertThat(two.ask("write orders/42 third")).startsWith("written");
                 assertThat(one.ask("write orders/42 fourth")).startsWith("written");
             }
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = {".", "state/locks"})
+        void theOwnerCanUseWhatRootHasCreated(String below) throws Exception {
+            Path owned = directory("rwx------");
+            Files.setAttribute(owned, "unix:uid", Integer.valueOf(SOMEBODY));
+            Path directory = owned.resolve(below).normalize();
+            try (StoreBackend store = open(directory)) {
+                use(store);
+            }
+            try (FileStoreProcess owner = as(SOMEBODY, NO_GROUP, directory)) {
+                assertThat(owner.ask("open theirs 60000")).doesNotContain("Exception");
+                assertThat(owner.ask("write orders/42 theirs")).startsWith("written");
+            }
+        }
+
+        @Test
+        void rootGivesAwayNoFileThatExistedOrThatALinkNames() throws Exception {
+            Path directory = directory("rwxrwx---");
+            Files.setAttribute(directory, "unix:uid", Integer.valueOf(SOMEBODY));
+            Path existing = Files.createFile(directory.resolve("locker.db"));
+            Path elsewhere = Files.createFile(temp.resolve("elsewhere"));
+            Files.createSymbolicLink(directory.resolve("locker.sessions"), elsewhere);
+            String before = mode(elsewhere);
+            try (StoreBackend store = open(directory)) {
+                use(store);
+            }
+            assertThat(Files.getAttribute(existing, "unix:uid")).isEqualTo(0);
+            assertThat(Files.getAttribute(elsewhere, "unix:uid")).isEqualTo(0);
+            assertThat(mode(elsewhere)).isEqualTo(before);
         }
 
         @Test
