@@ -2,6 +2,7 @@ package io.locker.cli;
 
 import io.locker.cli.commands.LockerCommand;
 import io.locker.cli.run.RunCommand;
+import io.locker.cli.support.CallerProperties;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.FailureReporter;
@@ -22,6 +23,7 @@ public final class Main {
 
     /** Runs the command and exits the process. */
     public static void main(String[] words) {
+        CallerProperties.apply();
         System.exit(run(words));
     }
 

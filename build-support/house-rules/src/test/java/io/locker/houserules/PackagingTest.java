@@ -140,6 +140,25 @@ class PackagingTest {
     }
 
     @Test
+    void aCommandSeesWhatItSeesUnderFlock(@TempDir Path root) {
+        Programs.need("dash", "dash");
+        Programs.need("flock", "flock");
+        run(root, UNPACK);
+        Path checkout = Repository.here().root().resolve("locker");
+        FlockProbe probe = new FlockProbe(root, checkout);
+        List<String> underFlock = probe.under("flock", root.resolve("file").toString());
+        assertThat(underFlock).as("the probe has run").contains("the input", "to the errors");
+
+        for (Path launcher : List.of(checkout, root.resolve("opt/locker/bin/locker"))) {
+            for (String shell : List.of("dash", "bash")) {
+                assertThat(probe.under(shell, launcher.toString(), "run", "a", "--"))
+                        .as("%s %s", shell, launcher)
+                        .containsExactlyElementsOf(underFlock);
+            }
+        }
+    }
+
+    @Test
     @Tag("slow")
     void theDebianPackageIsInstalledUpgradedAndPurged(@TempDir Path root) {
         Programs.need("dpkg", "dpkg");

@@ -1,11 +1,13 @@
 package io.locker.cli.run;
 
 import io.locker.cli.run.RunOptions.DieWithParent;
+import io.locker.cli.support.CallerEnvironment;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 
 /**
  * The command as it is started: in the middle of small system programs that replace themselves by it, so that it has
@@ -14,8 +16,6 @@ import java.util.Map;
 final class ChildCommandBuilder {
     /** The first Java that starts processes which can be sent QUIT; the others leave it blocked. */
     private static final int JAVA_THAT_UNBLOCKS_QUIT = 25;
-
-    private static final String CALLERS_LOCALE = "LOCKER_CALLER_LC_ALL";
 
     private ChildCommandBuilder() {}
 
@@ -37,19 +37,34 @@ final class ChildCommandBuilder {
                         "--die-with-parent needs setpriv of util-linux 2.33 or later, which was not found.");
             }
         }
-        if (!command.contains("=")) {
-            words.addAll(unblocked(executables));
-        }
         words.addAll(options.command());
+        // env would take such a word for a variable.
+        if (!words.get(0).contains("=")) {
+            words.addAll(0, withSignals(executables, Long.getLong("locker.caller.ignored", 0)));
+        }
         return words;
     }
 
-    /** The words before a command that let it get every signal; none where it gets them anyway, or cannot. */
-    static List<String> unblocked(Executables executables) {
+    /**
+     * Returns the words before a command that let it get every signal but the ignored ones; none where they are not
+     * needed, or {@code env} cannot do that. A process does not inherit an ignored signal for which the JVM has a
+     * handler.
+     *
+     * @param ignored a mask whose lowest bit stands for signal 1
+     */
+    static List<String> withSignals(Executables executables, long ignored) {
         boolean isBlocked = Runtime.version().feature() < JAVA_THAT_UNBLOCKS_QUIT;
-        return isBlocked && executables.knows("env", "default-signal")
-                ? List.of("env", "--default-signal=QUIT", "--")
-                : List.of();
+        if (!(isBlocked || ignored != 0) || !executables.knows("env", "default-signal")) {
+            return List.of();
+        }
+        if (ignored == 0) {
+            return List.of("env", "--default-signal=QUIT", "--");
+        }
+        StringJoiner signals = new StringJoiner(",", "--ignore-signal=", "");
+        for (long rest = ignored; rest != 0; rest &= rest - 1) {
+            signals.add(Integer.toString(Long.numberOfTrailingZeros(rest) + 1));
+        }
+        return List.of("env", "--default-signal=QUIT", signals.toString(), "--");
     }
 
     /**
@@ -57,13 +72,7 @@ final class ChildCommandBuilder {
      * last, so that a command within a command sees its own lock.
      */
     static void setEnvironment(Map<String, String> environment, GrantEnvironment grant) {
-        String locale = environment.remove(CALLERS_LOCALE);
-        if (locale != null) {
-            environment.remove("LC_ALL");
-            if (locale.startsWith("=")) {
-                environment.put("LC_ALL", locale.substring(1));
-            }
-        }
+        CallerEnvironment.restore(environment);
         environment.put("LOCKER_NAME", grant.name());
         environment.put("LOCKER_TOKEN", grant.token());
         environment.put("LOCKER_SESSION", grant.session());

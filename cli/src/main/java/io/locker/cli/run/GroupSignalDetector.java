@@ -62,7 +62,7 @@ final class GroupSignalDetector implements AutoCloseable {
     }
 
     private void replace() {
-        List<String> words = new ArrayList<>(ChildCommandBuilder.unblocked(new Executables()));
+        List<String> words = new ArrayList<>(ChildCommandBuilder.withSignals(new Executables(), 0));
         words.addAll(IDLE);
         guard.lock();
         try {

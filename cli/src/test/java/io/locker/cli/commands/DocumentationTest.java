@@ -27,7 +27,7 @@ final class DocumentationTest {
     private static final Pattern SYNOPSIS = Pattern.compile("(?m)^`locker [^`]+`");
     private static final Pattern OPTION = Pattern.compile("(--[a-z-]+)(?: ((?:\\[HOST:])?[A-Z]+))?");
     private static final Pattern CODE_ROW = Pattern.compile("(?m)^\\|(\\d+)\\|");
-    private static final Pattern VARIABLE = Pattern.compile("\\bLOCKER_[A-Z_]+\\b");
+    private static final Pattern VARIABLE = Pattern.compile("\\bLOCKER_(CALLER_|[A-Z_]+\\b)");
 
     private final String text = read(ROOT.resolve("docs/operate/cli.md"));
 

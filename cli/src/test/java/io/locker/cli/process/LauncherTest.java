@@ -3,6 +3,7 @@ package io.locker.cli.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.TestProcess;
+import io.locker.testsupport.server.Programs;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -153,8 +154,8 @@ final class LauncherTest extends CommandTest {
             Path java = Files.writeString(bin.resolve("java"), "#!/bin/sh\n");
             assertThat(java.toFile().setExecutable(true)).isTrue();
             Files.writeString(file("java/release"), "IMPLEMENTOR=\"Somebody\"\nJAVA_VERSION=\"11.0.2\"\n");
-            TestProcess locker =
-                    launch(launcher(), Map.of("JAVA_HOME", file("java").toString()), "--version");
+            TestProcess locker = launch(
+                    launcher(), Map.of("JAVA_HOME", file("java").toString(), "PATH", bin.toString()), "--version");
             assertThat(locker.exitCode()).isEqualTo(78);
             assertThat(locker.err()).startsWith("locker: Locker needs Java 17 or later. found=11.0.2");
         }
@@ -329,6 +330,41 @@ final class LauncherTest extends CommandTest {
                     .toList();
             all.forEach(one -> assertThat(one.exitCode()).as(one.err()).isZero());
             assertThat(builds()).hasSize(1);
+        }
+
+        /** Root may write everywhere, so its test runs as another user. */
+        @Test
+        void isRefusedAtOnceIfTheUserCannotBuildIt() throws IOException {
+            Path locker = make(copying());
+            Files.createDirectories(checkout("target"));
+            Files.createDirectories(checkout("cli/target"));
+            assertThat(checkout("target").toFile().setWritable(false)).isTrue();
+            assertThat(directory.toFile().setExecutable(true, false)).isTrue();
+            List<String> command = new ArrayList<>(List.of(locker.toString(), "run", "--no-wait", "a", "--", "true"));
+            if (Files.isWritable(checkout("target"))) {
+                String setpriv = Programs.need("setpriv", "setpriv").toString();
+                command.addAll(0, List.of(setpriv, "--reuid=65534", "--regid=65534", "--clear-groups"));
+            }
+            TestProcess run = start(command, WITHOUT_CACHE, Redirect.PIPE);
+            assertThat(run.exitCode()).as(run.err()).isEqualTo(78);
+            assertThat(run.err()).contains("this user cannot write to the checkout");
+        }
+
+        @Test
+        void isBuiltIfAnEarlierBuildHadTheSameProcessId() throws IOException {
+            String script =
+                    "mkdir -p checkout/target/building; echo $$ >checkout/target/building/owner; exec \"$0\" -V";
+            start(List.of("sh", "-c", script, make("exit 1").toString()), WITHOUT_CACHE, Redirect.PIPE)
+                    .awaitEnd();
+            assertThat(builds()).hasSize(1);
+        }
+
+        @Test
+        void isBuiltWithTheCallersPropertiesButNotItsAgents() throws IOException {
+            Path locker = make("echo \"$JAVA_TOOL_OPTIONS\" >options; exit 1");
+            String options = "-agentlib:jdwp=suspend=y -Dhttps.proxyHost=proxy -Dcom.sun.management.jmxremote.port=1";
+            launch(locker, Map.of("JAVA_TOOL_OPTIONS", options), "--version").awaitEnd();
+            assertThat(checkout("options")).hasContent("-Dhttps.proxyHost=proxy");
         }
 
         @Test

@@ -45,4 +45,23 @@ final class ServerLauncherTest {
 
         assertThat(output).contains("Using " + collector);
     }
+
+    @ParameterizedTest
+    @CsvSource({"LC_ALL, ''", "LANG, C", "LANG, xx_XX.UTF-8"})
+    void withoutAUsableLocalePathsAreUtf8(String variable, String locale, @TempDir Path home) throws IOException {
+        Path launcher = Files.copy(Path.of("..", "locker"), home.resolve("locker"));
+        Files.createFile(home.resolve("locker-server.jar"));
+
+        String output = TestProcess.command("sh", launcher.toString(), "server")
+                .environment(variables -> {
+                    variables.keySet().removeIf(name -> name.matches("LANG|LC_.*|.*_OPTIONS"));
+                    variables.put(variable, locale);
+                    variables.put("JAVA_HOME", System.getProperty("java.home"));
+                    variables.put("LOCKER_JAVA_OPTIONS", "-XshowSettings:properties -version");
+                })
+                .run()
+                .requireSuccess();
+
+        assertThat(output).contains("sun.jnu.encoding = UTF-8");
+    }
 }

@@ -1,0 +1,71 @@
+package io.locker.cli.support;
+
+import java.nio.charset.Charset;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The environment with which the launcher was started, which is not that of this process.
+ *
+ * <p>The launcher sets a few variables aside, each in a variable whose name has a prefix. Its shell also drops and adds
+ * variables. So on Linux, {@code locker run} gets a copy of the whole environment, in Base64 and in numbered parts.
+ */
+public final class CallerEnvironment {
+    private static final String PREFIX = "LOCKER_CALLER_";
+    private static final List<String> SET_ASIDE =
+            List.of("LC_ALL", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+
+    /** The first Java that encodes the environment by the locale, and not by the default charset. */
+    private static final int JAVA_WITH_NATIVE_ENVIRONMENT = 18;
+
+    private CallerEnvironment() {}
+
+    /** Turns a copy of this process's environment into the caller's. */
+    public static void restore(Map<String, String> environment) {
+        Integer parts = Integer.getInteger("locker.caller.parts");
+        if (parts != null) {
+            Map<String, String> callers = copyIn(environment, parts);
+            // An entry that stays keeps its bytes, even if they are not valid text.
+            environment.entrySet().removeIf(entry -> !callers.remove(entry.getKey(), entry.getValue()));
+            environment.putAll(callers);
+            return;
+        }
+        for (String name : SET_ASIDE) {
+            Optional<String> value = setAside(environment, name);
+            if (environment.remove(PREFIX + name) != null) {
+                environment.compute(name, (unused, launchers) -> value.orElse(null));
+            }
+        }
+    }
+
+    /** Returns the caller's value of a variable that the launcher has set aside; empty if there was none. */
+    static Optional<String> setAside(Map<String, String> environment, String name) {
+        String kept = environment.getOrDefault(PREFIX + name, "");
+        return kept.startsWith("=") ? Optional.of(kept.substring(1)) : Optional.empty();
+    }
+
+    private static Map<String, String> copyIn(Map<String, String> environment, int parts) {
+        StringBuilder encoded = new StringBuilder();
+        for (int part = 1; part <= parts; part++) {
+            encoded.append(environment.get(PREFIX + part));
+        }
+        Map<String, String> variables = new HashMap<>();
+        for (String entry : new String(Base64.getDecoder().decode(encoded.toString()), charset()).split("\0", -1)) {
+            int equals = entry.indexOf('=');
+            if (equals > 0) {
+                variables.putIfAbsent(entry.substring(0, equals), entry.substring(equals + 1));
+            }
+        }
+        return variables;
+    }
+
+    /** Returns the charset in which Java reads and writes the environment. */
+    static Charset charset() {
+        return Runtime.version().feature() < JAVA_WITH_NATIVE_ENVIRONMENT
+                ? Charset.defaultCharset()
+                : Charset.forName(System.getProperty("sun.jnu.encoding"));
+    }
+}
