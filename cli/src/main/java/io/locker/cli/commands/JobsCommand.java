@@ -54,7 +54,11 @@ final class JobsCommand implements Callable<Integer> {
     @Option(names = "--forget", description = "Delete the runs, ticks and pause of the named jobs.")
     boolean forget;
 
-    @Option(names = "--pause", description = "Skip the scheduled runs of the named jobs on all machines.")
+    @Option(
+            names = "--pause",
+            description =
+                    "Skip the scheduled runs of the named jobs on all machines. The pause does not apply to locker run"
+                            + " without --once-per.")
     boolean pause;
 
     @Option(names = "--resume", description = "End the pause of the named jobs.")
@@ -196,6 +200,7 @@ final class JobsCommand implements Callable<Integer> {
         Terminal.say((paused ? "The job is paused." : "The job was already paused.")
                 + " A run in progress goes on, and older clients (version 5 and earlier) ignore the pause. name="
                 + job.name());
+        Terminal.say("The pause does not apply to locker run without --once-per, even under cron. name=" + job.name());
         if (hasNoRecords(before)) {
             Terminal.say("The job has no recorded runs and no schedule; check its name. If that is mistyped, remove the"
                     + " job with locker jobs --forget NAME. name=" + job.name());

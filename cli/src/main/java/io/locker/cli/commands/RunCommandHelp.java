@@ -26,11 +26,16 @@ final class RunCommandHelp implements Callable<Integer> {
     @Nullable
     String at;
 
-    @Option(names = "--wait", paramLabel = "TIME", description = "Maximum wait. Default: no limit.")
+    @Option(
+            names = {"-w", "--wait"},
+            paramLabel = "TIME",
+            description = "Maximum wait. Default: no limit.")
     @Nullable
     String wait;
 
-    @Option(names = "--no-wait", description = "Fail if a live client has the lock.")
+    @Option(
+            names = {"-n", "--no-wait"},
+            description = "Fail if a live client has the lock.")
     boolean noWait;
 
     @Option(
@@ -40,8 +45,15 @@ final class RunCommandHelp implements Callable<Integer> {
     @Nullable
     String ttl;
 
-    @Option(names = "--shared", description = "Acquire the lock in shared mode.")
+    @Option(
+            names = {"-s", "--shared"},
+            description = "Acquire the lock in shared mode.")
     boolean shared;
+
+    @Option(
+            names = {"-x", "--exclusive"},
+            description = "Acquire the lock in exclusive mode, which is the default.")
+    boolean exclusive;
 
     @Option(names = "--permits", paramLabel = "N/M", description = "Acquire N of a semaphore's M permits.")
     @Nullable
@@ -57,7 +69,8 @@ final class RunCommandHelp implements Callable<Integer> {
     @Option(
             names = "--once-per",
             paramLabel = "TIME",
-            description = "Skip the command if it has succeeded within this time.")
+            description = "Skip the command if it has succeeded within this time, or the job is paused. Without this"
+                    + " option, a pause does not apply.")
     @Nullable
     String oncePer;
 
@@ -89,7 +102,7 @@ final class RunCommandHelp implements Callable<Integer> {
     String killAfter;
 
     @Option(
-            names = "--conflict-exit-code",
+            names = {"-E", "--conflict-exit-code"},
             paramLabel = "N",
             description = "The exit code if the lock is busy. Default: 75.")
     @Nullable

@@ -39,10 +39,17 @@ final class Executables {
             }
             exists = exists || Files.exists(file);
         }
-        if (exists) {
-            throw new CommandException(ExitCode.CANNOT_EXECUTE, "The command cannot be executed. command=" + command);
-        }
-        throw new CommandException(ExitCode.NOT_FOUND, "The command was not found. command=" + command);
+        String hint = needsShell(command) ? " It starts without a shell; if it needs one, write sh -c 'COMMAND'." : "";
+        throw new CommandException(
+                exists ? ExitCode.CANNOT_EXECUTE : ExitCode.NOT_FOUND,
+                (exists ? "The command cannot be executed." : "The command was not found.") + hint + " command="
+                        + command);
+    }
+
+    private static boolean needsShell(String command) {
+        return command.matches(
+                "(?s).*[\\s|&;<>()$`=*?~{\\[!].*|[.:]|alias|case|cd|command|eval|exec|exit|export|for|if|pushd|read|set"
+                        + "|source|time|trap|type|ulimit|umask|unset|until|wait|while");
     }
 
     /**

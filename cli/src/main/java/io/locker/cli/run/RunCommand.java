@@ -49,6 +49,7 @@ public final class RunCommand {
     }
 
     private int run() throws InterruptedException {
+        RunWarnings.checkCommandLine(options);
         Executables executables = new Executables();
         try {
             executables.check(options.command().get(0));
@@ -87,6 +88,9 @@ public final class RunCommand {
         OncePer once = period == null ? null : oncePer(locker, period);
         recorder.requireSupport();
         try (Hold hold = new LockAcquirer(target, options, events, retryDeadline).take(signals)) {
+            if (once == null) {
+                RunWarnings.checkPause(locker, options);
+            }
             if (once == null || !(isDone(hold, once) || isPaused(locker))) {
                 return runUnder(hold, command, once, recorder);
             }

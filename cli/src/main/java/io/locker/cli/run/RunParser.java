@@ -45,6 +45,7 @@ final class RunParser {
     static final Set<String> ALONE = Set.of(
             "--no-wait",
             "--shared",
+            "--exclusive",
             "--die-with-parent",
             "--no-die-with-parent",
             "--quiet",
@@ -101,6 +102,7 @@ final class RunParser {
     }
 
     private void readAll(List<String> words) {
+        FlockOptions letters = new FlockOptions();
         for (int i = 0; i < words.size(); i++) {
             String word = words.get(i);
             int equals = word.startsWith("--") ? word.indexOf('=') : -1;
@@ -112,9 +114,14 @@ final class RunParser {
                 remember(option, equals < 0 ? words.get(++i) : word.substring(equals + 1));
             } else if (ALONE.contains(word)) {
                 remember(word, "");
+            } else if (FlockOptions.begins(word)) {
+                i = letters.read(words, i);
             } else {
                 readName(word);
             }
+        }
+        for (Map.Entry<String, String> option : letters.longOptions().entrySet()) {
+            remember(option.getKey(), option.getValue());
         }
     }
 
@@ -130,6 +137,9 @@ final class RunParser {
             if (ALONE.contains(option)) {
                 throw CommandException.usage("This option takes no value. option=" + option);
             }
+            if (option.equals("-c")) {
+                throw CommandException.usage("Unknown option; write -- sh -c 'COMMAND' instead. option=-c");
+            }
             Set<String> known = new HashSet<>(WITH_VALUE);
             known.addAll(ALONE);
             throw CommandException.usage("Unknown option. option=" + option + NearestName.hint(option, known));
@@ -144,6 +154,8 @@ final class RunParser {
     private RunOptions options(LockName lock, List<String> command) {
         excludeEachOther("--wait", "--no-wait");
         excludeEachOther("--shared", "--permits");
+        excludeEachOther("--exclusive", "--shared");
+        excludeEachOther("--exclusive", "--permits");
         excludeEachOther("--die-with-parent", "--no-die-with-parent");
         excludeEachOther("--history", "--no-history");
         excludeEachOther("--overdue-after", "--no-history");

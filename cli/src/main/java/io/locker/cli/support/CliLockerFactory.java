@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 /** A factory for the command's clients, which determines the backend's address and the holder name. */
 public final class CliLockerFactory {
     private static final String DEFAULT_ADDRESS = "file:";
+    private static final String DEFAULT_UNUSABLE =
+            "This user cannot use the default store; name another with --at or LOCKER_AT. ";
     private static final String TIMEOUT_VARIABLE = "LOCKER_REQUEST_TIMEOUT";
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
@@ -175,8 +177,12 @@ public final class CliLockerFactory {
         try {
             return connection.get();
         } catch (IllegalArgumentException e) {
-            throw new CommandException(ExitCode.CONFIGURATION, String.valueOf(e.getMessage()));
+            throw new CommandException(
+                    ExitCode.CONFIGURATION, (isDefaultStore(uri) ? DEFAULT_UNUSABLE : "") + e.getMessage());
         } catch (BackendUnavailableException e) {
+            if (isDefaultStore(uri) && !e.mayPass() && !NotSetUp.caused(e)) {
+                throw BackendUnavailableException.lasting(DEFAULT_UNUSABLE + e.getMessage(), e);
+            }
             BackendUnavailableException failure = TlsFileCheck.explain(e, uri);
             throw lacksTlsFile(uri)
                     ? new CommandException(ExitCode.CONFIGURATION, String.valueOf(failure.getMessage()))
@@ -191,7 +197,10 @@ public final class CliLockerFactory {
      * @throws CommandException if the address is invalid
      */
     public static boolean isDefaultStore(@Nullable String at) {
-        BackendUri uri = read(address(at));
+        return isDefaultStore(read(address(at)));
+    }
+
+    private static boolean isDefaultStore(BackendUri uri) {
         return uri.scheme().equals("file") && uri.rest().isEmpty();
     }
 

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ExecutablesTest {
     @TempDir
@@ -47,6 +49,14 @@ final class ExecutablesTest {
             assertRefused("nothing", ExitCode.NOT_FOUND);
             assertRefused("", ExitCode.NOT_FOUND);
             assertRefused("/no/such/file", ExitCode.NOT_FOUND);
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = {"a && b", "cd", "/bin/echo hello", "A=1", "a|b", "source", "."})
+        void thatNeedsAShellGetsAHint(String command) {
+            assertThatExceptionOfType(CommandException.class)
+                    .isThrownBy(() -> executables.check(command))
+                    .withMessageContaining("sh -c");
         }
 
         @Test

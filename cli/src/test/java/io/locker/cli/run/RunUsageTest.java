@@ -18,6 +18,11 @@ final class RunUsageTest {
             a true                             | The command must be separated from the name by --.
             --nonsense a -- true               | Unknown option.
             --wait                             | This option requires a value.
+            a -w                               | This option requires a value.
+            -nq a -- true                      | Unknown option; a long one has two dashes.
+            a -c true                          | Unknown option; write -- sh -c
+            -x --shared a -- true              | These options are mutually exclusive.
+            -x --permits 1/2 a -- true         | These options are mutually exclusive.
             --wait 1m30 a -- true              | A duration must be a number of seconds
             --wait -5s a -- true               | A duration must not be negative.
             --wait PT-5S a -- true             | A duration must not be negative.

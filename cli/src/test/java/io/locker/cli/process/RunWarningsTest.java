@@ -1,0 +1,73 @@
+package io.locker.cli.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.testkit.TestProcess;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What {@code locker run} says to a user who expects the behaviour of {@code flock}, or that of a pause. */
+@Tag("ci")
+final class RunWarningsTest extends CommandTest {
+    private final String locker = Installation.shared().quoted();
+
+    private Map<String, String> defaultStore() {
+        return Map.of("LOCKER_AT", "", "XDG_STATE_HOME", file("state").toString());
+    }
+
+    private TestProcess finish(List<String> command, Map<String, String> environment) {
+        TestProcess process = start(command, environment, Redirect.PIPE);
+        process.awaitEnd();
+        return process;
+    }
+
+    @Test
+    void aProcessSubstitutionGetsOneWarning() {
+        TestProcess run = finish(List.of("bash", "-c", locker + " run a -- true <(:) --file=<(:)"), Map.of());
+
+        assertThat(run.exitCode()).isZero();
+        assertThat(run.err()).contains("no file descriptor above 2", "<(...)").hasLineCount(1);
+    }
+
+    @Test
+    void aLockFileInTheDefaultStoreGetsAWarningInATerminal() {
+        String command = locker + " run /var/lock/backup.lock -- true";
+
+        assertThat(finish(withTerminal(command), defaultStore()).out()).contains("belongs to this user alone", "--at");
+        assertThat(finish(withTerminal(command), Map.of()).out()).isEmpty();
+        assertThat(finish(List.of("sh", "-c", command), defaultStore()).err()).isEmpty();
+    }
+
+    @Test
+    void aUserWithoutADefaultStoreIsToldOfAt() throws IOException {
+        Files.writeString(file("state"), "a file in its place");
+
+        TestProcess run = finish(List.of("sh", "-c", locker + " run a -- true"), defaultStore());
+
+        assertThat(run.exitCode()).isEqualTo(69);
+        assertThat(run.err()).contains("--at", "path=" + file("state/locker")).hasLineCount(1);
+    }
+
+    @Test
+    void aPauseThatDoesNotApplyIsReportedAndTheJobRuns() {
+        String notice = "does not apply";
+        assertThat(run("--history", "job", "--", "true").exitCode()).isZero();
+        TestProcess pause = locker("jobs", "--pause", "job");
+        assertThat(pause.exitCode()).isZero();
+        assertThat(pause.err()).contains(notice, "--once-per");
+
+        TestProcess recorded = run("--quiet", "--overdue-after", "2h", "job", "--", "echo", "ran");
+        assertThat(recorded.exitCode()).isZero();
+        assertThat(recorded.out()).isEqualTo("ran\n");
+        assertThat(recorded.err()).contains(notice).hasLineCount(1);
+        assertThat(finish(withTerminal(locker + " run job -- echo ran"), Map.of())
+                        .out())
+                .contains(notice)
+                .endsWith("ran\r\n");
+    }
+}
