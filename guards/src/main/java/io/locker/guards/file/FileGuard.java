@@ -13,6 +13,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -37,8 +38,11 @@ import java.util.UUID;
  * write access. A process must load this class only once, not in two class loaders: when one copy closes a file, the
  * other loses its lock on it.
  *
- * <p>A replaced file is a new file: it has the writer's owner and permissions, and a symbolic link is replaced, not
- * followed.
+ * <p>A replaced file keeps its POSIX permissions, and its group and owner as far as the writer may set them. If the
+ * group changes, it gets no permission that others lack. Until the content is complete, only the writer can open it. In
+ * other respects it is a new file: it does not keep access control lists or extended attributes, and other hard links
+ * keep the old content. A symbolic link is replaced by a file with the permissions of its target, which stays
+ * unchanged.
  *
  * <h2>Threads and failures</h2>
  *
@@ -100,13 +104,17 @@ public final class FileGuard {
         Path target = target(offer);
         DurableFiles.make(directory.resolve(DIRECTORY));
         DurableFiles.make(unfinished);
+        FilePermissions permissions = FilePermissions.of(target);
         Path fresh = unfinished.resolve(UUID.randomUUID().toString());
         try {
             // The content may close its stream, so the flush to disk has a channel of its own.
-            try (FileChannel channel =
-                            FileChannel.open(fresh, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+            try (FileChannel channel = FileChannel.open(
+                            fresh,
+                            Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                            permissions.whileWriting());
                     OutputStream out = Files.newOutputStream(fresh, StandardOpenOption.WRITE)) {
                 content.writeTo(out);
+                permissions.copyTo(fresh);
                 channel.force(true);
             }
             tokens.admit(offer, () -> {
