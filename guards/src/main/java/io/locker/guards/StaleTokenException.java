@@ -9,8 +9,8 @@ import io.locker.api.FencingToken;
  * <p>A retry with the same token is rejected again. The caller has lost its lock and must stop. If the work is still
  * needed, it should acquire the lock again and start by reading what the later holder has written.
  *
- * <p>A guard also rejects valid holds while it has the greater tokens of another store. A database guard that is given
- * the hold then says so in the message, and names the remedy.
+ * <p>A guard also rejects valid holds if another lock guards the same resource, or while it has the greater tokens of
+ * another store. A database guard that is given the hold then says so in the message, and names the remedies.
  */
 public final class StaleTokenException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -25,7 +25,11 @@ public final class StaleTokenException extends RuntimeException {
      * @param seen the greatest token that the guard has seen, which is greater than the offered one
      */
     public StaleTokenException(Offer offer, FencingToken seen) {
-        this("A later holder of the lock has accessed the resource, and nothing was changed.", offer, seen);
+        this(
+                "A later holder of the lock has accessed the resource, and nothing was changed.",
+                offer,
+                seen,
+                " hint=If the hold is still valid, check that no other lock guards the same resource.");
     }
 
     /**
@@ -36,7 +40,11 @@ public final class StaleTokenException extends RuntimeException {
      * @param seen the greatest token that the guard has seen, which is greater than the offered one
      */
     public StaleTokenException(String explanation, Offer offer, FencingToken seen) {
-        super(explanation + " resource=" + offer.resource() + " offered=" + offer.token() + " seen=" + seen);
+        this(explanation, offer, seen, "");
+    }
+
+    private StaleTokenException(String explanation, Offer offer, FencingToken seen, String hint) {
+        super(explanation + " resource=" + offer.resource() + " offered=" + offer.token() + " seen=" + seen + hint);
         this.offer = offer;
         this.seen = seen;
     }

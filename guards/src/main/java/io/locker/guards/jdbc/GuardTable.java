@@ -140,8 +140,9 @@ public final class GuardTable {
         }
         return new StaleTokenException(
                 "The hold is valid, but the guard has a greater token that the backend never issued for this lock, so"
-                        + " nothing was changed; if the locks have moved to another backend or namespace, stop all"
-                        + " instances that use the old one, and then run the reset once. table=" + table
+                        + " nothing was changed; if another lock guards the same resource, use one lock for it, and"
+                        + " only if the locks have moved to another backend or namespace, stop all instances that use"
+                        + " the old one, and then run the reset once. table=" + table
                         + " reset=\"update " + table + " set token = 0\"",
                 new Offer(refusal.resource(), refusal.offered()),
                 refusal.seen());

@@ -25,7 +25,8 @@ begin
     end if;
     raise exception using errcode = 'LK001',
       message = 'A later holder of the lock has accessed the resource, and nothing was changed. resource=' || wanted
-        || ' offered=' || offered || ' seen=' || seen;
+        || ' offered=' || offered || ' seen=' || seen,
+      hint = 'If the hold is still valid, check that no other lock guards the same resource.';
   end loop;
 end $body$;
 

@@ -54,6 +54,20 @@ abstract class JdbcOtherStoreTests extends JdbcSnapshotTests {
     }
 
     @Test
+    void twoLocksForOneResourceAreNamedBeforeTheReset() throws Exception {
+        try (Hold one = locker.lock("a").acquire();
+                Hold other = locker.lock("b").acquire()) {
+            boolean isLess = one.token().compareTo(other.token()) < 0;
+            check("shared", isLess ? other : one);
+
+            assertThatThrownBy(() -> check("shared", isLess ? one : other))
+                    .isInstanceOf(StaleTokenException.class)
+                    .message()
+                    .containsSubsequence("another lock guards the same resource", "another backend", "reset");
+        }
+    }
+
+    @Test
     void aGuardedDataSourceNamesAnotherStoresTokenToo() throws Exception {
         write("a", HUGE);
 
