@@ -15,6 +15,7 @@ import java.util.function.Consumer;
  *         billing.runOnce(leadership.hold()); // a guard refuses it once another one leads
  *     }
  * });
+ * Thread.currentThread().join(); // in a main method, because a candidate does not keep the JVM alive
  * }</pre>
  *
  * <p>The leader holds the lock of the same name in mode {@link LockMode#UPDATE}, and the other candidates wait in its

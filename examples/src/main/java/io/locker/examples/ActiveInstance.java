@@ -21,14 +21,14 @@ final class ActiveInstance {
     }
 
     /**
-     * Joins the election, and sends invoices while it leads.
+     * Joins the election, and sends invoices whenever it leads.
      *
      * @param url where this instance can be reached
      * @param invoices what there is to do
      * @param billing sends one under the hold of the leader
-     * @return the candidate, to be closed
+     * @throws InterruptedException if the program is told to stop; the candidate has left
      */
-    Candidate join(String url, BlockingQueue<String> invoices, BiConsumer<String, Hold> billing) {
+    void run(String url, BlockingQueue<String> invoices, BiConsumer<String, Hold> billing) throws InterruptedException {
         // region join
         Candidate candidate = election.join("node-7", leadership -> {
             leadership.publish(url); // everybody can read where the leader is
@@ -37,8 +37,12 @@ final class ActiveInstance {
                 billing.accept(invoice, leadership.hold()); // refused if a later leader has already written
             }
         });
+        try {
+            Thread.currentThread().join(); // keeps a main method from ending
+        } finally {
+            candidate.close();
+        }
         // endregion
-        return candidate;
     }
 
     /**

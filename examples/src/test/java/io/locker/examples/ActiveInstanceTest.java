@@ -1,6 +1,7 @@
 package io.locker.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
 import io.locker.api.Candidate;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -27,22 +29,30 @@ class ActiveInstanceTest {
     }
 
     @Test
-    void theLeaderDoesTheWorkAndObserversFindIt() {
+    void theLeaderWorksAndIsFoundUntilItsProgramIsStopped() {
         BlockingQueue<String> invoices = new LinkedBlockingQueue<>(List.of("1", "2"));
         List<String> sent = new CopyOnWriteArrayList<>();
         List<String> found = new CopyOnWriteArrayList<>();
         Election.Observation observation = instance.follow(found::add);
 
-        Candidate candidate = instance.join("http://here", invoices, (invoice, hold) -> {
-            hold.check();
-            sent.add(invoice);
+        FutureTask<Boolean> program = new FutureTask<>(() -> {
+            instance.run("http://here", invoices, (invoice, hold) -> {
+                hold.check();
+                sent.add(invoice);
+            });
+            return true;
         });
+        Thread main = new Thread(program);
+        main.setDaemon(true);
+        main.start();
 
         Await.until("the invoices are sent", () -> sent.equals(List.of("1", "2")));
         Await.until("the leader is found", () -> found.contains("http://here"));
-        candidate.close();
+        main.interrupt();
+        Await.until("the program has ended", program::isDone);
         observation.close();
-        assertThat(candidate.leadership()).isEmpty();
+        assertThatThrownBy(program::get).hasCauseInstanceOf(InterruptedException.class);
+        assertThat(client.election("billing").leader()).isEmpty();
     }
 
     @Test
