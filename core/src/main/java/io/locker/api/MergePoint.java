@@ -51,7 +51,7 @@ public interface MergePoint<O, R> {
      * @throws InterruptedException if interrupted while waiting. The operation is abandoned; unless it was still in
      *     this process, it may have been applied, or may be applied later
      * @throws OperationFailedException if the worker refused the operation or threw an exception while applying it
-     *     alone; the operation was not applied
+     *     alone; the operation was not applied. Also if the worker did not settle it; it may then have been applied
      * @throws LimitReachedException if the operation is too long or too many operations are waiting; nothing was
      *     changed, and in the latter case a retry may succeed later
      * @throws BackendUnavailableException if the backend was never reached or rejects the client, or the client was

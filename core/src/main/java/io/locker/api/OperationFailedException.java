@@ -7,7 +7,8 @@ import java.util.Objects;
  * worker rejected it, or threw while applying it alone. The lock did not fail, so this is not a {@link LockException}.
  *
  * <p>No part of the operation was applied, provided that the worker applies each batch atomically. Submitting it again
- * is then safe, and is useful if the cause is transient.
+ * is then safe, and is useful if the cause is transient. But if the worker has returned without
+ * {@linkplain MergedOperation#settle settling} the operation, it may have been applied, and the reason says so.
  */
 public final class OperationFailedException extends RuntimeException {
     private static final long serialVersionUID = 1L;

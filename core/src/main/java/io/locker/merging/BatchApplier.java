@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchApplier {
     private static final long GRACE_NANOS = 500_000_000L;
+    private static final String NOT_SETTLED = "The worker has not settled the operation. It may have been applied;"
+            + " make the worker call settle or fail for each operation before it returns.";
 
     private final MergeContext context;
     private final NestedWaits.Worker identity;
@@ -118,11 +120,7 @@ final class BatchApplier {
             }
             for (int i = 0; i < batch.size(); i++) {
                 EncodedOperation copy = copies.get(i);
-                batch.get(i)
-                        .settle(
-                                copy.isSettled()
-                                        ? copy.outcome()
-                                        : OperationOutcome.failure("The worker has not settled the operation."));
+                batch.get(i).settle(copy.isSettled() ? copy.outcome() : OperationOutcome.failure(NOT_SETTLED));
             }
             return null;
         }

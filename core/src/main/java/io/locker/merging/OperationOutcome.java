@@ -15,7 +15,7 @@ record OperationOutcome(Kind kind, String text, @Nullable Throwable cause) {
     /** What can come of an operation, and the first character of an outcome as a text. */
     enum Kind {
         RESULT('+'),
-        /** Nothing of it is applied. */
+        /** Nothing of it is applied, unless the worker has returned without settling it. */
         FAILURE('-'),
         /** The worker does not know whether it is applied. */
         UNKNOWN('?');

@@ -223,6 +223,18 @@ class MergePointTest {
     }
 
     @Test
+    void aCallerLearnsThatUnsettledWorkMayHaveBeenApplied() {
+        List<String> journal = new ArrayList<>();
+        MergePoint<String, String> forgetful = new ClientMergePoint<>(
+                lock.client("a"), FakeLock.NAME, MergeOptions.text(), batch -> journal.addAll(batch.values()));
+
+        assertThatThrownBy(() -> forgetful.submit("shipped"))
+                .isInstanceOf(OperationFailedException.class)
+                .hasMessageContainingAll("may have been applied", "settle or fail");
+        assertThat(journal).containsExactly("shipped");
+    }
+
+    @Test
     void textOperationsAndResultsArriveUnchanged() throws Exception {
         MergePoint<String, String> echo =
                 new ClientMergePoint<>(lock.client("a"), FakeLock.NAME, MergeOptions.text(), batch -> {
