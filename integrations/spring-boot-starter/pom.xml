@@ -24,6 +24,10 @@
     <boot-tomcat.version>10.1.55</boot-tomcat.version>
     <boot-jetty.version>12.0.36</boot-jetty.version>
     <blockhound.version>1.0.18.RELEASE</blockhound.version>
+    <!-- Without their starters, so that they configure nothing in the other tests. -->
+    <mybatis.version>3.5.19</mybatis.version>
+    <mybatis-spring.version>3.0.5</mybatis-spring.version>
+    <mybatis-plus.version>3.5.18</mybatis-plus.version>
   </properties>
 
   <dependencies>
@@ -224,6 +228,18 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>org.mybatis</groupId>
+      <artifactId>mybatis</artifactId>
+      <version>${mybatis.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.mybatis</groupId>
+      <artifactId>mybatis-spring</artifactId>
+      <version>${mybatis-spring.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
       <scope>provided</scope>
@@ -367,6 +383,12 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.baomidou</groupId>
+      <artifactId>mybatis-plus-spring</artifactId>
+      <version>${mybatis-plus.version}</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.h2database</groupId>

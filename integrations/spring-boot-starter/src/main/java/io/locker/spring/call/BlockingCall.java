@@ -104,6 +104,7 @@ public final class BlockingCall {
         // The guard waits for an earlier holder's commit, so it must precede the refresh.
         if (method.annotation().guard()) {
             guard.check(locks.holds());
+            locks.clearCachesIfNewGrant();
         } else if (olderTransaction && locks.acquiredAny()) {
             method.callersTransaction().warnOfSnapshot();
         }

@@ -44,6 +44,9 @@ public final class CallHolds {
     /** Whether data may have been read under the locks, so that the call must not release and acquire them again. */
     private boolean inUse;
 
+    /** Whether this is the first call on its thread under one of the grants. */
+    private boolean hasNewGrant;
+
     CallHolds(LockedMethod method, List<LockRequest> requests, ThreadHolds threadHolds, PoolDeadlocks poolDeadlocks) {
         this.method = method;
         this.requests = requests;
@@ -160,9 +163,17 @@ public final class CallHolds {
             if (entered.size() > 1) {
                 holds().forEach(Hold::check);
             }
+            hasNewGrant = threadHolds.markAsUsed(holds());
+            clearCachesIfNewGrant();
         } catch (InterruptedException | RuntimeException | Error e) {
             leaveAll();
             throw e;
+        }
+    }
+
+    void clearCachesIfNewGrant() {
+        if (hasNewGrant) {
+            CallersTransaction.clearCaches();
         }
     }
 

@@ -31,6 +31,9 @@ public final class ReentrantHold {
     private boolean ofSubscriptions;
 
     @GuardedBy("this")
+    private boolean usedByThread;
+
+    @GuardedBy("this")
     private final List<CompletableFuture<?>> futures = new ArrayList<>();
 
     public ReentrantHold(Hold hold, int permits, RunningCalls.Call call, Consumer<ReentrantHold> whenThreadLeaves) {
@@ -90,6 +93,13 @@ public final class ReentrantHold {
     /** Returns whether the thread is inside a blocking method that has this hold. */
     public synchronized boolean isInCall() {
         return entries > transactions;
+    }
+
+    /** Notes that a call uses the hold on its thread; says whether it is the first. */
+    synchronized boolean markAsUsed() {
+        boolean isFirst = !usedByThread;
+        usedByThread = true;
+        return isFirst;
     }
 
     /** Returns whether no blocking method has used this hold. */

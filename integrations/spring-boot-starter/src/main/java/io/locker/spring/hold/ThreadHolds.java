@@ -29,6 +29,19 @@ public final class ThreadHolds {
                 .orElse(null);
     }
 
+    /**
+     * Notes that a call uses these locks on this thread, and returns whether any grant is new to the thread. A
+     * scheduler or a subscription on another thread may have acquired it.
+     */
+    public boolean markAsUsed(List<Hold> ofCall) {
+        boolean anyIsNew = false;
+        for (Hold hold : ofCall) {
+            ReentrantHold held = find(Thread.currentThread(), hold.name());
+            anyIsNew |= held != null && held.markAsUsed();
+        }
+        return anyIsNew;
+    }
+
     /** Enters the hold that this thread already has, or returns null. */
     public @Nullable ReentrantHold reenter(LockRequest request) {
         ReentrantHold held = find(Thread.currentThread(), request.name());

@@ -166,6 +166,9 @@ public class ReactiveStyle implements CallStyle {
     public @Nullable Object beforeMethod(MethodInvocation inner, TransactionGuard guard) throws Throwable {
         ScopedInvocation call = (ScopedInvocation) inner;
         HoldScope scope = call.scope();
+        if (context.threads().markAsUsed(scope.plainHolds())) {
+            CallersTransaction.clearCaches();
+        }
         Body body = () -> {
             Object result = RunningTasks.run(scope, call::resume);
             return method.returnKind() == ReturnKind.FLOW ? Coroutines.counted(method, result, scope) : result;

@@ -1,6 +1,7 @@
 package io.locker.spring.transaction;
 
 import io.locker.spring.Locked;
+import io.locker.spring.mybatis.SqlSessions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -17,6 +18,9 @@ public final class CallersTransaction {
     private static final String REACTIVE_MONGO_SESSION = "org.springframework.data.mongodb.ReactiveMongoResourceHolder";
     private static final boolean HAS_TRANSACTIONS = ClassUtils.isPresent(
             "org.springframework.transaction.TransactionManager", CallersTransaction.class.getClassLoader());
+    private static final boolean HAS_MYBATIS = HAS_TRANSACTIONS
+            && ClassUtils.isPresent("org.mybatis.spring.SqlSessionHolder", CallersTransaction.class.getClassLoader())
+            && ClassUtils.isPresent("org.apache.ibatis.session.SqlSession", CallersTransaction.class.getClassLoader());
 
     private final Consumer<String> warnings;
     private final AtomicBoolean defaultIsolationRead = new AtomicBoolean();
@@ -32,6 +36,13 @@ public final class CallersTransaction {
 
     public static boolean isSupported() {
         return HAS_TRANSACTIONS;
+    }
+
+    /** Discards the results that MyBatis has cached for the thread's transaction, as they may be older than a lock. */
+    public static void clearCaches() {
+        if (HAS_MYBATIS) {
+            SqlSessions.clearCaches();
+        }
     }
 
     /** Warns if the thread's transaction reads from a snapshot. The database is asked for its default only once. */
