@@ -562,7 +562,7 @@
 
   <profiles>
     <profile>
-      <!-- Runs the tests of jobs, MVC and JPA again with the newest Spring Boot, whose Hibernate has another SPI. -->
+      <!-- Runs the tests of jobs, MVC, MyBatis and JPA again with the newest Boot, whose Hibernate has another SPI. -->
       <id>newest-boot</id>
       <build>
         <plugins>
@@ -579,6 +579,7 @@
                   <includes>
                     <include>**/LockedJpa*Test.java</include>
                     <include>**/LockedMvc*Test.java</include>
+                    <include>**/LockedMyBatisTest.java</include>
                     <include>**/LockedJobScheduleTest.java</include>
                   </includes>
                   <reportNameSuffix>newest-boot</reportNameSuffix>

@@ -36,11 +36,10 @@ import org.springframework.core.OverridingClassLoader;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockServletContext;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.test.web.servlet.MockMvc;
-import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
@@ -288,14 +287,12 @@ class LockedMyBatisTest {
     }
 
     private String post(String path, Supplier<Integer> binding) {
+        MockHttpServletRequest request = new MockHttpServletRequest("POST", path);
+        request.setAttribute("binding", binding);
+        request.setAttribute("items", items);
         MockMvc mvc = MockMvcBuilders.webAppContextSetup(context).build();
         try {
-            MockHttpServletResponse response = mvc.perform(MockMvcRequestBuilders.post(path)
-                            .requestAttr("binding", binding)
-                            .requestAttr("items", items))
-                    .andReturn()
-                    .getResponse();
-            return response.getContentAsString();
+            return mvc.perform(servlet -> request).andReturn().getResponse().getContentAsString();
         } catch (Exception e) {
             throw new AssertionError(e);
         }
