@@ -25,11 +25,7 @@ public final class StaleTokenException extends RuntimeException {
      * @param seen the greatest token that the guard has seen, which is greater than the offered one
      */
     public StaleTokenException(Offer offer, FencingToken seen) {
-        this(
-                "A later holder of the lock has accessed the resource, and nothing was changed.",
-                offer,
-                seen,
-                " hint=If the hold is still valid, check that no other lock guards the same resource.");
+        this("A later holder of the lock has accessed the resource, and nothing was changed.", offer, seen);
     }
 
     /**
@@ -40,11 +36,7 @@ public final class StaleTokenException extends RuntimeException {
      * @param seen the greatest token that the guard has seen, which is greater than the offered one
      */
     public StaleTokenException(String explanation, Offer offer, FencingToken seen) {
-        this(explanation, offer, seen, "");
-    }
-
-    private StaleTokenException(String explanation, Offer offer, FencingToken seen, String hint) {
-        super(explanation + " resource=" + offer.resource() + " offered=" + offer.token() + " seen=" + seen + hint);
+        super(explanation + " resource=" + offer.resource() + " offered=" + offer.token() + " seen=" + seen);
         this.offer = offer;
         this.seen = seen;
     }

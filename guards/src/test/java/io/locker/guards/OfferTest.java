@@ -61,8 +61,7 @@ class OfferTest {
 
         assertThat(refusal)
                 .hasMessage("A later holder of the lock has accessed the resource, and nothing was changed."
-                        + " resource=orders/42 offered=41 seen=42"
-                        + " hint=If the hold is still valid, check that no other lock guards the same resource.");
+                        + " resource=orders/42 offered=41 seen=42");
         assertThat(refusal.resource()).isEqualTo("orders/42");
         assertThat(refusal.offered()).isEqualTo(new FencingToken(41));
         assertThat(refusal.seen()).isEqualTo(new FencingToken(42));

@@ -21,7 +21,6 @@ record Problem(int status, String title, Map<String, String> headers, Map<String
         members.put("resource", refused.resource());
         members.put("offered", refused.offered().toString());
         members.put("seen", refused.seen().toString());
-        members.put("hint", "If the hold is still valid, check that no other lock guards the same resource.");
         return new Problem(
                 412,
                 "Precondition Failed",

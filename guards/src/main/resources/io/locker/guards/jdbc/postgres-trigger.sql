@@ -25,8 +25,7 @@ begin
     end if;
     raise exception using errcode = 'LK001',
       message = 'A later holder of the lock has accessed the resource, and nothing was changed. resource=' || wanted
-        || ' offered=' || offered || ' seen=' || seen,
-      hint = 'If the hold is still valid, check that no other lock guards the same resource.';
+        || ' offered=' || offered || ' seen=' || seen;
   end loop;
 end $body$;
 

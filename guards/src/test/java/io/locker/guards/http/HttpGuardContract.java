@@ -115,8 +115,7 @@ abstract class HttpGuardContract {
                 "\"title\":\"Precondition Failed\"",
                 "\"resource\":\"things/a\"",
                 "\"offered\":\"9007199254740994999\"",
-                "\"seen\":\"9007199254740995000\"",
-                "no other lock guards the same resource");
+                "\"seen\":\"9007199254740995000\"");
         assertThat(refusal.headers().firstValue("Fencing-Token")).contains("9007199254740995000");
         assertThat(things).containsEntry("a", "late");
         assertThat(send(put("b", "other"), "5").statusCode()).isEqualTo(200);

@@ -127,14 +127,6 @@ class PostgresTriggerTest {
     }
 
     @Test
-    void aRefusalNamesASecondLockAsAPossibleCause() throws SQLException {
-        with(SIX, "update orders set state = 'six' where id = '42'");
-
-        assertThatThrownBy(() -> with(FIVE, "delete from orders where id = '42'"))
-                .hasMessageContaining("no other lock guards the same resource");
-    }
-
-    @Test
     void eachRowIsGuardedAsASeparateResource() throws SQLException {
         with(SIX, "update orders set state = 'six' where id = '42'");
         with(FIVE, "update orders set state = 'five' where id = '43'");
