@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ServerReleasedDataTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6"})
+    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225"})
     void aBackupIsRead(String release) throws IOException {
         ReleasedData data = ReleasedData.named(release);
 
@@ -38,7 +38,7 @@ class ServerReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6"})
+    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225"})
     void aSnapshotAndTheLaterEntriesAreRead(String release, @TempDir Path directory) throws IOException {
         ReleasedData data = ReleasedData.named(release);
         Path node = data.extractTo(directory);
@@ -48,7 +48,7 @@ class ServerReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6"})
+    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225"})
     void aRestoredNodeKeepsTheHoldsAndRaisesTokens(String release, @TempDir Path directory) throws Exception {
         ReleasedData data = ReleasedData.named(release);
         NodeAddress self =
@@ -75,7 +75,9 @@ class ServerReleasedDataTest {
         "c352309e, founder, 17432, ''",
         "c352309e, restored, 17442, second",
         "40cde9f6, founder, 17432, ''",
-        "40cde9f6, restored, 17442, second"
+        "40cde9f6, restored, 17442, second",
+        "d38c6225, founder, 17432, ''",
+        "d38c6225, restored, 17442, second"
     })
     void aNodeKeepsTheIdOfItsCluster(String release, String node, int peerPort, String name, @TempDir Path directory)
             throws Exception {
