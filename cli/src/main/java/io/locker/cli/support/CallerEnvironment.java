@@ -1,5 +1,7 @@
 package io.locker.cli.support;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.nio.charset.Charset;
 import java.util.Base64;
 import java.util.HashMap;
@@ -16,7 +18,7 @@ import java.util.Optional;
 public final class CallerEnvironment {
     private static final String PREFIX = "LOCKER_CALLER_";
     private static final List<String> SET_ASIDE =
-            List.of("LC_ALL", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+            List.of("LC_ALL", "JAVA_HOME", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     /** The first Java that encodes the environment by the locale, and not by the default charset. */
     private static final int JAVA_WITH_NATIVE_ENVIRONMENT = 18;
@@ -53,13 +55,18 @@ public final class CallerEnvironment {
             encoded.append(environment.get(PREFIX + part));
         }
         Map<String, String> variables = new HashMap<>();
-        for (String entry : new String(Base64.getDecoder().decode(encoded.toString()), charset()).split("\0", -1)) {
+        for (String entry : new String(Base64.getDecoder().decode(encoded.toString()), ISO_8859_1).split("\0", -1)) {
             int equals = entry.indexOf('=');
             if (equals > 0) {
-                variables.putIfAbsent(entry.substring(0, equals), entry.substring(equals + 1));
+                variables.putIfAbsent(decode(entry.substring(0, equals)), decode(entry.substring(equals + 1)));
             }
         }
         return variables;
+    }
+
+    /** Each name and value is decoded by itself, as Java does, because an invalid byte can swallow the next one. */
+    private static String decode(String bytes) {
+        return new String(bytes.getBytes(ISO_8859_1), charset());
     }
 
     /** Returns the charset in which Java reads and writes the environment. */

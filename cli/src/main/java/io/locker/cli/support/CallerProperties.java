@@ -29,21 +29,22 @@ public final class CallerProperties {
 
     /** Sets the properties. As in the JVM, the command line overrides all variables but {@code _JAVA_OPTIONS}. */
     public static void apply() {
-        Map<String, String> environment = System.getenv();
+        Map<String, String> overriding = in(System.getenv(), "_JAVA_OPTIONS");
+        Map<String, String> doubtful = new LinkedHashMap<>();
         for (Map.Entry<String, String> property :
-                in(environment, "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS").entrySet()) {
-            if (!isOnCommandLine(property.getKey())) {
-                System.setProperty(property.getKey(), property.getValue());
+                in(System.getenv(), "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS").entrySet()) {
+            if (System.getProperties().putIfAbsent(property.getKey(), property.getValue()) != null) {
+                doubtful.put(property.getKey(), property.getValue());
             }
         }
-        System.getProperties().putAll(in(environment, "_JAVA_OPTIONS"));
-    }
-
-    /** Listing the arguments is slow, so it is done only for a property that has a value. */
-    private static boolean isOnCommandLine(String name) {
-        return System.getProperty(name) != null
-                && propertiesAmong(ManagementFactory.getRuntimeMXBean().getInputArguments())
-                        .containsKey(name);
+        System.getProperties().putAll(overriding);
+        doubtful.keySet().removeAll(overriding.keySet());
+        // Listing the arguments is slow, and initializes classes that read properties, so it comes last.
+        if (!doubtful.isEmpty()) {
+            List<String> commandLine = ManagementFactory.getRuntimeMXBean().getInputArguments();
+            doubtful.keySet().removeAll(propertiesAmong(commandLine).keySet());
+            System.getProperties().putAll(doubtful);
+        }
     }
 
     /** Returns the properties in variables that the launcher has set aside. A later one overrides an earlier one. */

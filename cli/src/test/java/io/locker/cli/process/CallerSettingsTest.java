@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -43,7 +44,7 @@ final class CallerSettingsTest extends CommandTest {
     @ParameterizedTest
     @CsvSource({
         "JAVA_TOOL_OPTIONS, -XX:+UseG1GC -Xms512m -Dfile.encoding=ISO-8859-1",
-        "JDK_JAVA_OPTIONS, -XX:+UseParallelGC -javaagent:missing.jar",
+        "JDK_JAVA_OPTIONS, -XX:+UseParallelGC -javaagent:missing.jar -XX:+IgnoreUnrecognizedVMOptions -XX:UseSVE=0",
         "_JAVA_OPTIONS, -Xmx2g -XX:+UseG1GC -Djava.util.logging.manager=org.example.Missing"
     })
     void javaOptionsReachTheCommandWithoutStoppingLocker(String name, String value) {
@@ -93,6 +94,38 @@ final class CallerSettingsTest extends CommandTest {
                 "export LOCKER_JAVA_OPTIONS=-Duser.home=$PWD/own; \"$0\" run a -- true");
 
         assertThat(file("own/.local/state/locker/locker.db")).exists();
+    }
+
+    @Test
+    void aRelativeAddressFollowsTheCallersUserDir() throws IOException {
+        Files.createDirectory(file("app"));
+
+        shell(Map.of("JAVA_TOOL_OPTIONS", "-Duser.dir=" + file("app")), "\"$0\" run --at file:locks a -- true");
+
+        assertThat(file("app/locks/locker.db")).exists();
+    }
+
+    @Test
+    void theCallersSecurityPropertiesCountAfterAnyOtherOption() throws IOException {
+        Path security = Files.writeString(file("security"), "ssl.TrustManagerFactory.algorithm=Unknown\n");
+        Map<String, String> environment = new HashMap<>(WITHOUT_CACHE);
+        environment.put("JAVA_TOOL_OPTIONS", "-Duser.language=en '-Djava.security.properties=" + security + "'");
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            TestProcess run = shell(environment, "\"$0\" ls --at rediss://127.0.0.1:" + server.getLocalPort());
+
+            assertThat(run.err()).contains("DefaultSSLContext");
+        }
+    }
+
+    @Test
+    void aLargeEnvironmentAndAClosedInputStopNoCommand() {
+        TestProcess run = shell(Map.of(), """
+                ulimit -s 4096
+                for name in A B C D E; do export "$name=$(printf %0100000d 0)"; done
+                "$0" run a -- sh -c 'echo ${#E}; head -c 1' <&-
+                """);
+
+        assertThat(run.out()).as(run.err()).isEqualTo("100000\n");
     }
 
     @Test

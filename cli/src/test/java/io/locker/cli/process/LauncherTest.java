@@ -352,6 +352,7 @@ final class LauncherTest extends CommandTest {
 
         @Test
         void isBuiltIfAnEarlierBuildHadTheSameProcessId() throws IOException {
+            Programs.need("flock", "flock");
             String script =
                     "mkdir -p checkout/target/building; echo $$ >checkout/target/building/owner; exec \"$0\" -V";
             start(List.of("sh", "-c", script, make("exit 1").toString()), WITHOUT_CACHE, Redirect.PIPE)

@@ -90,6 +90,10 @@ final class DataFileCreator {
                 Map<String, Object> owner = Files.readAttributes(directory, "unix:uid,gid");
                 Files.setAttribute(created, "unix:gid", owner.get("gid"), NOFOLLOW_LINKS);
                 Files.setAttribute(created, "unix:uid", owner.get("uid"), NOFOLLOW_LINKS);
+                if (!Files.isWritable(created)) {
+                    // A container's root may be allowed to give a file away, but not to use another user's.
+                    Files.setAttribute(created, "unix:uid", ROOT, NOFOLLOW_LINKS);
+                }
             }
         } catch (IOException | UnsupportedOperationException e) {
             // In some containers and file systems root cannot give a file away, but can still use it.

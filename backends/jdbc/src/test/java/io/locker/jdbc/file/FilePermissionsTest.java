@@ -160,6 +160,17 @@ final class FilePermissionsTest {
         }
 
         @Test
+        void aRootThatCannotUseOthersFilesKeepsItsOwn() throws Exception {
+            Path directory = directory("rwxrwxrwx");
+            Files.setAttribute(directory, "unix:uid", Integer.valueOf(SOMEBODY));
+            Files.setAttribute(directory, "unix:gid", Integer.valueOf(GROUP));
+            List<String> restricted = List.of("setpriv", "--bounding-set=-all,+chown");
+            try (FileStoreProcess root = FileStoreProcess.start(restricted, directory, LONG)) {
+                assertThat(root.ask("write orders/42 mine")).startsWith("written");
+            }
+        }
+
+        @Test
         void rootGivesAwayNoFileThatExistedOrThatALinkNames() throws Exception {
             Path directory = directory("rwxrwx---");
             Files.setAttribute(directory, "unix:uid", Integer.valueOf(SOMEBODY));
