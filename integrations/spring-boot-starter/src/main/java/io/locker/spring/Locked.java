@@ -17,7 +17,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  *
  * <ul>
  *   <li>The lock is taken before the method's transaction begins. It is released after that transaction, or the
- *       caller's, has ended. If the hold is lost before the commit, the transaction is rolled back.
+ *       caller's, has ended. If the hold is lost before the commit, the transaction is rolled back. The transaction of
+ *       a thread does not keep the lock of a chain that ends in {@code subscribe()} and runs on another thread.
  *   <li>A Spring MVC handler takes the lock before {@code @ModelAttribute} methods and argument binding run, if the
  *       name needs only the path, request parameters or headers; see {@link #timing()}.
  *   <li>With {@code @Async}, the task's thread takes the lock. If the method returns a {@code CompletionStage}, the

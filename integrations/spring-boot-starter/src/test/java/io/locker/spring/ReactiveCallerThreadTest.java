@@ -10,6 +10,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockLostException;
 import io.locker.api.LockMode;
 import io.locker.api.LockTimeoutException;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.test.TestLocker;
 import io.locker.testkit.Await;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -40,6 +42,7 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Schedulers;
 
 /** A reactive call from a thread that has a transaction, a request or a lock. */
 class ReactiveCallerThreadTest {
@@ -77,6 +80,11 @@ class ReactiveCallerThreadTest {
 
         @Locked(value = "a", mode = LockMode.UPDATE)
         public Mono<String> update() {
+            return DONE;
+        }
+
+        @Locked(value = "a", holdAtLeast = "1h", onBusy = OnBusy.SKIP)
+        public Mono<String> alert() {
             return DONE;
         }
 
@@ -124,6 +132,82 @@ class ReactiveCallerThreadTest {
             }
         });
         assertThat(locks.isLocked("a")).isFalse();
+    }
+
+    /** Subscribes with callbacks, and returns the value or "skipped" after the end. */
+    private static String subscribeTo(Mono<String> call) {
+        CompletableFuture<String> outcome = new CompletableFuture<>();
+        call.defaultIfEmpty("skipped").subscribe(outcome::complete, outcome::completeExceptionally);
+        Await.until("the subscription has ended", outcome::isDone);
+        return outcome.join();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "chained", "other thread", "nested", "bridged"})
+    void aDetachedSubscriptionReleasesWhenItEnds(String how) {
+        Mono<String> call = switch (how) {
+            case "plain" -> sell();
+            case "chained" -> sell().then(sell());
+            case "other thread" -> sell().subscribeOn(Schedulers.boundedElastic());
+            case "nested" -> stock.reactive("b", sell());
+            default -> // as Kotlin's mono {} does, this passes on only the context
+                Mono.deferContextual(
+                        context -> Mono.fromFuture(sell().contextWrite(context).toFuture()));
+        };
+        inTransaction(() -> {
+            assertThat(subscribeTo(call)).isEqualTo("done");
+            assertThat(List.of("a", "b")).noneMatch(locks::isLocked);
+            locks.expireHolds(); // must not fail the commit
+        });
+    }
+
+    @Test
+    void holdAtLeastLimitsTheDetachedSubscriptionsOfATransaction() {
+        inTransaction(() -> assertThat(
+                        Stream.generate(() -> subscribeTo(stock.alert())).limit(3))
+                .containsExactly("done", "skipped", "skipped"));
+    }
+
+    @Test
+    void theTransactionKeepsADetachedCallThatRunsOnItsThread() {
+        Mono<String> call = Mono.deferContextual(context -> Mono.fromCallable(sell().contextWrite(context)::block));
+        inTransaction(() -> {
+            assertThat(subscribeTo(call)).isEqualTo("done");
+            assertThat(locks.isLocked("a")).isTrue();
+        });
+        assertThat(locks.isLocked("a")).isFalse();
+    }
+
+    @Test
+    void aDetachedSubscriptionSharesTheHoldOfAnAwaitedOne() {
+        inTransaction(() -> {
+            sell().block(Await.SOON);
+            assertThat(subscribeTo(sell())).isEqualTo("done");
+            assertThat(locks.isLocked("a")).isTrue();
+        });
+        assertThat(locks.isLocked("a")).isFalse();
+    }
+
+    @Test
+    @Tag("ci")
+    void detachedSubscriptionsOfTwoTransactionsAreNoDeadlock() {
+        Phaser together = new Phaser(2);
+        List<CompletableFuture<String>> outcomes = Stream.of(List.of("a", "b"), List.of("b", "a"))
+                .map(names -> {
+                    CompletableFuture<String> outcome = new CompletableFuture<>();
+                    new Thread(() -> inTransaction(() -> {
+                                stock.reactive(names.get(0), DONE).block(Await.SOON);
+                                together.arriveAndAwaitAdvance();
+                                stock.reactive(names.get(1), DONE)
+                                        .subscribe(outcome::complete, outcome::completeExceptionally);
+                                Await.always(
+                                        Duration.ofSeconds(3), "no failure", () -> !outcome.isCompletedExceptionally());
+                            }))
+                            .start();
+                    return outcome;
+                })
+                .toList();
+        assertThat(outcomes).map(CompletableFuture::join).containsExactly("done", "done");
     }
 
     @ParameterizedTest
@@ -246,8 +330,40 @@ class ReactiveCallerThreadTest {
     void aCallWithAFreeLockStartsOnTheThreadOfATransactionOrARequest() {
         Thread caller = Thread.currentThread();
         Mono<String> call = stock.both(() -> "same=" + caller.equals(Thread.currentThread()));
-        inTransaction(() -> assertThat(call.block(Await.SOON)).isEqualTo("same=true"));
-        inRequest(() -> assertThat(call.block(Await.SOON)).isEqualTo("same=true"));
+        inTransaction(() -> assertThat(call.block()).isEqualTo("same=true"));
+        inRequest(() -> assertThat(call.block()).isEqualTo("same=true"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTimedBlockEndsAlthoughTheBackendIsStalled(boolean transactional) {
+        AtomicInteger subscriptions = new AtomicInteger();
+        Flux<String> calls = Flux.range(0, 200)
+                .doOnNext(number -> subscriptions.incrementAndGet())
+                .flatMap(number -> stock.reactive("a" + number, DONE));
+        Runnable block = () ->
+                assertThatThrownBy(() -> calls.blockLast(ofMillis(1))).hasMessageContaining("Timeout on blocking read");
+        locks.delayRequests(Duration.ofDays(1));
+        CompletableFuture<Void> caller = CompletableFuture.runAsync(
+                transactional ? () -> inTransaction(block) : () -> inRequest(block),
+                task -> DaemonThreads.start("caller", task));
+        try {
+            assertThat(caller).succeedsWithin(Await.SOON);
+            assertThat(subscriptions).hasValue(200);
+        } finally {
+            locks.reset();
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void aBlockWithoutALimitKeepsItsThreadWithASlowBackend() {
+        Thread caller = Thread.currentThread();
+        locks.delayRequests(Duration.ofDays(1));
+        CompletableFuture.delayedExecutor(1500, TimeUnit.MILLISECONDS).execute(locks::reset);
+        inRequest(() -> assertThat(stock.both(() -> "same=" + caller.equals(Thread.currentThread()))
+                        .block())
+                .isEqualTo("same=true"));
     }
 
     private void inRequest(Runnable work) {
@@ -346,7 +462,7 @@ class ReactiveCallerThreadTest {
     void aCallThatHasToLeaveTheThreadOfItsTransactionIsReported() {
         BeanWarnings warnings = new BeanWarnings(Stock.class);
         try {
-            inTransaction(() -> stock.reported().block(Await.SOON));
+            inTransaction(() -> stock.reported().block());
             assertThat(warnings.all()).noneMatch(warning -> warning.contains("Stock.reported"));
             AutoCloseable elsewhere = locks.holdElsewhere("a");
             Mono<String> release = Mono.fromCallable(() -> {

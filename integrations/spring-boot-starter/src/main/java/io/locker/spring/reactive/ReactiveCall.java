@@ -19,6 +19,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
+import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
@@ -58,8 +59,7 @@ final class ReactiveCall {
         /** Returns a publisher that takes the locks for each subscription, and runs the work under them. */
         Flux<Object> locked(Function<HoldScope, Flux<Object>> work) {
             return new SubscriberDefer(subscriber -> {
-                ReactiveCall subscription =
-                        new ReactiveCall(this, subscriber.currentContext(), SubscriberDefer.isDetached(subscriber));
+                ReactiveCall subscription = new ReactiveCall(this, subscriber);
                 return subscription
                         .run(work)
                         .onErrorMap(
@@ -69,16 +69,16 @@ final class ReactiveCall {
         }
     }
 
-    private ReactiveCall(Assembly assembly, ContextView context, boolean isDetached) {
+    private ReactiveCall(Assembly assembly, CoreSubscriber<?> subscriber) {
         this.assembly = assembly;
-        this.context = context;
+        context = subscriber.currentContext();
         method = assembly.method();
         scope = CallersTransaction.isSupported()
                 ? ReactiveTransactions.newScope(method, context)
                 : new HoldScope(HoldScope.in(context), null);
-        ofThread = TransactionHolds.of(assembly, context, isDetached);
+        ofThread = TransactionHolds.of(assembly, subscriber);
         ofSubscriber = assembly.threads().of(Thread.currentThread());
-        starting = StartingThread.of(assembly, context, isDetached);
+        starting = StartingThread.of(assembly, context, SubscriberDefer.isDetached(subscriber));
         locks = new ScopeLocks(scope, context, starting, ofThread);
         work = new LockedWork(method, scope, assembly.stages());
     }

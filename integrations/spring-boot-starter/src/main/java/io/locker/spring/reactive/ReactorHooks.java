@@ -14,6 +14,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
+import reactor.util.context.Context;
 
 /**
  * The two hooks of Reactor, which exist while an application context has a reactive locked method. One serves
@@ -85,7 +86,9 @@ final class ReactorHooks {
             if (transaction == null) {
                 return source;
             }
-            Flux<Object> told = source.contextWrite(outer -> outer.put(ThreadTransaction.class, transaction));
+            Context own = Context.of(ThreadTransaction.class, transaction);
+            Flux<Object> told = source.contextWrite(
+                    SubscriberDefer.endsInCallbacks(subscriber) ? own.put(SubscriberDefer.UNAWAITED, true) : own);
             return propagates ? told.contextCapture() : told;
         });
         return publisher instanceof Mono ? Mono.fromDirect(linked) : linked;

@@ -11,6 +11,9 @@ import reactor.core.publisher.Flux;
 
 /** As {@link Flux#defer}, but the source can depend on the subscriber. */
 final class SubscriberDefer extends Flux<Object> implements Scannable {
+    /** A key in the context of a chain that the thread of a transaction has ended in {@code subscribe()}. */
+    static final Object UNAWAITED = new Object();
+
     private final Function<CoreSubscriber<?>, Flux<Object>> source;
 
     SubscriberDefer(Function<CoreSubscriber<?>, Flux<Object>> source) {
@@ -26,6 +29,11 @@ final class SubscriberDefer extends Flux<Object> implements Scannable {
     /** Returns whether the subscribing thread means to go on, as after {@code subscribe()} or {@code toFuture()}. */
     static boolean isDetached(CoreSubscriber<?> subscriber) {
         return endsInCallbacks(subscriber) || chainOf(subscriber).anyMatch(Future.class::isInstance);
+    }
+
+    /** As {@link #endsInCallbacks}, also across an operator that passes on only the context, as Kotlin's do. */
+    static boolean isUnawaited(CoreSubscriber<?> subscriber) {
+        return subscriber.currentContext().hasKey(UNAWAITED) || endsInCallbacks(subscriber);
     }
 
     private static Stream<Object> chainOf(Object subscriber) {

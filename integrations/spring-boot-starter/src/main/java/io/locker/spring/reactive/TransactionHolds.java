@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import reactor.core.CoreSubscriber;
 import reactor.util.context.ContextView;
 
 /**
@@ -25,18 +26,21 @@ final class TransactionHolds {
     private final ThreadTransaction transaction;
     private final ThreadHolds threads;
     private final boolean isDetached;
+    private final boolean isUnawaited;
     private final CompletableFuture<Boolean> use = new CompletableFuture<>();
     private final Map<LockName, ReentrantHold> used = new ConcurrentHashMap<>();
     private final Map<LockName, ScopedHold> offered = new ConcurrentHashMap<>();
 
-    private TransactionHolds(ThreadTransaction transaction, ThreadHolds threads, boolean isDetached) {
-        this.isDetached = isDetached;
+    private TransactionHolds(ThreadTransaction transaction, ThreadHolds threads, CoreSubscriber<?> subscriber) {
+        isDetached = SubscriberDefer.isDetached(subscriber);
+        isUnawaited = SubscriberDefer.isUnawaited(subscriber);
         this.transaction = transaction;
         this.threads = threads;
     }
 
     /** Returns null unless this call or its subscription has begun in the transaction of a thread. */
-    static @Nullable TransactionHolds of(ReactiveCall.Assembly call, ContextView context, boolean isDetached) {
+    static @Nullable TransactionHolds of(ReactiveCall.Assembly call, CoreSubscriber<?> subscriber) {
+        ContextView context = subscriber.currentContext();
         return Optional.ofNullable(ThreadTransaction.current())
                 .or(() -> context.getOrEmpty(ThreadTransaction.class))
                 .or(() -> call.method().hasCoroutines()
@@ -44,7 +48,7 @@ final class TransactionHolds {
                                 .map(ThreadTransaction::of)
                         : Optional.empty())
                 .filter(ThreadTransaction::isOpen)
-                .map(transaction -> new TransactionHolds(transaction, call.threads(), isDetached))
+                .map(transaction -> new TransactionHolds(transaction, call.threads(), subscriber))
                 .orElse(null);
     }
 
@@ -57,10 +61,10 @@ final class TransactionHolds {
         return threads.find(transaction.thread(), name);
     }
 
-    /** Returns the locks that only the transaction keeps, for the search for deadlocks. */
+    /** Returns the locks that only the transaction keeps while it awaits this call, for the search for deadlocks. */
     Stream<Hold> keptLocks() {
         List<ReentrantHold> all = threads.of(transaction.thread());
-        return transaction.isOpen()
+        return transaction.isOpen() && !isUnawaited
                 ? all.stream()
                         .filter(held -> held.permits() == 0 && !held.isInCall())
                         .map(ReentrantHold::hold)
@@ -95,8 +99,14 @@ final class TransactionHolds {
         offered.put(acquired.hold().name(), acquired);
     }
 
-    /** Lets the transaction keep the holds of a call that has got all of them. */
+    /**
+     * Lets the transaction keep the holds of a call that has got all of them, if its thread runs the call or may await
+     * it. Nothing tells whether the thread joins the result of {@code toFuture()}.
+     */
     void keep(LockedMethod method, StartingThread starting) {
+        if (isUnawaited && !transaction.thread().equals(Thread.currentThread())) {
+            return;
+        }
         used.values().forEach(held -> transaction.keep(() -> held));
         offered.forEach((name, acquired) -> {
             transaction.keep(() -> {
