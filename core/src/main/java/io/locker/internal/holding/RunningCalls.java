@@ -28,6 +28,9 @@ public final class RunningCalls {
     /** The default limit, which leaves time to close within the 30 seconds that Kubernetes gives a pod. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
 
+    /** The time for a call that a destroy method may have told to stop. It may pass the default limit. */
+    private static final long GRACE = 5_000_000_000L;
+
     /** The time for a call that the container has interrupted just before it closes the client. */
     private static final long LAST_WAIT = 1_000_000_000L;
 
@@ -43,6 +46,7 @@ public final class RunningCalls {
     private final CompletableFuture<Long> deadline = new CompletableFuture<>();
     private volatile Consumer<String> warnings =
             text -> System.getLogger("io.locker").log(Level.WARNING, text);
+    private volatile boolean graceHasPassedLimit;
     private volatile boolean finished;
 
     /** One running call. */
@@ -83,6 +87,10 @@ public final class RunningCalls {
         private boolean endsByItself() {
             Object key = method;
             return jobOrRequest || (key != null && endedMethods.contains(key));
+        }
+
+        private boolean isAwaited(Predicate<Class<?>> ofBean) {
+            return endsByItself() || (thread != null && ofBean.test(bean));
         }
 
         /** Notes that the call continues without the thread that began it. */
@@ -193,25 +201,47 @@ public final class RunningCalls {
         return running(call -> call.needsLock).isEmpty();
     }
 
-    /** Waits for all calls. As the next two methods, it waits only from the shutdown until its limit. */
+    /** Waits for all calls. As the next method, it waits only from the shutdown until its limit. */
     public void awaitAll() {
-        awaitUntil(deadline.getNow(time.nanos()), call -> true, beans -> {});
+        awaitUntil(deadline.getNow(time.nanos()), call -> true, beans -> false);
     }
 
     /** Waits for the calls that end by themselves, and for the methods of the given beans that run on a thread. */
     public void await(Predicate<Class<?>> ofBean) {
-        await(ofBean, beans -> {});
+        awaitUntil(deadline.getNow(time.nanos()), call -> call.isAwaited(ofBean), beans -> false);
     }
 
-    /** Also passes the beans that it still waits for to an action, again and again, which may stop their calls. */
-    public void await(Predicate<Class<?>> ofBean, Consumer<List<Class<?>>> meanwhile) {
-        awaitUntil(
-                deadline.getNow(time.nanos()),
-                call -> call.endsByItself() || (call.thread != null && ofBean.test(call.bean)),
-                meanwhile);
+    /**
+     * Also passes the beans that it still waits for to an action, again and again, which says whether it has run a
+     * destroy method. Even beyond the limit, the calls get five seconds from now, and from each destroy method.
+     */
+    public void await(Predicate<Class<?>> ofBean, Predicate<List<Class<?>>> destroy) {
+        awaitUntil(withGrace(deadline.getNow(time.nanos())), call -> call.isAwaited(ofBean), destroy);
     }
 
-    private void awaitUntil(long end, Predicate<Call> which, Consumer<List<Class<?>>> meanwhile) {
+    /**
+     * Runs the last destroy methods that may stop a call, and then waits five seconds. Does neither if no call is
+     * awaited, or if the calls have already had such time beyond the limit, so that the shutdown stays within 30 s.
+     */
+    public void awaitAfter(Runnable destroy) {
+        Predicate<Call> awaited = call -> call.needsLock && call.isAwaited(bean -> true);
+        if (!graceHasPassedLimit && !running(awaited).isEmpty()) {
+            destroy.run();
+            awaitUntil(time.nanos() + GRACE, awaited, beans -> false);
+        }
+    }
+
+    private long withGrace(long end) {
+        long endOfGrace = time.nanos() + GRACE;
+        if (endOfGrace - end <= 0 || isIdle()) {
+            return end;
+        }
+        graceHasPassedLimit = true;
+        return endOfGrace;
+    }
+
+    private void awaitUntil(long limit, Predicate<Call> which, Predicate<List<Class<?>>> destroy) {
+        long end = limit;
         long start = time.nanos();
         boolean told = false;
         for (List<Call> left = running(which); !left.isEmpty() && end - time.nanos() > 0; left = running(which)) {
@@ -222,7 +252,9 @@ public final class RunningCalls {
                         + " passed. names=" + namesOf(left) + " secondsLeft="
                         + Duration.ofNanos(end - now).toSeconds());
             }
-            meanwhile.accept(left.stream().<Class<?>>map(call -> call.bean).toList());
+            if (destroy.test(left.stream().<Class<?>>map(call -> call.bean).toList())) {
+                end = withGrace(end);
+            }
             time.await(
                     now + Math.min(end - now, POLL_INTERVAL),
                     CompletableFuture.allOf(
@@ -247,7 +279,7 @@ public final class RunningCalls {
      */
     public boolean finish() {
         finished = true;
-        awaitUntil(time.nanos() + LAST_WAIT, call -> call.needsLock, beans -> {});
+        awaitUntil(time.nanos() + LAST_WAIT, call -> call.needsLock, beans -> false);
         List<String> names = namesOf(running(call -> call.needsLock));
         if (!names.isEmpty()) {
             warnings.accept("Locked methods are still running at the end of the shutdown. Their holds are lost, and"

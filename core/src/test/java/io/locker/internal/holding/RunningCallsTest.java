@@ -7,8 +7,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a shutdown waits for, on a clock that jumps to the end of each wait. */
 class RunningCallsTest implements TimeSource {
@@ -51,6 +54,7 @@ class RunningCallsTest implements TimeSource {
         calls.stop(Duration.ofSeconds(20));
 
         calls.await(bean -> true);
+        calls.awaitAfter(() -> {});
 
         assertThat(calls.finish()).isFalse();
         assertThat(Duration.ofNanos(now)).hasSeconds(1);
@@ -101,10 +105,31 @@ class RunningCallsTest implements TimeSource {
                 steps.add(begin("step", "next"));
             }
             running.close();
+            return false;
         });
 
         assertThat(steps).hasSize(15);
         assertThat(calls.isIdle()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, 25", "18, 0, 23", "20, 0, 25", "30, 0, 35", "20, 10, 35"})
+    void aCallGetsFiveSecondsAfterTheDestroyMethodsOnlyOnceBeyondTheLimit(long spent, long destroying, long total) {
+        begin("import", "earlier").close();
+        begin("import", "endless");
+        calls.stop(Duration.ofSeconds(20));
+        now = Duration.ofSeconds(spent).toNanos();
+        AtomicBoolean destroyed = new AtomicBoolean();
+
+        calls.await(bean -> true, beans -> {
+            boolean isFirst = !destroyed.getAndSet(true);
+            now += isFirst ? Duration.ofSeconds(destroying).toNanos() : 0;
+            return isFirst;
+        });
+        calls.awaitAfter(() -> {});
+
+        assertThat(destroyed).isTrue();
+        assertThat(Duration.ofNanos(now)).hasSeconds(total);
     }
 
     @Test
@@ -113,6 +138,8 @@ class RunningCallsTest implements TimeSource {
         calls.stop(Duration.ofSeconds(20));
 
         calls.await(bean -> false);
+        calls.await(bean -> true, beans -> true);
+        calls.awaitAfter(() -> {});
 
         assertThat(Duration.ofNanos(now)).hasSeconds(20);
         assertThat(calls.finish()).isTrue();

@@ -106,6 +106,9 @@ final class GracefulShutdown {
     @PreDestroy
     void close() {
         factory.opened().filter(locker -> !closed.getAndSet(true)).ifPresent(locker -> {
+            if (settings.shutdownTimeout().isEmpty()) {
+                calls.awaitAfter(() -> {}); // the container has run the destroy methods
+            }
             if (calls.finish()) {
                 locker.close();
             } else {

@@ -15,6 +15,7 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanContainer;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -151,6 +152,18 @@ class GracefulShutdownTest {
         assertThat(Await.get(heldAtDestruction, RunningCalls.DEFAULT_TIMEOUT.minusSeconds(2)))
                 .isTrue();
         container.join();
+    }
+
+    @Test
+    void aLoopGetsMoreThanTheLastSecondAfterItsDestroyMethod() throws Exception {
+        otherBean = Relay.class;
+        Thread container = shutDownDuringCall("");
+        Await.get(beansDestroyed);
+
+        Await.always(Duration.ofMillis(1500), "the hold is valid", started.join()::isValid);
+        finish.complete(true);
+        container.join();
+        assertThat(other.lock("a").tryAcquire()).isPresent();
     }
 
     @ParameterizedTest

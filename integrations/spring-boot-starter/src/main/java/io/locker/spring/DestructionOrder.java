@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,9 @@ final class DestructionOrder {
 
     /** Spring forgets the dependencies of a bean that it has destroyed. */
     private final Map<Class<?>, Set<String>> dependencies = new ConcurrentHashMap<>();
+
+    /** While it closes, Spring may go on listing a bean that it has destroyed. */
+    private final Set<String> destroyed = ConcurrentHashMap.newKeySet();
 
     DestructionOrder(ConfigurableListableBeanFactory beans) {
         this.beans = beans;
@@ -69,23 +73,38 @@ final class DestructionOrder {
         return kind.isInstance(bean) && kind.cast(bean).isRunning();
     }
 
-    /** Destroys the beans that the methods of the given beans do not need, the newest first. */
-    void destroyAllUnneededBy(List<Class<?>> running) {
-        String[] all = beans.getSingletonNames();
-        Set<String> needed = reachable(
-                Stream.of(all)
-                        .filter(name ->
-                                isResource(beans.getSingleton(name)) || beans.getSingleton(name) instanceof Executor)
+    /** Destroys the beans that the methods of the given beans do not need, and returns whether there were any. */
+    boolean destroyAllUnneededBy(List<Class<?>> running) {
+        Set<String> needed = withDependencies(bean -> isResource(bean) || bean instanceof Executor);
+        running.forEach(type -> needed.addAll(dependenciesOf(type)));
+        return destroyAllBut(needed);
+    }
+
+    void destroyAllButResources() {
+        destroyAllBut(withDependencies(DestructionOrder::isResource));
+    }
+
+    private Set<String> withDependencies(Predicate<@Nullable Object> kind) {
+        return reachable(
+                Stream.of(beans.getSingletonNames())
+                        .filter(name -> kind.test(beans.getSingleton(name)))
                         .toList(),
                 beans::getDependenciesForBean);
-        running.forEach(type -> needed.addAll(dependenciesOf(type)));
+    }
+
+    /** Destroys the newest bean first. */
+    private boolean destroyAllBut(Set<String> needed) {
+        String[] all = beans.getSingletonNames();
+        boolean any = false;
         for (int at = all.length - 1; at >= 0; at--) {
             if (!needed.contains(all[at])
                     && hasDestroyMethod(all[at])
                     && beans instanceof DefaultSingletonBeanRegistry registry) {
                 registry.destroySingleton(all[at]);
+                any |= destroyed.add(all[at]);
             }
         }
+        return any;
     }
 
     /** Leaves out the bean itself, and the users that it depends on in a circle. */

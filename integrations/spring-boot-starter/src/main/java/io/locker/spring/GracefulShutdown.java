@@ -155,7 +155,10 @@ final class GracefulShutdown implements DestructionAwareBeanPostProcessor {
             } else if (running.isStopping() && beans instanceof DefaultSingletonBeanRegistry registry) {
                 running.await(order::mustEndBeforeConnectionsStop);
                 // Spring destroys the newest bean first.
-                DisposableBean first = () -> running.await(type -> true, order::destroyAllUnneededBy);
+                DisposableBean first = () -> {
+                    running.await(type -> true, order::destroyAllUnneededBy);
+                    running.awaitAfter(order::destroyAllButResources);
+                };
                 registry.registerDisposableBean(ObjectUtils.identityToString(first), first);
             }
         }

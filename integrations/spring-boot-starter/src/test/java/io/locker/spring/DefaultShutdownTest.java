@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationListener;
@@ -45,6 +46,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
@@ -103,6 +105,40 @@ class DefaultShutdownTest {
         try (Program program = new Program(runsOn, needs, stoppedBy)) {
             program.completeCall();
             assertThat(program.closeDuringCall()).as("later call").isEqualTo(later);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"its own bean", "a bean that uses it", "an unrelated bean", "a Lifecycle"})
+    void aCallThatIsStoppedAfterTheLimitStillHasTimeToEnd(String stoppedBy) throws Exception {
+        try (Program program = new Program("its own thread", "time, and a dependency", stoppedBy)) {
+            program.completeCall();
+            program.shortenDefaultLimit(Duration.ZERO);
+
+            assertThat(program.closeUntold()).as("the call finishes").isTrue();
+        }
+    }
+
+    @Test
+    void aCallThatNothingStopsDoesNotKeepTheApplicationOpen() throws Exception {
+        try (Program program = new Program("its own thread", "nothing else", "nothing")) {
+            program.shortenDefaultLimit(Duration.ZERO);
+            program.call.run();
+            Hold hold = Await.get(program.started);
+
+            Await.get(CompletableFuture.runAsync(program.context::close, NEW_THREAD), PROMPTLY);
+
+            assertThat(hold.isValid()).isFalse();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aCallThatItsDependencyStopsStillHasTimeToEnd() throws Exception {
+        try (Program program = new Program("its own thread", "time", "a dependency")) {
+            program.shortenDefaultLimit(Duration.ofSeconds(12));
+
+            assertThat(program.closeUntold()).as("the call finishes").isTrue();
         }
     }
 
@@ -185,8 +221,8 @@ class DefaultShutdownTest {
     /** An application whose one call goes on until it is told to end. */
     static class Program implements AutoCloseable {
         /** The stack of a thread that waits for locked calls, or for the tasks of one of Spring's pools. */
-        private static final Pattern WAITING =
-                Pattern.compile("Unsafe.park .*(RunningCalls.await |CountDownLatch.await \\S*LifecycleGroup.stop )");
+        private static final Pattern WAITING = Pattern.compile(
+                "Unsafe.park .*(RunningCalls.await(After)? |CountDownLatch.await \\S*LifecycleGroup.stop )");
 
         private final String address = "memory:" + UUID.randomUUID();
         private final Locker other = Locker.open(address);
@@ -197,6 +233,7 @@ class DefaultShutdownTest {
         private final Runnable call;
         private final BooleanSupplier lastStep;
         private volatile boolean serviceIsOpen = true;
+        private volatile @Nullable Thread untoldCloser;
         private volatile CompletableFuture<Hold> started = new CompletableFuture<>();
         private volatile CompletableFuture<Boolean> end = new CompletableFuture<>();
         private volatile CompletableFuture<Boolean> finished = new CompletableFuture<>();
@@ -360,6 +397,11 @@ class DefaultShutdownTest {
                     dependsOn("outbox", "mailer");
                     yield () -> mailer.open;
                 }
+                case "time" -> this::outlastTheNextWait;
+                case "time, and a dependency" -> {
+                    BooleanSupplier dependency = stepThatNeeds("a dependency");
+                    yield () -> outlastTheNextWait() && dependency.getAsBoolean();
+                }
                 case "an event" -> this::publishShipment;
                 case "Redis", "Redis at first" -> {
                     LettuceConnectionFactory redis = new LettuceConnectionFactory(); // it never connects
@@ -374,6 +416,12 @@ class DefaultShutdownTest {
                 }
                 default -> throw new IllegalArgumentException(needs);
             };
+        }
+
+        private boolean outlastTheNextWait() {
+            Thread closer = untoldCloser;
+            Await.until("the close waits or has ended", () -> closer == null || !closer.isAlive() || isWaiting(closer));
+            return !database.isClosed();
         }
 
         private boolean publishShipment() {
@@ -449,6 +497,23 @@ class DefaultShutdownTest {
             started = new CompletableFuture<>();
             end = new CompletableFuture<>();
             finished = new CompletableFuture<>();
+        }
+
+        /** The property would also change the order of the shutdown. */
+        void shortenDefaultLimit(Duration limit) {
+            ReflectionTestUtils.setField(
+                    context.getBean(LockedPostProcessor.class).shutdown(), "limit", limit);
+        }
+
+        /** Leaves it to the application to stop the call, and returns whether that finishes and frees its lock. */
+        boolean closeUntold() throws Exception {
+            Thread closer = new Thread(context::close);
+            untoldCloser = closer;
+            call.run();
+            Await.get(started);
+            closer.start();
+            closer.join();
+            return Await.get(finished) && other.lock("a").tryAcquire().isPresent();
         }
 
         /** Returns what the close has done, and what has become of the call. */
