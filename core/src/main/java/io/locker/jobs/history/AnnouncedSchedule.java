@@ -371,19 +371,18 @@ final class AnnouncedSchedule {
                         .map(Tick::at),
                 Optional.ofNullable(resumedAt).map(time -> Duration.between(time, now)),
                 intervalRun.map(Tick::at).filter(now::isBefore),
-                evidence.history().running().stream().findFirst().flatMap(this::graceOf));
+                isAnnounced() || !pending.isEmpty() ? Optional.of(graceOfRun()) : Optional.empty());
     }
 
-    /** A run that began late, or out of turn, has the grace period of an ordinary one. */
-    private Optional<Duration> graceOf(JobStart run) {
-        Instant startedAt = now.minus(run.age().abs());
-        return Optional.ofNullable(interval)
-                .map(Interval::length)
-                .or(() -> pending.stream()
-                        .findFirst()
-                        .map(next -> Collections.max(List.of(next.gap(), Duration.between(startedAt, next.at())))))
-                .or(() -> Optional.ofNullable(horizon).map(Tick::gap))
-                .map(this::graceAt);
+    /**
+     * The default grace period is too short for a poller that is usually idle. Quarkus stores its own default, a whole
+     * fixed rate, so that value counts as none of the user's.
+     */
+    private Duration graceOfRun() {
+        boolean isDefault = interval != null
+                && !interval.countsFromEnd()
+                && JobSchedule.graceFor(interval.length()).equals(overdueAfter);
+        return overdueAfter == null || isDefault ? JobSchedule.LONGEST_GRACE : overdueAfter;
     }
 
     private boolean isOverdue(Tick tick) {

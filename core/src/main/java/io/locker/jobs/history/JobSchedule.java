@@ -10,7 +10,7 @@ public record JobSchedule(Duration period, Duration overdueAfter) {
     public static final Duration SHORTEST_PERIOD = Duration.ofMillis(100);
 
     private static final Duration SHORTEST_GRACE = Duration.ofMinutes(1);
-    private static final Duration LONGEST_GRACE = Duration.ofHours(1);
+    static final Duration LONGEST_GRACE = Duration.ofHours(1);
 
     /** Returns the schedule of a job whose next run is due after the given time. */
     public static JobSchedule dueIn(Duration time, Duration grace) {

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
  * @param overdueRun when the run was due for which the job is overdue
  * @param sinceResume the time since the last pause ended
  * @param intervalRun when the next run of a fixed rate or delay is due, if that lies ahead
- * @param graceOfRun the grace period of the run in progress
+ * @param graceOfRun how long a run may take, unless the history has a lower limit
  */
 public record ScheduleStatus(
         JobScheduleInfo info,

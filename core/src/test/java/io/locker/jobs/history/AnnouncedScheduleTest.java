@@ -3,6 +3,7 @@ package io.locker.jobs.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.JobScheduleInfo;
+import io.locker.api.JobState;
 import io.locker.api.LockInfo.AttachedValue;
 import io.locker.api.LockName;
 import java.time.Duration;
@@ -10,7 +11,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which tick a starting instance may make up, and how the record is stored. */
 class AnnouncedScheduleTest {
@@ -58,6 +62,32 @@ class AnnouncedScheduleTest {
         assertThat(toCatchUpAt(70)).isEmpty();
         schedule.pause = null;
         assertThat(toCatchUpAt(80)).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # situation              | seconds | schedule                                      | limit in the history
+            a poller                 | 240     | delay 120000 0                                | 240000
+            a frequent cron job      | 1200    | tick 1000 600000                              | 1200000
+            an hourly job            | 3600    | rate 3600000 0                                | 7200000
+            a poller of Quarkus      | 240     | rate 120000 0;overdue-after 120000            | 240000
+            a grace period of a user | 90      | rate 120000 0;overdue-after 90000             | 210000
+            that of a whole delay    | 120     | delay 120000 0;overdue-after 120000           | 240000
+            a long one               | 10800   | tick 90000000 86400000;overdue-after 10800000 | 97200000
+            only a past pause        | 86400   | resumed 0                                     | 86400000
+            """)
+    void aRunAfterShortSuccessesHangsAfterItsLimit(String situation, long seconds, String lines, long limit) {
+        AttachedValue stored =
+                new AttachedValue("locker schedule/1 job\nclock 0 0\n" + lines.replace(';', '\n'), Duration.ZERO);
+        Stream<JobState> states = Stream.of(seconds, seconds + 1).map(age -> {
+            JobHistory history = JobHistory.decode("locker runs/1 job\n0 99000000 5 0 1 a\nschedule 0 " + limit
+                            + "\nstarted 0 " + age * 1000 + " 2 a")
+                    .orElseThrow();
+            AnnouncedSchedule read = AnnouncedScheduleCodec.decode(stored, true).orElseThrow();
+            return history.withStatus(read.status(new TickEvidence(history, new StartedTicks())))
+                    .state();
+        });
+        assertThat(states).as(situation).containsExactly(JobState.RUNNING, JobState.OVERDUE);
     }
 
     @Test

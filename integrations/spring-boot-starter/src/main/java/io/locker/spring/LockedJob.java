@@ -67,9 +67,9 @@ public @interface LockedJob {
     String catchUp() default "";
 
     /**
-     * {@return how long after a tick without a run the job is overdue} So is a job whose run lasts longer than this,
-     * than a minute, and than twice each recorded success. The default is half the time until the following tick, but
-     * at least a minute and at most an hour.
+     * {@return how long after a tick without a run the job is overdue} The default is half the time until the following
+     * tick, but at least a minute and at most an hour. A job is also overdue if its run lasts longer than this, than a
+     * minute, and than twice each recorded success; for that, the default is two such intervals, but at most an hour.
      */
     String overdueAfter() default "";
 }

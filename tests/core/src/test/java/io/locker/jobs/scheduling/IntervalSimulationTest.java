@@ -176,7 +176,7 @@ class IntervalSimulationTest {
     }
 
     private void hang() {
-        world.longRun = Optional.of(limit());
+        world.longRun = Optional.of(limit().plus(world.gap));
         Duration before = world.ledger.lastRunEnded();
         while (world.ledger.lastRunEnded().equals(before)) {
             check(world.ledger.hangs(world.now(), JobHistory.MAX_RUNS));

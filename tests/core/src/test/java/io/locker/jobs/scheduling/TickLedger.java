@@ -111,13 +111,14 @@ final class TickLedger {
                 .isPresent();
     }
 
-    /** Returns whether a run has outlasted its grace period, and twice each success among so many of the last runs. */
+    /** Returns whether a run has outlasted its limit, and twice each success among so many of the last runs. */
     boolean hangs(Duration now, int lastRuns) {
         Optional<Duration> longest = Stream.concat(
                         successes.stream().limit(lastRuns).flatMap(Optional::stream),
                         successes.stream().flatMap(Optional::stream).limit(1))
                 .max(Comparator.naturalOrder());
-        Duration limit = longest.map(took -> Collections.max(List.of(MINUTE, graceAt(run.gap), took.multipliedBy(2))))
+        Duration allowed = overdueAfter.orElse(atMostAnHour(run.gap.multipliedBy(2)));
+        Duration limit = longest.map(took -> Collections.max(List.of(MINUTE, allowed, took.multipliedBy(2))))
                 .orElse(run.gap.plus(overdueAfter.orElse(atMostAnHour(run.gap))));
         return isRunning() && run.isRecorded && !paused && run.began.plus(limit).compareTo(now) < 0;
     }
