@@ -12,7 +12,9 @@ import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,9 @@ public final class GuardTable {
 
     /** The beginning of the rows of stores in memory. No resource begins with a space. */
     private static final String IN_MEMORY = " memory ";
+
+    /** The tables and stores in memory for which {@link #admitHolds} keeps rows. Only this process uses those. */
+    private static final Set<List<String>> WITH_OWN_ROWS = ConcurrentHashMap.newKeySet();
 
     private final Statements statements;
     private final Dialect dialect;
@@ -116,11 +121,17 @@ public final class GuardTable {
      * @throws SQLException if the database fails
      */
     public void admitHolds(List<Hold> holds) throws SQLException {
+        if (table == null) {
+            return; // the guard is a mock
+        }
         String id = holds.stream()
                 .findFirst()
                 .flatMap(HoldOrigin::of)
                 .flatMap(HoldOrigin::memoryId)
                 .orElse(null);
+        if (id != null) {
+            WITH_OWN_ROWS.add(List.of(table, id));
+        }
         try {
             new GuardTable(table, statements, id)
                     .admitWithSnapshot(holds.stream().map(Offer::of).toList());
@@ -130,6 +141,14 @@ public final class GuardTable {
                     .findFirst()
                     .map(hold -> explain(e, hold, table))
                     .orElse(e);
+        }
+    }
+
+    /** Accepts a hold in memory at the row that {@link #admitHolds} uses too, if that has ever got one of its store. */
+    void admitAtOwnRow(Offer offer, Hold hold) throws SQLException {
+        String id = HoldOrigin.of(hold).flatMap(HoldOrigin::memoryId).orElse(null);
+        if (id != null && WITH_OWN_ROWS.contains(List.of(table, id))) {
+            new GuardTable(table, statements, id).admit(offer);
         }
     }
 
@@ -285,12 +304,14 @@ public final class GuardTable {
      */
     private void admitByAdding(Offer offer) throws SQLException {
         long token = offer.token().value();
-        statements.update(dialect.addOrRaise(table), offer.resource(), token, token);
-        List<Long> seen = all(dialect.read(table), offer.resource());
+        statements.update(dialect.addOrRaise(table), rowOf(offer), token, token);
+        List<Long> seen = all(dialect.read(table), rowOf(offer));
         if (seen.size() < 2) {
             throw incomplete();
         }
-        long greatest = Math.max(seen.get(0), seen.get(1));
+        long greatest = memoryId == null
+                ? Math.max(seen.get(0), seen.get(1))
+                : find(dialect.lock(table), rowOf(offer)).orElseThrow();
         if (token < greatest) {
             throw new StaleTokenException(offer, new FencingToken(greatest));
         }

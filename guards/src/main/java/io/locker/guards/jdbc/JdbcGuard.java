@@ -140,8 +140,12 @@ public final class JdbcGuard {
      * @throws SQLException if a database error occurs; the caller must roll back, and may retry the transaction
      */
     public void check(Connection connection, String resource, Hold hold) throws SQLException {
+        Offer offer = Offer.of(resource, hold);
+        requireTransaction(connection, offer);
         try {
-            check(connection, Offer.of(resource, hold));
+            GuardTable rows = tableOn(connection);
+            rows.admitAtOwnRow(offer, hold);
+            rows.admit(offer);
         } catch (StaleTokenException e) {
             throw GuardTable.explain(e, hold, table);
         }
@@ -187,7 +191,11 @@ public final class JdbcGuard {
         for (Offer offer : offers) {
             requireTransaction(connection, offer);
         }
-        tableOn(connection).admitWithSnapshot(offers);
+        if (offers instanceof HoldOffers of) {
+            tableOn(connection).admitHolds(of.holds);
+        } else {
+            tableOn(connection).admitWithSnapshot(offers);
+        }
     }
 
     private static void requireTransaction(Connection connection, Offer offer) throws SQLException {

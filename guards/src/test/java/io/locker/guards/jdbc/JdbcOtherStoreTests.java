@@ -96,6 +96,32 @@ abstract class JdbcOtherStoreTests extends JdbcSnapshotTests {
     }
 
     @Test
+    void aCheckByHandAndAnAnnotationRefuseEachOthersStaleHolds() throws Exception {
+        Hold first = locker.lock("a").acquire();
+        first.close();
+        Hold second = locker.lock("a").acquire();
+        admit(second);
+        second.close();
+        assertThatThrownBy(() -> check("a", first)).isInstanceOf(StaleTokenException.class);
+
+        try (Hold third = locker.lock("a").acquire();
+                Connection connection = connections.getConnection()) {
+            check("a", third);
+            assertThatThrownBy(() -> admit(second)).isInstanceOf(StaleTokenException.class);
+            assertThat(guard.seen(connection, "a")).contains(third.token());
+        }
+    }
+
+    @Test
+    void aCheckByHandAloneLeavesOneRow() throws Exception {
+        try (Hold hold = locker.lock("a").acquire()) {
+            check("a", hold);
+        }
+
+        assertThat(cleanUpEverything()).isOne();
+    }
+
+    @Test
     void locksInMemoryReadNeitherTheTokensNorTheFloorOfAnotherStore() throws Exception {
         write("forgotten", HUGE);
         cleanUpEverything();

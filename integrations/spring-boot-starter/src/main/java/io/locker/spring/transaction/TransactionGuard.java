@@ -2,6 +2,7 @@ package io.locker.spring.transaction;
 
 import io.locker.api.Hold;
 import io.locker.guards.jdbc.GuardTable;
+import io.locker.guards.jdbc.HoldOffers;
 import io.locker.guards.jdbc.JdbcGuard;
 import io.locker.guards.jdbc.StaleSnapshotException;
 import io.locker.guards.jdbc.Statements;
@@ -106,7 +107,7 @@ public final class TransactionGuard {
                 if (connection.getAutoCommit()) {
                     return false;
                 }
-                owner.tableOn(Statements.of(connection)).admitHolds(holds);
+                owner.guard.obtain().checkWithSnapshot(connection, new HoldOffers(holds));
                 return true;
             } catch (StaleSnapshotException e) {
                 throw new OptimisticLockingFailureException(STALE_SNAPSHOT + names(holds), e);

@@ -1,0 +1,34 @@
+package io.locker.guards.jdbc;
+
+import io.locker.api.Hold;
+import io.locker.guards.Offer;
+import java.util.AbstractList;
+import java.util.List;
+
+/**
+ * The offers of some holds, with which {@link JdbcGuard#checkWithSnapshot} does what {@link GuardTable#admitHolds}
+ * does. A framework calls that public method, so that a test can stub or verify it. Not public API.
+ */
+@org.jetbrains.annotations.ApiStatus.Internal
+public final class HoldOffers extends AbstractList<Offer> {
+    final List<Hold> holds;
+
+    /**
+     * Creates the offers.
+     *
+     * @param holds of one client, in the order in which to check them
+     */
+    public HoldOffers(List<Hold> holds) {
+        this.holds = List.copyOf(holds);
+    }
+
+    @Override
+    public Offer get(int index) {
+        return Offer.of(holds.get(index));
+    }
+
+    @Override
+    public int size() {
+        return holds.size();
+    }
+}
