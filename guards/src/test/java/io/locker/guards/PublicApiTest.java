@@ -1,6 +1,7 @@
 package io.locker.guards;
 
 import io.locker.guards.jdbc.GuardTable;
+import io.locker.guards.jdbc.HoldOffers;
 import io.locker.guards.jdbc.Statements;
 import io.locker.testsupport.compatibility.ApiContract;
 import java.util.List;
@@ -16,7 +17,7 @@ class PublicApiTest extends ApiContract {
                 "io.locker.guards.http",
                 "io.locker.guards.jdbc",
                 "io.locker.guards.redis");
-        types.removeAll(List.of(GuardTable.class, Statements.class));
+        types.removeAll(List.of(GuardTable.class, HoldOffers.class, Statements.class));
         return types;
     }
 }

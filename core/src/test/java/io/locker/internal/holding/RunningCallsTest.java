@@ -114,7 +114,7 @@ class RunningCallsTest implements TimeSource {
 
     @ParameterizedTest
     @CsvSource({"0, 0, 25", "18, 0, 23", "20, 0, 25", "30, 0, 35", "20, 10, 35"})
-    void aCallGetsFiveSecondsAfterTheDestroyMethodsOnlyOnceBeyondTheLimit(long spent, long destroying, long total) {
+    void aCallGetsFiveSecondsAfterTheDestroyMethods(long spent, long destroying, long total) {
         begin("import", "earlier").close();
         begin("import", "endless");
         calls.stop(Duration.ofSeconds(20));

@@ -6,6 +6,7 @@ import io.locker.spring.Locked
 import io.locker.spring.boot.LockerAutoConfiguration
 import io.locker.test.TestLocker
 import java.io.IOException
+import java.util.concurrent.CompletableFuture
 import java.util.concurrent.CopyOnWriteArrayList
 import java.util.function.Supplier
 import java.util.logging.Handler
@@ -21,6 +22,7 @@ import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.flow.flowOf
 import kotlinx.coroutines.flow.single
 import kotlinx.coroutines.flow.toList
+import kotlinx.coroutines.reactor.mono
 import kotlinx.coroutines.runBlocking
 import kotlinx.coroutines.withContext
 import org.assertj.core.api.Assertions.assertThat
@@ -143,6 +145,17 @@ class CoroutineCallerTest {
             assertThat(runBlocking(Dispatchers.IO) { call(style) { "done" } }).isEqualTo("done")
         }
         assertThat(locks.isLocked("a")).isFalse()
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    fun theTransactionKeepsNoLockOfADetachedCoroutine(style: Style) {
+        transaction.executeWithoutResult {
+            val outcome = CompletableFuture<String>()
+            mono { call(style) { "done" } }.subscribe({ outcome.complete(it) }, { outcome.completeExceptionally(it) })
+            assertThat(outcome.join()).isEqualTo("done")
+            assertThat(locks.isLocked("a")).isFalse()
+        }
     }
 
     @Test
