@@ -29,9 +29,10 @@ export class Client {
     acquire(name: string, options?: LockOptions): Promise<Hold>;
 
     /**
-     * Rejects all waits and later calls with {@link LockerError}, and aborts the signals of all holds. Each lock stays
-     * held until its body ends, the program releases it, or the process has nothing left to do. This waits a second for
-     * that, and at most five seconds in all. It never rejects.
+     * Rejects all waits and later calls with {@link LockerError}, and aborts the signals of all holds. A body keeps its
+     * lock until it ends. A hold of `acquire` is no longer renewed, so it lasts until its release or the end of its
+     * lease. What is still held when the process has nothing left to do is released. This waits a second for releases,
+     * and at most five seconds in all. It never rejects.
      */
     close(): Promise<void>;
 

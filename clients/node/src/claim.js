@@ -4,6 +4,7 @@ const { builtins } = require('./builtins.js');
 const { BusyError, describe, isClaimGone, LostError, UnavailableError } = require('./errors.js');
 const { leaseEnd, Session } = require('./session.js');
 const { atMost, inBackground } = require('./time.js');
+const { NO_PLACE } = require('./waiters.js');
 
 /** @import * as api from './api.js' */
 /** @import { LockRequest, Wait } from './session.js' */
@@ -15,6 +16,7 @@ const { atMost, inBackground } = require('./time.js');
  * @property {import('./tokens.js').HighestTokens} tokens
  * @property {Set<Claim>} claims
  * @property {Map<string, number>} holds the number of holds of each lock
+ * @property {Set<AbortSignal>} bodies the signals of the holds under which a body of `withLock` runs
  */
 
 /** How long an aborted call waits until its claim has left the queue. The client goes on trying afterwards. */
@@ -104,7 +106,7 @@ class Claim {
     }
 
     /**
-     * Ends a wait with an error. A hold is reported as lost, but is renewed until its work has ended.
+     * Ends a wait with an error. A hold is reported as lost, but stays on the server.
      * @param {Error} error
      */
     async close(error) {
@@ -166,7 +168,8 @@ class Claim {
     #explain(error) {
         const { name } = this.#request;
         const message = 'The lock is held by another call of this client; a nested call waits for the outer one.';
-        return this.#client.holds.has(name) ? new BusyError(`${message} name=${name}`) : error;
+        const isNested = this.#client.holds.has(name) && !error.message.startsWith(NO_PLACE);
+        return isNested ? new BusyError(`${message} name=${name}`) : error;
     }
 
     /**
@@ -191,6 +194,9 @@ class Claim {
     }
 
     async #renew() {
+        if (this.#isClosed && !this.#client.bodies.has(this.#lost.signal)) {
+            return; // nothing shows where the work of `acquire` ends, so its lease does
+        }
         const { signal } = this.#renewal = new AbortController();
         try {
             const session = this.#runningSession();

@@ -35,7 +35,8 @@ class Client {
         const nodes = (typeof urls === 'string' ? urls.split(',') : urls).map(url => new Node(url, tls));
         const cluster = new Cluster(nodes, { bearer, failoverTimeout: failoverTimeoutMillis, logger });
         const [pool, waiters] = [new SessionPool(cluster), new Waiters(cluster)];
-        this.#state = { pool, waiters, tokens: new HighestTokens(), claims: new Set(), holds: new Map() };
+        const tokens = new HighestTokens();
+        this.#state = { pool, waiters, tokens, claims: new Set(), holds: new Map(), bodies: new Set() };
     }
 
     /**
@@ -49,6 +50,7 @@ class Client {
             throw new TypeError('The arguments must be the name of a lock, a function, and then any options.');
         }
         const hold = await this.acquire(name, options);
+        this.#state.bodies.add(hold.signal);
         try {
             const result = await body(hold);
             await hold.release();
@@ -57,6 +59,8 @@ class Client {
             await hold.release().catch(() => {});
             await this.#awaitClosing();
             throw error;
+        } finally {
+            this.#state.bodies.delete(hold.signal);
         }
     }
 

@@ -8,7 +8,8 @@ const { jitter, sleep } = require('./time.js');
 /** @import { Node, Request, Response } from './node.js' */
 /**
  * A successful response, and the monotonic time at which its request was sent.
- * @typedef {{sent: number, session: string, state: string, token: string, expiresInMillis: number}} Reply
+ * @typedef {{sent: number, session: string, state: string, token: string, number: string, expiresInMillis: number}}
+ *     Reply
  */
 
 /** The pause doubles each time that all nodes have failed. */

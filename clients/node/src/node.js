@@ -102,7 +102,9 @@ class Node {
             this.#endTurn(turn);
         } else {
             const ready = this.url.startsWith('https:') ? 'secureConnect' : 'connect';
-            request.on('socket', socket => socket.once(ready, () => this.#endTurn(turn)));
+            const endTurn = () => this.#endTurn(turn);
+            // Bun 1.3 connects out of sight, and reports no event.
+            request.on('socket', socket => socket.connecting ? socket.once(ready, endTurn) : endTurn());
         }
         let timer;
         let abort = () => {};

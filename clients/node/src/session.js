@@ -7,7 +7,13 @@ const { BusyError, busyError, RefusedError } = require('./errors.js');
 /**
  * The times at which a claim began and gives up, the deadline for reaching a node, the signal that ends the wait, and
  * what to call when the server says that the claim must wait.
- * @typedef {{began: number, giveUp: number, deadline: number, signal: AbortSignal, onQueued: () => void}} Wait
+ * @typedef {object} Wait
+ * @property {number} began
+ * @property {number} giveUp
+ * @property {number} deadline
+ * @property {AbortSignal} signal
+ * @property {boolean} needsTicket however short the wait is
+ * @property {(number: bigint) => Promise<boolean>} awaitPoll gets the ticket's number, and says if the poll may wait
  */
 
 /** The share of a lease on which the client relies, because the server's clock may run faster. */
@@ -71,14 +77,13 @@ class Session {
         this.#claim += REQUEST_WINDOW;
         let reply = await this.#submit({ ...fields, request: String(this.#claim) }, wait);
         while (reply.state !== 'held' || leaseEnd(reply) <= performance.now()) {
-            // Short polls renew the session, and reveal a node that has stalled.
-            const poll = Math.max(0, Math.min(this.#timeout, this.ttl / 6, giveUp - performance.now()));
-            if (reply.state !== 'held') {
-                if (poll === 0) {
-                    throw busyError(name);
-                }
-                wait.onQueued();
+            const isWaiting = reply.state !== 'held';
+            if (isWaiting && performance.now() >= giveUp) {
+                throw busyError(name);
             }
+            const isWatch = isWaiting && await wait.awaitPoll(BigInt(reply.number));
+            // Short polls renew the session, and reveal a node that has stalled.
+            const poll = isWatch ? Math.max(0, Math.min(this.#timeout, this.ttl / 6, giveUp - performance.now())) : 0;
             const query = `session=${encodeURIComponent(this.id)}&claim=${this.#claim}&wait=${duration(poll)}`;
             const request = { method: 'GET', path: this.#path(`ticket?${query}`), lock: name, signal };
             reply = await this.#cluster.call(request, poll + this.#timeout, deadline);
@@ -90,9 +95,9 @@ class Session {
      * @param {object} fields
      * @param {Wait} wait
      */
-    async #submit(fields, { giveUp, deadline, signal }) {
+    async #submit(fields, { giveUp, deadline, signal, needsTicket }) {
         const wait = giveUp - performance.now();
-        if (wait > RECALL_MILLIS) {
+        if (wait > RECALL_MILLIS || needsTicket) {
             return this.#cluster.call(this.#post('ticket', fields, signal), this.#timeout, deadline);
         }
         try {
@@ -155,4 +160,4 @@ class Session {
     }
 }
 
-module.exports = { leaseEnd, Session };
+module.exports = { leaseEnd, RECALL_MILLIS, Session };

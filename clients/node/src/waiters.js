@@ -1,25 +1,65 @@
 'use strict';
 
 const { BusyError, busyError } = require('./errors.js');
+const { RECALL_MILLIS } = require('./session.js');
 const { inBackground, jitter, sleep } = require('./time.js');
 
 /** @import { Cluster, Reply } from './cluster.js' */
 /** @import { LockRequest, Wait } from './session.js' */
-/**
- * @typedef {{giveUp: number, signal: AbortSignal, hasPlace: boolean, takesTurns: boolean, isRefused: boolean,
- *     wake: () => void}} Waiter
- */
 
-/**
- * A place is the right to wait in the server's queue. The last few are only for lines that have none. They change hands
- * after each poll while other lines have none, because tries never get a lock that always has a queue.
- */
-const MOST_PLACES = 56;
-const COMMON_PLACES = 50;
-const MOST_TRIES = 8;
-/** A line without a place tries again after this pause, or after a longer one that keeps all lines to this rate. */
-const TRY_PAUSE_MILLIS = 250;
-const TRIES_PER_SECOND = 200;
+/** A place is the right to wait in the server's queue. A shorter lease needs more renewals, so it takes several. */
+const MOST_PLACES = 1_000;
+const LEASE_OF_ONE_PLACE_MILLIS = 12_000;
+const MOST_PLACES_OF_A_WAITER = 17;
+/** A watch is a poll that waits on the server. The last few are for lines that have just moved. */
+const MOST_WATCHES = 56;
+const COMMON_WATCHES = 50;
+const JUST_MOVED_MILLIS = 1_000;
+/** The watches, and the waiters that are entering a queue. */
+const MOST_REQUESTS = 64;
+/** A line without a watch or a place asks again after this pause, or after a longer one that keeps all to this rate. */
+const PAUSE_MILLIS = 250;
+const SHORTEST_PAUSE_MILLIS = 20;
+const LOOKS_PER_SECOND = 200;
+
+const NO_PLACE
+    = 'The lock is held by others, and this client had too many waiters to keep the call in the server\'s queue.';
+
+class Waiter {
+    began = performance.now();
+    /** @type {bigint | undefined} of its ticket, while it is queued */
+    number;
+    hasPlace = false;
+    /** Its wait is too short for a ticket, but no connection is left to wait on. */
+    isHurried = false;
+    wasKeptOut = true;
+    isRefused = false;
+    isAsleep = false;
+    #alarm = { wake() {} };
+
+    /**
+     * @param {LockRequest} request
+     * @param {{giveUp: number, signal: AbortSignal}} limits
+     */
+    constructor(request, { giveUp, signal }) {
+        this.request = request;
+        this.giveUp = giveUp;
+        this.signal = signal;
+        this.size = Math.min(Math.max(1, LEASE_OF_ONE_PLACE_MILLIS / request.ttl), MOST_PLACES_OF_A_WAITER);
+    }
+
+    /** @param {number} end */
+    async sleepUntil(end) {
+        this.isAsleep = true;
+        await sleep(end - performance.now(), { signal: this.signal, alarm: this.#alarm });
+        this.isAsleep = false;
+    }
+
+    wake() {
+        this.isAsleep = false;
+        this.#alarm.wake();
+    }
+}
 
 /** The calls that want the same of one lock, so that the server's answer to one holds for those behind it. */
 class Line {
@@ -27,14 +67,18 @@ class Line {
     unplaced = new Set();
     /** @type {Set<Waiter>} unplaced, and at the end of their waits */
     overdue = new Set();
-    /** @type {Set<Waiter>} placed, and told by the server to wait */
-    queued = new Set();
-    places = 0;
-    /** @type {Waiter | undefined} */
-    trying;
-    wasBusy = false;
+    /** @type {Waiter[]} placed, and told by the server to wait; in its order */
+    queued = [];
+    calls = 0;
+    placed = 0;
+    movedAt = performance.now();
+    wasDisplaced = false;
     /** @type {NodeJS.Timeout | undefined} */
     pause;
+
+    get last() {
+        return this.queued[this.queued.length - 1];
+    }
 
     refuseOverdue() {
         for (const waiter of this.overdue) {
@@ -43,28 +87,48 @@ class Line {
         }
         this.overdue.clear();
     }
+
+    /**
+     * Grants that overlap come many at once, so each that is found lets two more waiters ask for theirs.
+     * @param {Waiter} waiter
+     */
+    noteGrant(waiter) {
+        this.movedAt = performance.now();
+        if (waiter.number !== undefined && waiter.request.fields.mode !== 'exclusive') {
+            this.queued.find(each => each.isAsleep)?.wake();
+            this.queued.find(each => each.isAsleep)?.wake();
+        }
+    }
 }
 
 /**
- * The limit on the claims that a client has waiting on the server, each of which needs a session and a connection. It
- * gives places to some calls, and keeps the others in lines. A line without a place only tries its lock from time to
- * time, so a free lock needs no place.
+ * The limits on the claims that a client has waiting on the server, and on the connections that they use.
+ *
+ * When all places are taken, a line takes one from the line that has most, if it has none or at least two fewer.
+ * A place needs no connection: the server grants in order, so only the first waiter of a line watches its ticket.
  */
 class Waiters {
     #cluster;
     /** @type {Map<string, Line>} */
     #lines = new Map();
     #places = 0;
-    #tries = 0;
-    // The lines that await a first or a further place, and a first or a further try. Each is served in turn.
+    #fullAt = -Infinity;
+    /** @type {Set<Waiter>} */
+    #entering = new Set();
+    /** @type {Set<Waiter>} */
+    #watching = new Set();
+    /** @type {Set<Line>} the longest there first */
+    #inQueue = new Set();
+    // The lines that await a place, each served in turn: new ones, those that have lost their last place and have
+    // paused or still do, and those that have some.
     /** @type {Set<Line>} */
-    #firstPlace = new Set();
+    #new = new Set();
     /** @type {Set<Line>} */
-    #furtherPlace = new Set();
+    #rested = new Set();
     /** @type {Set<Line>} */
-    #firstTry = new Set();
+    #pausing = new Set();
     /** @type {Set<Line>} */
-    #furtherTry = new Set();
+    #further = new Set();
 
     /** @param {Cluster} cluster */
     constructor(cluster) {
@@ -72,48 +136,25 @@ class Waiters {
     }
 
     /**
-     * Calls `ask` at each turn of this call, until it returns a grant. Throws BusyError at `giveUp`.
+     * Calls `ask` whenever this call gets a place, until it returns a grant. Throws BusyError at `giveUp`.
      * @param {LockRequest} request
      * @param {{giveUp: number, signal: AbortSignal}} limits
      * @param {(wait: Wait) => Promise<Reply>} ask
      */
-    async acquire(request, { giveUp, signal }, ask) {
-        const [key, began] = [keyOf(request), performance.now()];
-        const waiter = { giveUp, signal, hasPlace: false, takesTurns: false, isRefused: false, wake() {} };
+    async acquire(request, limits, ask) {
+        const [key, waiter] = [keyOf(request), new Waiter(request, limits)];
         const line = this.#lines.get(key) ?? new Line();
         this.#lines.set(key, line);
         line.unplaced.add(waiter);
-        const onQueued = () => {
-            if (waiter.takesTurns && line.queued.has(waiter) && this.#firstPlace.size > 0) {
-                throw busyError(request.name);
-            }
-            line.queued.add(waiter);
-            line.refuseOverdue();
-        };
+        line.calls++;
         try {
-            while (await this.#awaitTurn(line, waiter)) {
-                try {
-                    const deadline = this.#deadline(giveUp);
-                    return await ask({ began, giveUp: waiter.hasPlace ? giveUp : 0, deadline, signal, onQueued });
-                } catch (error) {
-                    if (!(error instanceof BusyError) || signal.aborted) {
-                        throw error;
-                    }
-                    line.refuseOverdue();
-                    if ((waiter.hasPlace && !waiter.takesTurns) || performance.now() >= giveUp) {
-                        throw error;
-                    }
-                }
-                if (waiter.hasPlace) {
-                    line.unplaced = new Set([waiter, ...line.unplaced]);
-                }
-                this.#endTurn(line, waiter);
-                this.#pause(line);
-            }
-            throw busyError(request.name);
+            return await this.#awaitGrant(line, waiter, ask);
+        } catch (error) {
+            const isLimited = waiter.wasKeptOut && waiter.giveUp > waiter.began && !waiter.signal.aborted;
+            throw isLimited && error instanceof BusyError ? new BusyError(`${NO_PLACE} name=${request.name}`) : error;
         } finally {
             this.#leave(line, waiter);
-            if (line.unplaced.size === 0 && line.places === 0) {
+            if (line.calls === 0) {
                 this.#lines.delete(key);
             }
         }
@@ -124,7 +165,9 @@ class Waiters {
      * @param {LockRequest} request
      */
     released(request) {
-        this.#resume(this.#lines.get(keyOf(request)));
+        const line = this.#lines.get(keyOf(request));
+        line?.queued[0]?.wake();
+        this.#resume(line);
     }
 
     /**
@@ -136,21 +179,52 @@ class Waiters {
     }
 
     /**
+     * @param {Line} line
+     * @param {Waiter} waiter
+     * @param {(wait: Wait) => Promise<Reply>} ask
+     */
+    async #awaitGrant(line, waiter, ask) {
+        const { began, giveUp, signal } = waiter;
+        /** @type {Wait['awaitPoll']} */
+        const awaitPoll = number => this.#awaitPoll(line, waiter, number);
+        while (await this.#awaitPlace(line, waiter)) {
+            try {
+                const deadline = this.#deadline(giveUp);
+                const grant = await ask({ began, giveUp, deadline, signal, needsTicket: waiter.isHurried, awaitPoll });
+                line.noteGrant(waiter);
+                return grant;
+            } catch (error) {
+                if (!(error instanceof BusyError) || signal.aborted) {
+                    throw error;
+                }
+                line.refuseOverdue();
+                // A hurried call ends with a try, which gives a Java client the time to return a kept lock.
+                if (waiter.hasPlace && !waiter.isHurried) {
+                    throw error;
+                }
+            }
+            this.#endTurn(line, waiter);
+            line.unplaced = new Set([waiter, ...line.unplaced]);
+        }
+        throw busyError(waiter.request.name);
+    }
+
+    /**
      * Returns false if the wait is over, and the server has said that the lock is busy.
      * @param {Line} line
      * @param {Waiter} waiter
      */
-    async #awaitTurn(line, waiter) {
-        const { giveUp, signal } = waiter;
+    async #awaitPlace(line, waiter) {
+        const { giveUp } = waiter;
         this.#update(line);
-        while (!waiter.hasPlace && line.trying !== waiter) {
+        while (!waiter.hasPlace) {
             const now = performance.now();
             if (now < giveUp) {
-                await sleep(giveUp - now, { signal, alarm: waiter });
-            } else if (waiter.isRefused || line.queued.size > 0) {
+                await waiter.sleepUntil(giveUp);
+            } else if (waiter.isRefused || line.queued.length > 0) {
                 return false;
             } else if (now < this.#deadline(giveUp)) {
-                const woken = sleep(this.#deadline(giveUp) - now, { signal, alarm: waiter });
+                const woken = waiter.sleepUntil(this.#deadline(giveUp));
                 line.overdue.add(waiter);
                 this.#resume(line);
                 await woken;
@@ -161,11 +235,47 @@ class Waiters {
         return true;
     }
 
-    /** @param {Line} line */
-    #pause(line) {
-        const millis = jitter(Math.max(TRY_PAUSE_MILLIS, 1_000 * this.#firstPlace.size / TRIES_PER_SECOND));
-        line.wasBusy = true;
-        line.pause = inBackground(() => this.#resume(line), millis);
+    /**
+     * Resolves when a ticket is to be polled, and says whether by a watch. Throws BusyError if it has lost its place.
+     * @param {Line} line
+     * @param {Waiter} waiter
+     * @param {bigint} number
+     */
+    async #awaitPoll(line, waiter, number) {
+        this.#endRequest(waiter);
+        line.refuseOverdue();
+        if (waiter.hasPlace && waiter.number !== number) {
+            this.#enqueue(line, waiter, number);
+        }
+        this.#update(line);
+        if (waiter.hasPlace && !this.#mayWatch(line, waiter)) {
+            let pause = waiter.request.ttl / 2;
+            if (waiter === line.queued[0]) {
+                const stillFor = performance.now() - line.movedAt;
+                pause = Math.min(pause, this.#pause(), Math.max(SHORTEST_PAUSE_MILLIS, stillFor));
+            }
+            await waiter.sleepUntil(Math.min(waiter.giveUp, performance.now() + pause));
+        }
+        if (!waiter.hasPlace) {
+            throw busyError(waiter.request.name);
+        }
+        if (this.#mayWatch(line, waiter)) {
+            this.#watching.add(waiter);
+        }
+        return this.#watching.has(waiter);
+    }
+
+    /**
+     * @param {Line} line
+     * @param {Waiter} waiter
+     */
+    #mayWatch(line, waiter) {
+        const most = performance.now() - line.movedAt < JUST_MOVED_MILLIS ? MOST_WATCHES : COMMON_WATCHES;
+        return waiter === line.queued[0] && this.#watching.size < most;
+    }
+
+    #pause() {
+        return jitter(Math.max(PAUSE_MILLIS, 1_000 * (this.#lines.size - this.#watching.size) / LOOKS_PER_SECOND));
     }
 
     /** @param {Line} [line] */
@@ -180,18 +290,88 @@ class Waiters {
     /**
      * @param {Line} line
      * @param {Waiter} waiter
+     * @param {bigint} number
      */
-    #endTurn(line, waiter) {
-        line.queued.delete(waiter);
-        if (line.trying === waiter) {
-            line.trying = undefined;
-            this.#tries--;
+    #enqueue(line, waiter, number) {
+        this.#dequeue(line, waiter);
+        waiter.number = number;
+        line.queued.splice(line.queued.findLastIndex(each => (each.number ?? 0n) <= number) + 1, 0, waiter);
+        this.#inQueue.add(line);
+        while (this.#places > MOST_PLACES && this.#inQueue.size > 0) {
+            const largest = this.#largest();
+            if (this.#places - largest.last.size < MOST_PLACES) {
+                break;
+            }
+            this.#displace(largest, largest.last);
         }
+    }
+
+    /** Among equals, a wait without a limit gives way first, and then the one that has been there longest. */
+    #largest() {
+        /** @type {(line: Line) => number} */
+        const rank = line => 2 * line.queued.length + Number(line.last.giveUp === Infinity);
+        return [...this.#inQueue].reduce((largest, line) => rank(line) > rank(largest) ? line : largest);
+    }
+
+    /**
+     * @param {Line} line
+     * @param {Waiter} waiter
+     */
+    #dequeue(line, waiter) {
+        if (waiter.number !== undefined) {
+            waiter.number = undefined;
+            const index = line.queued.indexOf(waiter);
+            line.queued.splice(index, 1);
+            if (line.queued.length === 0) {
+                this.#inQueue.delete(line);
+            } else if (index === 0) {
+                line.queued[0].wake();
+            }
+        }
+    }
+
+    /**
+     * @param {Line} line
+     * @param {Waiter} waiter
+     */
+    #displace(line, waiter) {
+        this.#fullAt = performance.now();
+        this.#takePlace(line, waiter);
+        waiter.wasKeptOut = true;
+        waiter.wake();
+        if (line.placed === 0 && !line.pause) {
+            line.wasDisplaced = true;
+            line.pause = inBackground(() => this.#resume(line), this.#pause());
+        }
+        this.#enlist(line);
+    }
+
+    /**
+     * @param {Line} line
+     * @param {Waiter} waiter
+     */
+    #takePlace(line, waiter) {
+        this.#dequeue(line, waiter);
         if (waiter.hasPlace) {
             waiter.hasPlace = false;
-            line.places--;
-            this.#places--;
+            line.placed--;
+            this.#places -= waiter.size;
         }
+    }
+
+    /** @param {Waiter} waiter */
+    #endRequest(waiter) {
+        this.#entering.delete(waiter);
+        this.#watching.delete(waiter);
+    }
+
+    /**
+     * @param {Line} line
+     * @param {Waiter} waiter
+     */
+    #endTurn(line, waiter) {
+        this.#endRequest(waiter);
+        this.#takePlace(line, waiter);
     }
 
     /**
@@ -202,55 +382,57 @@ class Waiters {
         this.#endTurn(line, waiter);
         line.unplaced.delete(waiter);
         line.overdue.delete(waiter);
+        line.calls--;
         this.#update(line);
     }
 
     /** @param {Line} changed */
     #update(changed) {
         this.#enlist(changed);
-        while (this.#firstPlace.size > 0 && this.#places < MOST_PLACES) {
-            this.#givePlace(shift(this.#firstPlace));
-        }
-        while (this.#furtherPlace.size > 0 && this.#places < COMMON_PLACES) {
-            this.#givePlace(shift(this.#furtherPlace));
-        }
-        while (this.#firstTry.size + this.#furtherTry.size > 0 && this.#tries < MOST_TRIES) {
-            this.#giveTry(shift(this.#firstTry.size > 0 ? this.#firstTry : this.#furtherTry));
+        for (let requests = this.#entering.size + this.#watching.size; requests < MOST_REQUESTS; requests++) {
+            const line = this.#nextLine();
+            if (!line) {
+                return;
+            }
+            const [waiter] = line.unplaced;
+            const left = waiter.giveUp - performance.now();
+            line.unplaced.delete(waiter);
+            waiter.hasPlace = true;
+            waiter.isHurried = requests >= MOST_WATCHES && left > 0 && left <= RECALL_MILLIS;
+            waiter.wasKeptOut = waiter.began < this.#fullAt;
+            line.placed++;
+            this.#places += waiter.size;
+            this.#entering.add(waiter);
+            waiter.wake();
+            this.#further.delete(line);
+            this.#enlist(line);
         }
     }
 
-    /** @param {Line} line */
-    #givePlace(line) {
-        const waiter = shift(line.unplaced);
-        waiter.hasPlace = true;
-        waiter.takesTurns = this.#places >= COMMON_PLACES;
-        line.places++;
-        this.#places++;
-        waiter.wake();
-        this.#enlist(line);
-    }
-
-    /** @param {Line} line */
-    #giveTry(line) {
-        [line.trying] = line.unplaced;
-        this.#tries++;
-        line.trying.wake();
-        this.#enlist(line);
+    /** Returns the line that gets the next place. Another loses one only if the server tells this one to wait. */
+    #nextLine() {
+        if (this.#new.size + this.#rested.size > 0 || this.#places < MOST_PLACES) {
+            const [line] = [this.#new, this.#rested, this.#pausing, this.#further].find(({ size }) => size > 0) ?? [];
+            return line;
+        }
+        this.#fullAt = performance.now();
+        const most = this.#further.size > 0 && this.#inQueue.size > 0 ? this.#largest().queued.length : 0;
+        return [...this.#further].find(line => line.placed + 2 <= most);
     }
 
     /**
-     * Lists a line for what it awaits. Where it is listed already, it keeps its turn.
+     * Lists a line if it awaits a place. Where it is listed already, it keeps its turn.
      * @param {Line} line
      */
     #enlist(line) {
-        const waits = line.unplaced.size > 0 && !line.trying;
-        const mayTry = waits && line.places === 0 && !line.pause;
-        /** @type {(lines: Set<Line>, belongs: boolean) => unknown} */
-        const list = (lines, belongs) => belongs ? lines.add(line) : lines.delete(line);
-        list(this.#firstPlace, waits && line.places === 0);
-        list(this.#furtherPlace, waits && line.places > 0);
-        list(this.#firstTry, mayTry && !line.wasBusy);
-        list(this.#furtherTry, mayTry && line.wasBusy);
+        const withoutPlace = line.pause ? this.#pausing : line.wasDisplaced ? this.#rested : this.#new;
+        for (const lines of [this.#new, this.#rested, this.#pausing, this.#further]) {
+            if (line.unplaced.size > 0 && lines === (line.placed > 0 ? this.#further : withoutPlace)) {
+                lines.add(line);
+            } else {
+                lines.delete(line);
+            }
+        }
     }
 }
 
@@ -259,14 +441,4 @@ function keyOf({ name, fields: { mode, permits, limit } }) {
     return `${mode} ${permits} ${limit} ${name}`;
 }
 
-/**
- * @template T
- * @param {Set<T>} queue
- */
-function shift(queue) {
-    const [first] = queue;
-    queue.delete(first);
-    return first;
-}
-
-module.exports = { Waiters };
+module.exports = { NO_PLACE, Waiters };

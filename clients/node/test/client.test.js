@@ -17,10 +17,9 @@ const URLS = String(process.env.LOCKER_URLS);
 const PATIENCE = 60_000;
 /** No test waits for this lease, so it never frees a lock that the client should have released. */
 const LONG = { waitMillis: PATIENCE, ttlMillis: 600_000 };
-/** More calls than a client has connections, and places in the server's queues. */
+/** More calls than a client has connections. */
 const MANY = 120;
-const PLACES_OF_ONE_LOCK = 50;
-const PLACES = 56;
+const WATCHES = 56;
 
 /** @param {() => boolean | Promise<boolean>} condition */
 async function until(condition) {
@@ -145,6 +144,12 @@ lockTest('a body keeps its lock for more than a lease after close', async (clien
     await lock.assertFree();
 });
 
+lockTest('a hold of acquire ends with its lease after close', async (client, lock) => {
+    await client.acquire(lock.name, { ...LONG, ttlMillis: 2_000 });
+    await client.close();
+    await until(async () => (await lock.state()).free);
+});
+
 lockTest('a closed client lets the process end, and releases what is still held', async (_, lock) => {
     const child = spawn(process.execPath, ['-e', `
         const client = new (require('locker-client').Client)(process.env.LOCKER_URLS);
@@ -199,7 +204,7 @@ lockTest('waiters of one lock need few connections and keep their order', async 
     const before = readdirSync('/dev/fd').length;
     const hold = await client.acquire(lock.name, LONG);
     const turns = Promise.all(many(() => client.withLock(lock.name, ({ token }) => token, LONG)));
-    await lock.awaitWaiters(PLACES_OF_ONE_LOCK);
+    await lock.awaitWaiters(MANY);
     await client.withLock(`${lock.name}/free`, () => {}, { waitMillis: 0 });
     for (const waitMillis of [0, 100]) {
         await assert.rejects(client.acquire(lock.name, { waitMillis }), BusyError);
@@ -208,7 +213,7 @@ lockTest('waiters of one lock need few connections and keep their order', async 
     await hold.release();
     const tokens = await turns;
     assert.equal(new Set(tokens).size, MANY);
-    assert.ok(tokens[PLACES_OF_ONE_LOCK] < tokens[MANY - 1]);
+    assert.ok(tokens[0] < tokens[MANY - 1]);
 });
 
 lockTest('a lock that is free never waits behind the waiters of others', async (client, lock) => {
@@ -229,7 +234,7 @@ lockTest('a lock that is free never waits behind the waiters of others', async (
 
 lockTest('long waits keep no other lock from its queue', async (client, lock) => {
     const other = new Client(URLS, { failoverTimeoutMillis: PATIENCE });
-    const names = [...many(index => `${lock.name}/${index}`).slice(0, PLACES), lock.name];
+    const names = [...many(index => `${lock.name}/${index}`).slice(0, WATCHES), lock.name];
     const holds = await Promise.all(names.map(name => other.acquire(name, LONG)));
     const options = { waitMillis: Infinity, ttlMillis: 3_000 };
     const waits = names.map(name => assert.rejects(client.acquire(name, options), /was closed/));
@@ -238,6 +243,20 @@ lockTest('long waits keep no other lock from its queue', async (client, lock) =>
     } finally {
         await Promise.all([client.close(), ...waits]);
         await Promise.all(holds.map(hold => hold.release())).finally(() => other.close());
+    }
+});
+
+lockTest('readers behind a repeating writer all enter between two of its turns', async (client, lock) => {
+    const other = new Client(URLS, { failoverTimeoutMillis: PATIENCE });
+    const first = await other.acquire(lock.name, LONG);
+    try {
+        const readers = many(() => client.withLock(lock.name, () => {}, { ...LONG, shared: true }));
+        await lock.awaitWaiters(MANY);
+        const second = other.withLock(lock.name, () => Promise.all(readers), LONG);
+        await lock.awaitWaiters(MANY + 1);
+        await Promise.all([first.release(), second]);
+    } finally {
+        await other.close();
     }
 });
 
@@ -262,7 +281,7 @@ lockTest('aborted waiters leave their places', async (client, lock) => {
     for (let round = 0; round < 2; round++) {
         const stops = many(() => new AbortController());
         const waits = stops.map(({ signal }) => assert.rejects(client.acquire(lock.name, { ...LONG, signal })));
-        await lock.awaitWaiters(PLACES_OF_ONE_LOCK);
+        await lock.awaitWaiters(MANY);
         stops.forEach(stop => stop.abort());
         await Promise.all(waits);
         await lock.awaitWaiters(0);

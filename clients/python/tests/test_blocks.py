@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import queue
 import threading
+import unittest
 from collections.abc import AsyncGenerator, Callable, Generator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack, ExitStack, contextmanager
@@ -27,6 +28,35 @@ class Wrapper:
 
     def __exit__(self, *error: Any) -> None:
         self.lock.__exit__(*error)
+
+
+def decorated(method: Callable[..., T]) -> Callable[..., T]:
+    return lambda *arguments: method(*arguments)
+
+
+class DecoratedEntry(Wrapper):
+    __enter__ = decorated(Wrapper.__enter__)
+
+
+class DecoratedExit(Wrapper):
+    __exit__ = decorated(Wrapper.__exit__)
+
+
+class Indirect(Wrapper):
+    def begin(self) -> locker.Hold:
+        return self.lock.__enter__()
+
+    def end(self) -> None:
+        self.lock.__exit__(None, None, None)
+
+    def __enter__(self) -> locker.Hold:
+        return self.begin()
+
+    def __exit__(self, *error: Any) -> None:
+        self.end()
+
+
+WRAPPERS = Wrapper, DecoratedEntry, DecoratedExit, Indirect
 
 
 class BlocksTest(LockTestCase):
@@ -70,6 +100,95 @@ class BlocksTest(LockTestCase):
             self.assert_holders(third)
             blocks[2].close()
             self.assert_holders()
+
+    def slow_block(self) -> locker.Hold:
+        """Enters a block on another thread, which runs until the test ends."""
+        slow = Indirect(self.permits)
+        self.addCleanup(self.on, 1, slow.end)
+        return self.on(1, slow.begin)
+
+    def test_a_wrapped_block_releases_its_hold_beside_another(self) -> None:
+        def nested(kind: type[Wrapper]) -> None:
+            with kind(self.permits):
+                pass
+
+        other = self.slow_block()
+        for kind in WRAPPERS:
+            with self.subTest(kind.__name__):
+                with self.permits as outer:
+                    with kind(self.permits):
+                        pass
+                    self.assert_holders(other, outer)
+                with kind(self.permits) as outer:
+                    nested(kind)
+                    self.assert_holders(other, outer)
+                self.assert_holders(other)
+
+    def test_a_wrapped_block_of_a_generator_releases_its_hold_on_any_thread(self) -> None:
+        def block(kind: type[Wrapper]) -> Block:
+            with kind(self.permits) as hold:
+                yield hold
+
+        for kind in WRAPPERS:
+            first, second = block(kind), block(kind)
+            _, hold = next(first), next(second)
+            self.on(0, first.close)
+            self.assert_holders(hold)
+            second.close()
+
+    def test_hooks_release_the_hold_of_their_thread_or_task(self) -> None:
+        other, hooks = self.slow_block(), Indirect(self.permits)
+        hooks.begin()
+        hooks.end()
+        self.assert_holders(other)
+
+        async def begin() -> None:
+            await self.permits.__aenter__()
+
+        async def end() -> None:
+            await self.permits.__aexit__(None, None, None)
+
+        async def request() -> None:
+            await begin()
+            await end()
+
+        async def main() -> None:
+            await asyncio.gather(request(), request())
+
+        asyncio.run(main())
+        self.assert_holders(other)
+
+    def test_a_cleanup_of_a_test_releases_the_hold_of_its_set_up(self) -> None:
+        other, permits = self.slow_block(), self.permits
+
+        def set_up() -> None:
+            permits.__enter__()
+            case.addCleanup(permits.__exit__, None, None, None)
+
+        case = unittest.FunctionTestCase(lambda: None, set_up)
+        case.run()
+        self.assert_holders(other)
+
+    def test_hooks_that_overlap_on_one_thread_release_once_both_have_ended(self) -> None:
+        other, hooks = self.slow_block(), Indirect(self.permits)
+        holds = hooks.begin(), hooks.begin()
+        with self.assertLogs("locker", "WARNING"):
+            hooks.end()
+        self.assert_holders(other, *holds)
+        hooks.end()
+        self.assert_holders(other)
+
+    def test_a_block_is_not_mistaken_for_hooks_within_it(self) -> None:
+        hooks = Indirect(self.permits)
+        with self.permits:
+            hold = hooks.begin()
+        self.assert_holders(hold)
+        hooks.end()
+        self.on(0, hooks.begin)
+        with self.permits as hold, self.assertLogs("locker", "WARNING"):
+            hooks.end()
+            hold.check()
+        self.assert_holders()
 
     def test_an_exit_stack_releases_its_own_hold(self) -> None:
         stacks = [ExitStack(), ExitStack(), ExitStack()]
@@ -136,7 +255,9 @@ class BlocksTest(LockTestCase):
         threading.Thread(target=pool).start()
         self.addCleanup(steps.put, None)
         holds = run(self.permits.__enter__), run(self.permits.__enter__)
-        run(self.permits.__exit__, None, None, None)
+        with self.assertLogs("locker", "WARNING") as logs:
+            run(self.permits.__exit__, None, None, None)
+        self.assertIn("released nothing", logs.output[0])
         self.assert_holders(*holds)
         run(self.permits.__exit__, None, None, None)
         self.assert_holders()

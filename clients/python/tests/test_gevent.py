@@ -22,8 +22,9 @@ turns, observers = [], []
 def turn():
     with lock as hold:
         observers.append(gevent.spawn(hold.lost.wait))
+        observers.append(gevent.spawn(lambda: gevent.wait([hold.lost]) == [hold.lost]))
         turns.append(hold.token)
-        gevent.sleep(0.01)
+        assert gevent.wait([hold.lost], 0.01) == [] and "unset" in f"{{hold.lost}}"
         assert asyncio._get_running_loop() is None
         turns.append(lock.hold.token)
 gevent.joinall([gevent.spawn(turn) for _ in range(5)], raise_error=True)

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import asyncio
 import ssl
 import threading
+import time
 from concurrent.futures import ThreadPoolExecutor
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 from support import LONG, PATIENCE, URLS, LockTestCase, descriptors, until
 
@@ -80,6 +83,26 @@ class LockTest(LockTestCase):
             self.client.close()
             self.assertFalse(other.acquire(timeout=5))
         self.assertTrue(self.is_free())
+
+    def test_a_hold_of_acquire_ends_with_its_lease_after_close(self) -> None:
+        self.client.lock(self.name, PATIENCE, 2).acquire()
+        self.client.close()
+        until(self.is_free)
+
+    def test_a_mock_of_the_asynchronous_entry_can_be_awaited(self) -> None:
+        async def block() -> object:
+            async with self.lock as hold:
+                return hold
+
+        for autospec in None, True:
+            entry = mock.patch.object(locker.Lock, "__aenter__", autospec=autospec, return_value="mocked")
+            with entry, mock.patch.object(locker.Lock, "__aexit__", autospec=autospec):
+                self.assertEqual(asyncio.run(block()), "mocked")
+
+    def test_a_wait_for_a_loss_ends_although_the_clock_is_frozen(self) -> None:
+        frozen = mock.patch("time.monotonic", return_value=time.monotonic())
+        with self.lock as hold, ThreadPoolExecutor() as threads, frozen:
+            self.assertFalse(threads.submit(hold.lost.wait, 0.01).result(PATIENCE))
 
     def test_the_name_of_a_gateways_error_is_no_name_of_a_lock(self) -> None:
         class Gateway(BaseHTTPRequestHandler):

@@ -1,4 +1,4 @@
-"""More calls than a client has connections and places in the server's queues."""
+"""More calls than a client has connections."""
 
 from __future__ import annotations
 
@@ -12,8 +12,7 @@ from support import LONG, PATIENCE, URLS, LockTestCase, descriptors, until
 import locker
 
 MANY = 120
-PLACES_OF_ONE_LOCK = 50
-PLACES = 56
+WATCHES = 56
 
 
 class WaitersTest(LockTestCase):
@@ -31,7 +30,7 @@ class WaitersTest(LockTestCase):
             before = descriptors()
             async with self.lock:
                 turns = asyncio.gather(*(self.turn(self.name) for _ in range(MANY)))
-                await asyncio.to_thread(self.await_waiters, PLACES_OF_ONE_LOCK)
+                await asyncio.to_thread(self.await_waiters, MANY)
                 await self.turn(self.name + "/free", 0)
                 for wait in 0, 0.1:
                     with self.assertRaises(locker.BusyError):
@@ -41,7 +40,7 @@ class WaitersTest(LockTestCase):
 
         tokens = asyncio.run(main())
         self.assertEqual(len(set(tokens)), MANY)
-        self.assertLess(tokens[PLACES_OF_ONE_LOCK], tokens[-1])
+        self.assertLess(tokens[0], tokens[-1])
 
     def test_a_lock_that_is_free_never_waits_behind_the_waiters_of_others(self) -> None:
         held = [self.other.lock(f"{self.name}/{index}", PATIENCE, LONG) for index in range(MANY)]
@@ -62,7 +61,7 @@ class WaitersTest(LockTestCase):
         asyncio.run(main())
 
     def test_long_waits_keep_no_other_lock_from_its_queue(self) -> None:
-        names = [*(f"{self.name}/{index}" for index in range(PLACES)), self.name]
+        names = [*(f"{self.name}/{index}" for index in range(WATCHES)), self.name]
         held = [self.other.lock(name, PATIENCE, LONG) for name in names]
 
         async def main() -> None:
@@ -74,6 +73,21 @@ class WaitersTest(LockTestCase):
         asyncio.run(main())
         for lock in held:
             lock.release()
+
+    def test_readers_behind_a_repeating_writer_all_enter_between_two_of_its_turns(self) -> None:
+        writer = self.other.lock(self.name, PATIENCE, LONG)
+
+        async def main() -> None:
+            async with writer:
+                readers = asyncio.gather(*(self.turn(self.name, shared=True) for _ in range(MANY)))
+                await asyncio.to_thread(self.await_waiters, MANY)
+                again = asyncio.create_task(writer.acquire_async())
+                await asyncio.to_thread(self.await_waiters, MANY + 1)
+            self.assertTrue(await again)
+            await asyncio.wait_for(readers, PATIENCE)
+            await writer.release_async()
+
+        asyncio.run(main())
 
     def test_the_number_of_holds_has_no_limit(self) -> None:
         shared = self.client.lock(self.name, 0, LONG, shared=True)
@@ -90,7 +104,7 @@ class WaitersTest(LockTestCase):
         async def main() -> None:
             for _ in range(2):
                 turns = asyncio.gather(*(self.turn(self.name) for _ in range(MANY)), return_exceptions=True)
-                await asyncio.to_thread(self.await_waiters, PLACES_OF_ONE_LOCK)
+                await asyncio.to_thread(self.await_waiters, MANY)
                 turns.cancel()
                 await asyncio.wait([turns])
                 self.assertIsInstance(turns.exception(), asyncio.CancelledError)

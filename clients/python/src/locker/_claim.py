@@ -16,6 +16,7 @@ from ._pool import SessionPool
 from ._session import LockRequest, Session, Wait, lease_end
 from ._threads import current_thread, log, silent_exit
 from ._tokens import HighestTokens
+from ._waiters import NO_PLACE
 from ._worker import worker
 
 # The program learns of a loss by an exception, so these records appear only if it has configured logging.
@@ -45,7 +46,7 @@ class Claim:
         outlives_program: Whether that thread was still running when the process began to exit.
     """
 
-    def __init__(self, client: ClientState, request: LockRequest, wait: float) -> None:
+    def __init__(self, client: ClientState, request: LockRequest, wait: float, is_block: bool) -> None:
         self.client = client
         self.worker = worker()
         self.hold: Hold | None = None
@@ -55,6 +56,7 @@ class Claim:
         self.is_stopped = False
         self.outlives_program = False
         self._request = request
+        self._is_block = is_block
         self._give_up = time.monotonic() + wait
         self._session: Session | None = None
         self._task: asyncio.Task[None] | None = None  # only while a cancellation is welcome
@@ -77,7 +79,7 @@ class Claim:
         return loss
 
     def abort(self, failure: BaseException) -> None:
-        """Ends a wait with a failure. A hold is reported as lost, but is renewed until `stop`."""
+        """Ends a wait with a failure. A hold is reported as lost, but stays on the server until `stop`."""
         self._failure = failure
         if self.hold:
             self.hold._end(str(failure) or "The process exits.")
@@ -142,8 +144,8 @@ class Claim:
         pool.mark_used()
         try:
             return await pool.waiters.acquire(self._request, self._give_up, self._ask)
-        except BusyError:
-            if name in pool.holds:
+        except BusyError as error:
+            if name in pool.holds and not str(error).startswith(NO_PLACE):
                 message = "The lock is held by another call of this client; a nested call waits for the outer one."
                 raise BusyError(f"{message} name={name}") from None
             raise
@@ -175,6 +177,8 @@ class Claim:
         try:
             while True:
                 await asyncio.sleep((hold._expires - time.monotonic()) / 4)
+                if self.client.is_closed and not self._is_block:
+                    break  # nothing shows where the work of `acquire` ends, so its lease does
                 _require_running(hold._expires)
                 expires = await self._session.renew(hold._expires)
                 _require_running(hold._expires)

@@ -87,8 +87,8 @@ class Client:
     def close(self) -> None:
         """Ends all waits and later calls with LockerError, and reports all holds as lost.
 
-        Each lock stays held until its block ends, or the program releases it. This waits a second for that, and at most
-        five seconds in all.
+        A block keeps its lock until it ends. A hold of `acquire` is no longer renewed, so it lasts until its release or
+        the end of its lease. This waits a second for releases, and at most five seconds in all.
         """
         _shutdown.close(self._state)
 

@@ -6,11 +6,13 @@ import functools
 import inspect
 from collections.abc import AsyncGenerator, Awaitable, Callable, Generator
 from contextlib import AbstractAsyncContextManager, AbstractContextManager
-from typing import Any, Protocol
+from types import MethodType
+from typing import Any, Protocol, TypeVar, cast
 
 from ._threads import current_task
 
 Function = Callable[..., Any]
+F = TypeVar("F", bound=Function)
 
 
 class _Context(Protocol):
@@ -21,6 +23,25 @@ class _Context(Protocol):
     def __aenter__(self) -> Awaitable[object]: ...
 
     async def __aexit__(self, kind: type[BaseException] | None, *rest: object) -> None: ...
+
+
+def passes_for_async(method: F) -> F:
+    """Lets `inspect`, and so `unittest.mock`, take a method that returns a coroutine for an `async def`."""
+
+    @functools.wraps(method)
+    async def model(self: object) -> Any:
+        return await method(self)
+
+    class Proxy:
+        __call__ = staticmethod(method)
+
+        def __getattribute__(self, name: str) -> Any:
+            return getattr(model, name)
+
+        def __get__(self, instance: object, owner: type | None = None) -> Function:
+            return self if instance is None else MethodType(method, instance)
+
+    return cast(F, Proxy())
 
 
 class Decorator:

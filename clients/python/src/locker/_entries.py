@@ -5,7 +5,9 @@ from __future__ import annotations
 import contextlib
 import inspect
 import itertools
+import logging
 import os
+from collections import deque
 from types import FrameType
 from typing import NamedTuple
 
@@ -15,23 +17,45 @@ from ._threads import current_task, current_thread
 _PROTOCOL = ("__enter__", "__exit__", "__aenter__", "__aexit__")
 _numbers = itertools.count()
 
+logger = logging.getLogger("locker.block")
+
+
+class Site(NamedTuple):
+    """How a call has passed through a scope, which is a frame or an exit stack."""
+
+    instruction: object
+    route: str  # to the lock: "direct", through a "manager" of a context, or through "functions" alone
+    may_be_with: bool  # the scope has itself called the lock or a context manager
+
 
 class Call:
     """Who calls a lock, and from where. It refers to no frame, which would keep the caller's objects alive.
 
     Attributes:
-        sites: The instruction of each scope that may have the `with` statement, innermost first. A scope is a frame or
-            an exit stack. There are several if context managers of the program pass the call on.
+        sites: By scope, innermost first. Unless they are the whole stack, they end with the first generator or exit
+            stack, because a block of those does not end with their caller's.
     """
 
     def __init__(self, frame: FrameType | None, whole_stack: bool = False) -> None:
         self.number = next(_numbers)
         self.caller = current_task() or current_thread()
         self.generator = _scope(frame) if frame and _is_generator(frame) else None
-        self.sites: dict[object, object] = {}
-        while frame:
-            self.sites[_scope(frame)] = frame.f_code, frame.f_lasti
-            frame = frame.f_back if whole_stack or _passes_on(frame) else None
+        self.sites: dict[object, Site] = {}
+        self.owner: object = None  # that generator or exit stack
+        route, may_be_with = "direct", True
+        while frame and (whole_stack or not self.owner):
+            scope = _scope(frame)
+            self.sites.setdefault(scope, Site((frame.f_code, frame.f_lasti), route, may_be_with))
+            if not self.owner and _owns_blocks(frame, scope):
+                self.owner = scope
+            may_be_with = frame.f_code.co_name in _PROTOCOL
+            route = "manager" if may_be_with or route == "manager" else "functions"
+            frame = frame.f_back
+
+    def has_moved_on(self, scope: object, earlier: Call) -> bool:
+        """The loop of a thread pool makes all calls from one instruction, and a block has two."""
+        here, there = self.sites.get(scope), earlier.sites.get(scope)
+        return bool(here and there and here.instruction != there.instruction)
 
     def is_in_generator_of(self, other: Call) -> bool:
         return self.generator is not None and self.generator == other.generator
@@ -40,18 +64,18 @@ class Call:
         """A thread that has entered a generator's block may since have turned to other work."""
         if not block.generator:
             return self.caller is block.caller
-        return any(self.sites.get(scope, instruction) != instruction for scope, instruction in block.sites.items())
+        return any(self.has_moved_on(scope, block) for scope in block.sites)
 
 
 def _is_generator(frame: FrameType) -> bool:
     return bool(frame.f_code.co_flags & (inspect.CO_GENERATOR | inspect.CO_ASYNC_GENERATOR))
 
 
-def _passes_on(frame: FrameType) -> bool:
-    """Returns whether a frame is part of a context manager other than an exit stack."""
+def _owns_blocks(frame: FrameType, scope: object) -> bool:
+    """Returns whether a frame is of an exit stack, or of a generator other than a context manager's."""
     if _is_generator(frame):
-        return frame.f_back is not None and frame.f_back.f_code.co_name in _PROTOCOL
-    return frame.f_code.co_name in _PROTOCOL and isinstance(_scope(frame), tuple)
+        return frame.f_back is None or frame.f_back.f_code.co_name not in _PROTOCOL
+    return not isinstance(scope, tuple)
 
 
 def _scope(frame: FrameType) -> object:
@@ -76,15 +100,16 @@ class Ending(NamedTuple):
 class Entries:
     """The holds of one lock object, oldest first. It has no mutex, which would be unsafe in forks and finalizers.
 
-    A block may end on another thread than it began, so it is known by the scope of its `with` statement. An exit whose
-    block is not known is only counted, until all blocks have ended.
+    A block may end on another thread than it began, so it is known by the innermost scope through which its entry and
+    its exit have both come. An exit that may be that of several blocks is only counted, until all of them have ended.
     """
 
     def __init__(self, name: str) -> None:
         self._name = name
         self._entries: dict[Claim, Entry] = {}
-        self._unknown_exits: dict[Call, None] = {}
-        self._released_early: dict[object, int] = {}  # by scope, the number of a block that has called `release`
+        self._unknown_exits: dict[Call, set[Call]] = {}  # each with the entries that it may belong to, if any are known
+        # The entries of blocks that have called `release`. One that was entered by hand may never have an exit.
+        self._released_early: deque[Call] = deque(maxlen=1000)
 
     def __bool__(self) -> bool:
         return bool(self._entries)
@@ -108,36 +133,56 @@ class Entries:
             claim = self._choose(call, entries)
             if entry := self._entries.pop(claim, None):  # or else another thread has just taken it
                 if entry.is_block:
-                    self._released_early.update(dict.fromkeys(entry.began.sites, entry.began.number))
+                    self._released_early.append(entry.began)
                 return Ending([claim, *self._take_ended_blocks()], [claim])
 
     def exit(self, call: Call) -> Ending:
         """Removes the claim of the block that ends."""
-        if claim := self._find_block(call):
-            self.discard(claim)
-            return Ending([claim, *self._take_ended_blocks()], [claim])
-        released = [scope for scope in call.sites if self._released_early.pop(scope, None) is not None]
         entries = self._own().values()
-        if any(not entry.is_block and entry.began.caller is call.caller for entry in entries):
+        blocks = {entry.began: claim for claim, entry in self._entries.copy().items() if entry.is_block}
+        acquired = [began.number for began, is_block in entries if not is_block and began.caller is call.caller]
+        found = self._find_blocks(call, [*blocks, *self._released_early.copy()], max(acquired, default=-1))
+        if found and found[-1] in blocks:
+            return self._count_exit(call, {began: blocks[began] for began in found if began in blocks})
+        if found:
+            with contextlib.suppress(ValueError):  # newer ones have just pushed it out
+                self._released_early.remove(found[-1])
+        if acquired:
             return self.release(call)  # `acquire` has begun the block, or has resumed it
-        if released:
+        if found:
             raise self._not_acquired()
         if not any(entry.is_block for entry in entries):
             return self.release(call)
-        self._unknown_exits[call] = None
-        ended = self._take_ended_blocks()
-        return Ending(ended, ended)
+        return self._count_exit(call, {})
 
-    def _find_block(self, call: Call) -> Claim | None:
-        """Ignores the blocks around one that has called `release`, because that one ends first."""
-        entries = self._entries.copy()
-        for scope, instruction in call.sites.items():
-            released = self._released_early.get(scope, -1)
-            for claim, (began, is_block) in reversed(entries.items()):
-                # The loop of a thread pool makes all calls from one instruction, and a block has two.
-                if is_block and began.number > released and began.sites.get(scope, instruction) != instruction:
-                    return claim
-        return None
+    @staticmethod
+    def _find_blocks(call: Call, entries: list[Call], last_acquire: int) -> list[Call]:
+        """Returns the entries that an exit may belong to, the latest last."""
+        entries.sort(key=lambda began: began.number)
+        for scope, site in call.sites.items():
+            passed = [began for began in entries if scope in began.sites and call.has_moved_on(scope, began)]
+            alike = [began for began in passed if began.sites[scope].route == site.route]
+            if site.may_be_with and passed:
+                return (alike or passed)[-1:]  # the `with` statements of one scope are nested
+            own = [began for began in alike if began.caller is call.caller or began.owner == scope]
+            if own := [began for began in own if began.number > last_acquire]:
+                return own
+        return []
+
+    def _count_exit(self, call: Call, suspects: dict[Call, Claim]) -> Ending:
+        """Removes the claims of the blocks that an exit may belong to, if each of them has had an exit."""
+        among = set(suspects)
+        earlier = [each for each, blocks in self._unknown_exits.copy().items() if blocks and blocks <= among]
+        if len(earlier) + 1 == len(among):
+            for each in earlier:
+                self._unknown_exits.pop(each, None)
+            ended = [claim for claim in suspects.values() if self._entries.pop(claim, None)]
+            return Ending([*ended, *self._take_ended_blocks()], ended)
+        self._unknown_exits[call] = among
+        if not (ended := self._take_ended_blocks()):
+            message = "An exit has released nothing yet, because it may be that of several blocks; use `with`, or"
+            logger.warning("%s `acquire` and `release`. name=%s", message, self._name)
+        return Ending(ended, ended)
 
     def _take_ended_blocks(self) -> list[Claim]:
         """Removes the claims of all blocks, if there are as many unknown exits."""

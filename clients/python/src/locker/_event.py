@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import asyncio
 import math
+import sys
 import threading
-import time
 from collections.abc import Callable
 from contextlib import suppress
-from typing import Generic, TypeVar
+from typing import Any, Generic, TypeVar
 
 from ._threads import sleeper
 from ._time import sleep_until, wake
@@ -25,9 +25,28 @@ class Event(threading.Event):
     def __init__(self) -> None:
         self._flag = False
         self._wakers: dict[Callable[[], object], bool] = {}
+        self._watchers: dict[object, Any] = {}  # by the callback of a link, its greenlet
+
+    def __repr__(self) -> str:
+        return f"<locker.Event at {id(self):#x}: {'set' if self._flag else 'unset'}>"
+
+    def __str__(self) -> str:
+        return repr(self)
 
     def is_set(self) -> bool:
         return self._flag
+
+    isSet = ready = is_set  # noqa: N815 - the names in gevent
+
+    def rawlink(self, callback: Callable[[Event], object]) -> None:
+        """Lets gevent's hub call back when this is set, as `gevent.wait` requires."""
+        self.unlink(callback)
+        watcher = self._watchers[callback] = sys.modules["gevent"].spawn(self.wait)
+        watcher.rawlink(lambda _: self._watchers.get(callback) is watcher and callback(self))
+
+    def unlink(self, callback: object) -> None:
+        if (watcher := self._watchers.pop(callback, None)) is not None:
+            watcher.kill(block=False)
 
     def set(self) -> None:
         self._flag = True
@@ -39,12 +58,14 @@ class Event(threading.Event):
         self._flag = False
 
     def wait(self, timeout: float | None = None) -> bool:
-        end = math.inf if timeout is None else time.monotonic() + timeout
+        """Reads no clock, because a program's tests may have frozen it."""
+        left = math.inf if timeout is None else timeout
         sleep, waker = sleeper()
         self._wakers[waker] = True
         try:
-            while waker in self._wakers and not self._flag and (left := end - time.monotonic()) > 0:
+            while waker in self._wakers and not self._flag and left > 0:
                 sleep(min(left, LONGEST_SLEEP))
+                left -= LONGEST_SLEEP
             return self._flag or waker not in self._wakers
         finally:
             self._wakers.pop(waker, None)

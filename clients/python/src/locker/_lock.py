@@ -10,7 +10,7 @@ from collections.abc import Callable, Coroutine
 from typing import Any, TypeVar, cast
 
 from ._claim import Claim, ClientState, closed_error
-from ._decorator import Decorator
+from ._decorator import Decorator, passes_for_async
 from ._entries import Call, Ending, Entries
 from ._errors import BusyError, LostError
 from ._hold import Hold
@@ -97,14 +97,15 @@ class Lock:
         return self._enter(self._block_wait, _call(), is_block=True)
 
     def __exit__(self, kind: type[BaseException] | None, *_: object) -> None:
-        _end(self._entries.exit(_call()), report_loss=kind is None)
+        _end(self._entries.exit(_call(whole_stack=True)), report_loss=kind is None)
 
     # It notes its caller at once, because `asyncio.wait_for` may run the coroutine on a task of its own.
+    @passes_for_async
     def __aenter__(self) -> Coroutine[Any, Any, Hold]:
         return self._enter_async(self._block_wait, _call(), is_block=True)
 
     async def __aexit__(self, kind: type[BaseException] | None, *_: object) -> None:
-        await _end_async(self._entries.exit(_call()), report_loss=kind is None)
+        await _end_async(self._entries.exit(_call(whole_stack=True)), report_loss=kind is None)
 
     def __call__(self, function: F) -> F:
         """Holds the lock during each call of a function or coroutine, or from a generator's first step to its end."""
@@ -121,7 +122,7 @@ class Lock:
 
     def _enter(self, wait: float, call: Call, is_block: bool) -> Hold:
         watch_child_exit()
-        claim = Claim(self._client, self._request, wait)
+        claim = Claim(self._client, self._request, wait, is_block)
         try:
             claim.start()
             hold = claim.granted.result()
@@ -136,7 +137,7 @@ class Lock:
 
     async def _enter_async(self, wait: float, call: Call, is_block: bool) -> Hold:
         watch_child_exit()
-        claim = Claim(self._client, self._request, wait)
+        claim = Claim(self._client, self._request, wait, is_block)
         try:
             claim.start()
             hold = await claim.granted.result_async()

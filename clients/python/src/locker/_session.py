@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from typing import NamedTuple
 from urllib.parse import quote
@@ -32,7 +32,8 @@ class Wait(NamedTuple):
     began: float
     give_up: float
     deadline: float  # for reaching a node
-    on_queued: Callable[[], None]
+    needs_ticket: bool  # however short the wait is
+    await_poll: Callable[[int], Awaitable[bool]]  # gets the ticket's number, and says if the poll may wait
 
 
 def lease_end(reply: Reply) -> float:
@@ -72,25 +73,26 @@ class Session:
         """Returns a grant whose lease still runs, or raises BusyError when the wait is over."""
         self._lock = name
         self._claim += REQUEST_WINDOW
-        reply = await self._submit(fields, wait.give_up - time.monotonic(), wait.deadline)
+        reply = await self._submit(fields, wait)
         while reply.body["state"] != "held" or lease_end(reply) <= time.monotonic():
+            is_waiting = reply.body["state"] != "held"
+            if is_waiting and time.monotonic() >= wait.give_up:
+                raise busy_error(name)
+            is_watch = is_waiting and await wait.await_poll(int(reply.body["number"]))
             # Short polls renew the session, and reveal a node that has stalled.
-            poll = max(0, min(self._timeout, self.ttl / 6, wait.give_up - time.monotonic()))
-            if reply.body["state"] != "held":
-                if poll == 0:
-                    raise busy_error(name)
-                wait.on_queued()
+            poll = max(0, min(self._timeout, self.ttl / 6, wait.give_up - time.monotonic())) if is_watch else 0
             query = f"session={quote(self.id)}&claim={self._claim}&wait={_duration(poll)}"
             request = Request("GET", f"{lock_path(name)}/ticket?{query}", lock=name)
             reply = await self._cluster.call(request, poll + self._timeout, wait.deadline)
         return reply
 
-    async def _submit(self, fields: Json, wait: float, deadline: float) -> Reply:
+    async def _submit(self, fields: Json, wait: Wait) -> Reply:
         fields = {**fields, "request": str(self._claim)}
-        if wait > RECALL_TIME:
+        left, deadline = wait.give_up - time.monotonic(), wait.deadline
+        if left > RECALL_TIME or wait.needs_ticket:
             return await self._cluster.call(self._post("ticket", fields), self._timeout, deadline)
         try:
-            request = self._post("acquire", {**fields, "wait": _duration(wait)})
+            request = self._post("acquire", {**fields, "wait": _duration(left)})
             return await self._cluster.call(request, RECALL_TIME + self._timeout, deadline)
         except RefusedError as error:
             if error.code == "busy":

@@ -11,7 +11,6 @@ import importlib
 import logging
 import sys
 import threading
-import time
 from collections import deque
 from collections.abc import Callable
 from contextlib import suppress
@@ -90,23 +89,27 @@ def silent_exit(thread: object) -> BaseException:
 
 
 def sleeper() -> tuple[Callable[[float], object], Callable[[], object]]:
-    """Returns a sleep that lets other greenlets run and may end early, and a function that ends it from any thread."""
+    """Returns a sleep that lets other greenlets run, and a function that ends it from any thread."""
     # A hub runs signal handlers and finalizers, and cannot switch to itself.
     if _uses_gevent() and (hub := sys.modules["gevent"].get_hub()) is not current_thread():
         woken = importlib.import_module("gevent.event").Event()
         return woken.wait, lambda: hub.loop and hub.loop.run_callback_threadsafe(woken.set)
     if _patched_by_eventlet() and sys.modules["eventlet.hubs"].get_hub().greenlet is not current_thread():
-        return partial(_poll_eventlet, time.monotonic()), lambda: None
+        news: list[bool] = []
+        return partial(_poll_eventlet, news), lambda: news.append(True)
     mutex = native_mutex()
     mutex.acquire()
     return lambda seconds: mutex.acquire(timeout=seconds), mutex.release
 
 
-def _poll_eventlet(began: float, seconds: float) -> None:
+def _poll_eventlet(news: list[bool], seconds: float) -> None:
     """No other thread can wake eventlet's hub, so its greenlets look for news."""
-    while _eventlet_backlog:
-        _eventlet_backlog.popleft()()
-    sys.modules["eventlet"].sleep(min(seconds, 0.1, 0.001 + (time.monotonic() - began) / 10))
+    clock = sys.modules["eventlet.hubs"].get_hub().clock
+    began = clock()
+    while not news and (slept := clock() - began) < seconds:
+        while _eventlet_backlog:
+            _eventlet_backlog.popleft()()
+        sys.modules["eventlet"].sleep(min(seconds - slept, 0.1, 0.001 + slept / 10))
 
 
 def log(logger: logging.Logger, level: int, message: str, *arguments: object) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import os
+import select
 import selectors
 import sys
 from collections.abc import Coroutine
@@ -60,12 +61,29 @@ class Worker:
 def _selector() -> selectors.BaseSelector:
     """A forked child would share an epoll instance with its parent, and could change it. Poll has no such state."""
     if not hasattr(selectors, "PollSelector"):
-        return selectors.SelectSelector()
+        return _EventletSelector() if original("select", "poll") else selectors.SelectSelector()
 
     class NativeSelector(selectors.PollSelector):
         _selector_cls = original("select", "poll")
 
     return NativeSelector()
+
+
+class _EventletSelector(selectors.SelectSelector):
+    """Eventlet leaves only a selector that sleeps in a greenlet, which would crash the process if it woke at exit."""
+
+    def select(self, timeout: float | None = None) -> list[tuple[selectors.SelectorKey, int]]:
+        keys, poll = self.get_map(), original("select", "poll")()
+        for key in keys.values():
+            reads, writes = key.events & selectors.EVENT_READ, key.events & selectors.EVENT_WRITE
+            poll.register(key.fd, (reads and select.POLLIN) | (writes and select.POLLOUT))
+        ready = []
+        for fd, flags in poll.poll(None if timeout is None else 1000 * max(0, timeout)):
+            # An error counts as both events.
+            reads, writes = flags & ~select.POLLOUT, flags & ~select.POLLIN
+            events = (reads and selectors.EVENT_READ) | (writes and selectors.EVENT_WRITE)
+            ready.append((keys[fd], events & keys[fd].events))
+        return ready
 
 
 class _Loop(asyncio.SelectorEventLoop):
