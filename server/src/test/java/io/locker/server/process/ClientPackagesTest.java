@@ -186,6 +186,12 @@ class ClientPackagesTest {
                 .containsPattern("pass [1-9]");
     }
 
+    @Test
+    void theNodePackageSharesItsPlacesAndConnections() {
+        assertThat(runTests(Language.NODE, ClientInstallation.CHECKOUT + "/clients/node/test/limits.test.js"))
+                .containsPattern("pass [1-9]");
+    }
+
     private String runTests(Language language, String... arguments) {
         return installation
                 .command(language, List.of(arguments))

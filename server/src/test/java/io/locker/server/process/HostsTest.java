@@ -63,6 +63,22 @@ final class HostsTest {
             }, (error, stats) => require('node:assert').ok(!error && !stats.hasErrors(), `${error ?? stats}`));
             """;
 
+    /** Twelve polls wait on the server, each for a lock of its own, before the holder releases. */
+    private static final String TURNS = """
+            const client = new (require('locker-client').Client)(process.env.LOCKER_URLS);
+            const names = Array.from({ length: 12 }, (_, index) => `bun/${index}`);
+            const options = { waitMillis: 30_000, ttlMillis: 600_000 };
+            const state = async name => (await fetch(`${process.env.LOCKER_URLS}/v1/locks/${name}`)).json();
+            Promise.all(names.map(name => client.acquire(name, options))).then(async holds => {
+                const turns = Promise.all(names.map(name => client.withLock(name, () => {}, options)));
+                for (const name of names) {
+                    while (!(await state(name)).waiting) await new Promise(resume => setTimeout(resume, 10));
+                }
+                await Promise.all(holds.map(hold => hold.release()));
+                console.log(`served ${(await turns).length}`);
+            });
+            """;
+
     private ClientInstallation installation;
     private TestCluster cluster;
     private int port;
@@ -117,11 +133,33 @@ final class HostsTest {
     @Test
     @Tag("slow")
     void greenletsTakeTurnsHoweverGeventHasPatched() {
+        runBothTests(python(), "test_gevent.py");
+    }
+
+    @Test
+    @Tag("slow")
+    void greenletsTakeTurnsAndExitUnderEventlet() {
+        runBothTests(ClientInstallation.provisionedProgram("eventlet", "bin/python3"), "test_eventlet.py");
+    }
+
+    private void runBothTests(String python, String file) {
         String tests = ClientInstallation.CHECKOUT + "/clients/python/tests";
-        List<String> command = List.of(python(), "-B", "-m", "unittest", "discover", "-s", tests, "-p", "*gevent.py");
+        List<String> command = List.of(python, "-B", "-m", "unittest", "discover", "-s", tests, "-p", file);
         assertThat(command(command).run().requireSuccess())
                 .contains("Ran 2 tests")
                 .doesNotContain("skipped");
+    }
+
+    @Test
+    @Tag("slow")
+    void waitersOnBunLeaveConnectionsForOtherRequests() throws IOException {
+        String bun = ClientInstallation.provisionedProgram("bun", "node_modules/@oven/bun-linux-x64/bin/bun");
+        Files.writeString(file("turns.cjs"), TURNS);
+        assertThat(command(List.of(bun, "turns.cjs"))
+                        .environment("DO_NOT_TRACK", "1")
+                        .run()
+                        .requireSuccess())
+                .contains("served 12");
     }
 
     @Test
