@@ -24,8 +24,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * Lets concurrent writes of locks share a request to a {@link BulkWriteStore}. A lone caller waits for nobody. This
  * class is thread-safe.
  *
- * <p>One blocked key stops its whole batch, and the store cannot say which writes came before it. So a batch gets only
- * a part of the time, and each caller {@linkplain #settle settles} its own write if the batch has no response.
+ * <p>One blocked key stops its whole batch, and the store cannot say which writes came before it. So each caller
+ * {@linkplain #settle settles} its own write if the batch {@linkplain BatchWatch is blocked}, or its response is lost.
  */
 final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Result> {
     private static final int PARALLELISM = 4;
@@ -34,9 +34,6 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
 
     /** A character takes up to three bytes. */
     private static final int BYTES_PER_CHARACTER = 3;
-
-    /** The part of its callers' time that a batch gets on a quick store, as a divisor. */
-    private static final int BATCH_FRACTION = 5;
 
     /** A write with the end of its caller's time, and whether its batch had an unknown outcome. */
     record Queued(Write write, long deadline, AtomicBoolean inDoubt) implements GroupCommit.Write {
@@ -53,6 +50,7 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
 
     private final BulkWriteStore store;
     private final TimeSource time;
+    private final BatchWatch watch;
     private final GroupCommit<Queued, Result> replacements;
     private final GroupCommit<Queued, Result> creations;
 
@@ -62,12 +60,10 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
     /** The time of the fastest write that was sent alone; 0 before the first. */
     private final AtomicLong fastest = new AtomicLong();
 
-    /** The time of the latest request that had a response. */
-    private volatile long latest;
-
     SharedWrites(BulkWriteStore store, Timing timing) {
         this.store = store;
         time = timing.time();
+        watch = new BatchWatch(store, time);
         minTimeToShare = timing.waits() ? timing.requestTimeout().toNanos() / 10 * 9 : Long.MAX_VALUE;
         int maxCharacters = store.maxValueBytes() / BYTES_PER_CHARACTER;
         GroupCommit.Limits limits = new GroupCommit.Limits(PARALLELISM, MAX_WRITES, maxCharacters, LONGEST_WAIT);
@@ -108,7 +104,8 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
         Put put = queued.write.put();
         try {
             Result repeated = sendAlone(queued);
-            if (repeated.outcome() == Outcome.WRITTEN) {
+            // The batch cannot write its value over another request's placeholder.
+            if (repeated.outcome() == Outcome.WRITTEN || repeated.outcome() == Outcome.PLACEHOLDER) {
                 return repeated;
             }
             Optional<Item> found = store.get(put.key(), timeLeft(queued));
@@ -137,24 +134,20 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
                 : store.put(queued.write.put(), timeLeft(queued))
                         .map(version -> new Result(Outcome.WRITTEN, version))
                         .orElseGet(() -> Result.of(Outcome.REFUSED));
-        latest = time.nanos() - sentAt;
-        fastest.accumulateAndGet(latest, (old, took) -> old == 0 ? took : Math.min(old, took));
+        watch.writeAnswered(sentAt);
+        fastest.accumulateAndGet(time.nanos() - sentAt, (old, took) -> old == 0 ? took : Math.min(old, took));
         return result;
     }
 
     @Override
     public Map<Integer, Result> sendBatch(List<Queued> batch) {
-        long left = timeLeft(batch.get(0)).toNanos();
-        Duration timeout = Duration.ofNanos(Math.min(left, left / BATCH_FRACTION + 2 * latest + 1));
-        long sentAt = time.nanos();
         List<Result> results;
         try {
-            results = store.writeAll(batch.stream().map(Queued::write).toList(), timeout);
+            results = watch.writeAll(batch.stream().map(Queued::write).toList(), timeLeft(batch.get(0)));
         } catch (OutcomeUnknownException e) {
             batch.forEach(queued -> queued.inDoubt.set(true));
             throw e;
         }
-        latest = time.nanos() - sentAt;
         Map<Integer, Result> attempted = new HashMap<>();
         for (int i = 0; i < results.size(); i++) {
             if (results.get(i).outcome() != Outcome.SKIPPED) {
