@@ -16,6 +16,11 @@ final class Latency {
     private volatile long read;
     private volatile long write;
 
+    /**
+     * The shorter time of the last write and the one that preceded it. A pause of the store delays only one of them.
+     */
+    private volatile long repeatedWrite;
+
     Latency(Duration requestTimeout) {
         timeout = requestTimeout.toNanos();
     }
@@ -25,8 +30,15 @@ final class Latency {
         writesSinceRead.set(0);
     }
 
-    void writeTook(long nanos) {
+    /** Returns the nanoseconds that the last write took; 0 before the first. */
+    long lastWrite() {
+        return write;
+    }
+
+    /** Records a write. {@code previous} is what {@link #lastWrite} returned when it was sent. */
+    void writeTook(long nanos, long previous) {
         write = nanos;
+        repeatedWrite = previous == 0 ? nanos : Math.min(nanos, previous);
         writesSinceRead.incrementAndGet();
     }
 
@@ -74,7 +86,7 @@ final class Latency {
 
     /** Ends a call whose next write would probably time out, and so have an unknown outcome. A retry has the time. */
     void requireTimeToWrite(Deadline deadline) {
-        if (deadline.remaining().toNanos() < Math.min(write, timeout - timeout / 10)) {
+        if (deadline.remaining().toNanos() < Math.min(repeatedWrite, timeout - timeout / 10)) {
             throw new BackendUnavailableException(
                     "The store is too slow to complete the call within the request timeout; retry, or raise the"
                             + " timeout. lastWriteMillis=" + write / 1_000_000,

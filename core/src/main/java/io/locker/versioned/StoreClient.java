@@ -127,8 +127,9 @@ final class StoreClient {
     private <T> T write(Deadline deadline, Function<Duration, T> call) {
         verifyConditions(deadline);
         long sentAt = time().nanos();
+        long previous = latency.lastWrite();
         T result = send(deadline, call);
-        latency.writeTook(time().nanos() - sentAt);
+        latency.writeTook(time().nanos() - sentAt, previous);
         return result;
     }
 
