@@ -23,4 +23,9 @@ final class DynamoDbOutageTest extends OutageContract {
     protected boolean passesFrozenAddressOnOpen() {
         return false;
     }
+
+    @Override
+    protected int callersDuringPause() {
+        return 0;
+    }
 }

@@ -63,4 +63,9 @@ final class KubernetesOutageTest extends OutageContract {
     protected boolean acceptsAnyHostName() {
         return false;
     }
+
+    @Override
+    protected int callersDuringPause() {
+        return 0;
+    }
 }

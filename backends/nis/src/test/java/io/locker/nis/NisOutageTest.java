@@ -93,4 +93,9 @@ class NisOutageTest extends OutageContract {
     protected boolean acceptsAnyHostName() {
         return false;
     }
+
+    @Override
+    protected int callersDuringPause() {
+        return 0;
+    }
 }

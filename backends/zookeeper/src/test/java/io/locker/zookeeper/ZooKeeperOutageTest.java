@@ -8,6 +8,7 @@ import io.locker.testsupport.outage.StuckLock;
 import io.locker.testsupport.server.ServerLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.ZooKeeperLaunchConfig;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -41,6 +42,12 @@ final class ZooKeeperOutageTest extends OutageContract {
     @Override
     protected Optional<OutageCluster> startCluster() {
         return Optional.of(OutageCluster.of(ZooKeeperTestStore.startCluster(3)));
+    }
+
+    /** Twice the request timeout, as with the defaults. */
+    @Override
+    protected String allowingSilence(String address, Duration timeout) {
+        return address + "?sessionTimeout=" + timeout.multipliedBy(2).toMillis();
     }
 
     /** The lock's znode may only be read, so its marker cannot be deleted. */

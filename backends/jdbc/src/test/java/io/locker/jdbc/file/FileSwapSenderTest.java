@@ -13,6 +13,8 @@ import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
 import io.locker.testkit.Await;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,6 +91,22 @@ final class FileSwapSenderTest {
         assertThatThrownBy(() -> Await.get(group.get(1))).hasCauseInstanceOf(BackendUnavailableException.class);
         assertThat(Await.get(group.get(2)).applied()).isTrue();
         assertThat(stored()).containsExactly(new LockName("a"), new LockName("c"));
+    }
+
+    @Test
+    void aPauseWithinTheTimeoutFailsNoSwapOfAGroup() throws Exception {
+        List<FutureTask<SwapResult>> group;
+        try (Connection other = FileDatabaseInspector.connect(directory);
+                Statement statement = other.createStatement()) {
+            statement.execute("begin immediate");
+            group = together("a", "b", "c");
+            Await.always(Duration.ofSeconds(2), "all wait", () -> group.stream().noneMatch(FutureTask::isDone));
+            statement.execute("rollback");
+        }
+
+        for (FutureTask<SwapResult> swap : group) {
+            assertThat(Await.get(swap).applied()).isTrue();
+        }
     }
 
     @Test

@@ -163,6 +163,26 @@ public abstract class OutageContract {
     }
 
     /**
+     * Returns how many threads call a client during a pause. Only shared requests let all of them end in time.
+     *
+     * @return 200 by default; 0 skips the test, for a backend whose callers share no requests
+     */
+    protected int callersDuringPause() {
+        return 200;
+    }
+
+    /**
+     * Raises the driver's own limit on silence, as a user must who raises the request timeout.
+     *
+     * @param address the address of a proxy
+     * @param timeout the request timeout
+     * @return the address unchanged by default
+     */
+    protected String allowingSilence(String address, Duration timeout) {
+        return address;
+    }
+
+    /**
      * Provides a fault of a single lock, for a backend whose callers share requests. No other test uses the server
      * meanwhile.
      *
@@ -461,6 +481,19 @@ public abstract class OutageContract {
 
     @Test
     @Tag("ci")
+    final void aPauseWithinTheTimeoutFailsNoCall() throws Exception {
+        assumeTrue(callersDuringPause() > 0, "Each call has requests of its own.");
+        LockerOptions options = patientOptions().withRequestTimeout(ShortPause.TIMEOUT);
+        runWith(serverUse.readLock(), (server, proxied) -> {
+            String address = allowingSilence(proxied.address(), ShortPause.TIMEOUT);
+            try (Locker client = OutageClients.connect(() -> open(address, options))) {
+                ShortPause.assertFailsNoCall(client, proxied.proxy(), callersDuringPause());
+            }
+        });
+    }
+
+    @Test
+    @Tag("ci")
     final void connectionsStayBoundedWhileWritesAreBlocked() throws Exception {
         LockerOptions options = patientOptions().withRequestTimeout(BLOCKED_TIMEOUT);
         runAlone((server, proxied) -> {
@@ -606,12 +639,16 @@ public abstract class OutageContract {
     }
 
     private void runAlone(SoleScenario scenario) throws Exception {
+        runWith(serverUse.writeLock(), scenario);
+    }
+
+    private void runWith(Lock use, SoleScenario scenario) throws Exception {
         TestServer server = Objects.requireNonNull(running);
-        serverUse.writeLock().lock();
+        use.lock();
         try (ProxiedAddress proxied = proxied(server)) {
             scenario.run(server, proxied);
         } finally {
-            serverUse.writeLock().unlock();
+            use.unlock();
         }
     }
 

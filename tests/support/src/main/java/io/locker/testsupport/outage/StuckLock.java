@@ -74,8 +74,8 @@ public final class StuckLock {
         Await.letPass(START.multipliedBy(3));
         Hold stuck = client.lock(NAME).acquire(PATIENTLY);
         try (AutoCloseable blocked = fault.begin(NAME)) {
-            List<Callable<Boolean>> ahead = releasesAndTries(client, "ahead/");
-            List<Callable<Boolean>> beside = releasesAndTries(client, "beside/");
+            List<Callable<Boolean>> ahead = releasesAndTries(client, "ahead/", PAIRS);
+            List<Callable<Boolean>> beside = releasesAndTries(client, "beside/", PAIRS);
             beside.add(PAIRS, () -> stuck.release() == Release.RELEASED);
             proxy.block(Direction.REPLIES);
             List<Future<Boolean>> results = startTogether(ahead);
@@ -93,9 +93,10 @@ public final class StuckLock {
         }
     }
 
-    private static List<Callable<Boolean>> releasesAndTries(Locker client, String prefix) throws InterruptedException {
+    static List<Callable<Boolean>> releasesAndTries(Locker client, String prefix, int pairs)
+            throws InterruptedException {
         List<Callable<Boolean>> calls = new ArrayList<>();
-        for (int i = 0; i < PAIRS; i++) {
+        for (int i = 0; i < pairs; i++) {
             Hold held = client.lock(prefix + "held" + i).acquire(PATIENTLY);
             DistributedLock free = client.lock(prefix + "free" + i);
             calls.add(() -> held.release() == Release.RELEASED);
@@ -104,7 +105,7 @@ public final class StuckLock {
         return calls;
     }
 
-    private static List<Future<Boolean>> startTogether(List<Callable<Boolean>> calls) {
+    static List<Future<Boolean>> startTogether(List<Callable<Boolean>> calls) {
         CyclicBarrier together = new CyclicBarrier(calls.size());
         List<Future<Boolean>> results = new ArrayList<>();
         for (Callable<Boolean> call : calls) {
