@@ -47,12 +47,14 @@ final class TlsWarningsTest {
             mariadb://HOST/db?useSSL=false&requireSSL=true                  | requireSSL
             mariadb://HOST/db?enabledTLSProtocols=TLSv1.3                   | enabledTLSProtocols
             mysql://HOST/db?trustServerCertificate=true                     | trustServerCertificate
+            mysql://HOST/db?useSSL=false&verifyServerCertificate=true       | verifyServerCertificate
+            mysql://HOST/db?verifyServerCertificate=false&keyStore=k        | keyStore
             redis://:secret@HOST?ca=ca.pem                                  | ca
             valkey://HOST?ssl=false&ssl_ca_certs=ca.pem                     | ssl_ca_certs
             redis://HOST?ssl_cert_reqs=required                             | ssl_cert_reqs
             rabbitmq://HOST?ca=ca.pem                                       | ca
             mongodb://HOST/db?tlsinsecure=true                              | tlsInsecure
-            mongodb://HOST/db?tlsAllowInvalidCertificates=false             | tlsAllowInvalidCertificates
+            mongodb://HOST/db?tlsAllowInvalidCertificates=true              | tlsAllowInvalidCertificates
             kafka://HOST?ssl.truststore.location=t                          | ssl.truststore.location
             kafka://HOST?security.protocoll=SASL_SSL                        | security.protocoll
             kafka://HOST?security.protocol=PLAINTEXT&ssl.protocol=TLSv1.3   | ssl.protocol
@@ -90,6 +92,28 @@ final class TlsWarningsTest {
                 "jdbc:db2://HOST/db:sslConnection=true;sslCertLocation=ca.pem;"
             })
     void anAddressThatEnforcesOrDeclinesTlsGetsNoWarning(String address) throws Exception {
+        assertThat(warnings(address)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "mysql://HOST/db?useSSL=false&verifyServerCertificate=false",
+                "mysql://HOST/db?verify_server_certificate=FALSE&requireSSL=false",
+                "mariadb://HOST/db?trustServerCertificate=false",
+                "mariadb://HOST/db?sslMode=disable&trustServerCertificate=true",
+                "postgresql://HOST/db?sslcompression=0",
+                "postgresql://HOST/db?sslmode=disable&sslrootcert=&sslcert=",
+                "postgresql://HOST/db?ssl=false&sslfactory=org.postgresql.ssl.NonValidatingFactory",
+                "mongodb://HOST/db?tlsInsecure=false",
+                "mongodb://HOST/db?tls=false&tlsAllowInvalidCertificates=true&tlsAllowInvalidHostnames=true",
+                "kafka://HOST?ssl.endpoint.identification.algorithm=&ssl.client.auth=none",
+                "jdbc:wrapper:postgresql://HOST/db?sslmode=disable&sslsni=off",
+                "jdbc:sqlserver://HOST;encrypt=false;trustServerCertificate=true",
+                "jdbc:sqlserver://HOST;encrypt=no;trustServerCertificate=no",
+                "jdbc:db2://HOST/db:sslConnection=false;sslClientHostnameValidation=OFF;"
+            })
+    void aSettingThatMeansOffGetsNoWarning(String address) throws Exception {
         assertThat(warnings(address)).isEmpty();
     }
 

@@ -4,6 +4,7 @@ import io.locker.spi.BackendUri;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -25,6 +26,10 @@ public final class UnenforcedTls {
     private static final Pattern NO_DEMAND =
             Pattern.compile("(?i)f(alse)?|0|n(o|one)?|off|disabled?|allow|optional|prefer(red)?");
 
+    /** Matches a {@code name=value} that only waives a check of the server's certificate. */
+    private static final Pattern WAIVER =
+            Pattern.compile("(?i)[^=]*(trustServerCert|insecure|invalid|disable).*|.*NonValidatingFactory");
+
     private UnenforcedTls() {}
 
     /** Returns whether the value of a switch such as {@code ssl} turns TLS off, or leaves it to the server. */
@@ -33,16 +38,21 @@ public final class UnenforcedTls {
     }
 
     /**
-     * Logs one warning if any setting concerns TLS, other than a switch that {@linkplain #allowsPlainText allows plain
-     * text}. The warning shows no values.
+     * Logs one warning if any setting concerns TLS, unless it is empty or {@linkplain #allowsPlainText off}. Beside a
+     * switch that is off, a setting that waives a check does not count either. The warning shows no values.
      *
      * @param uri an address that does not enforce TLS
      * @param settings its parameters, and settings from elsewhere that seem to apply to it
      * @param enforcement what would enforce TLS, such as {@code rediss://}
      */
     public static void warn(BackendUri uri, Map<String, ?> settings, String enforcement) {
+        Function<String, String> value =
+                name -> String.valueOf(settings.get(name)).strip();
+        boolean declined = settings.keySet().stream().anyMatch(name -> declinesTls(name, value.apply(name)));
         List<String> names = settings.keySet().stream()
-                .filter(name -> suggestsTls(name, String.valueOf(settings.get(name))))
+                .filter(name -> suggestsTls(name, value.apply(name)))
+                .filter(name -> !(declined
+                        && WAIVER.matcher(name + "=" + value.apply(name)).matches()))
                 .sorted()
                 .toList();
         if (!names.isEmpty()) {
@@ -54,11 +64,16 @@ public final class UnenforcedTls {
         }
     }
 
+    private static boolean declinesTls(String name, String value) {
+        return (SWITCH.matcher(name).matches() || name.equalsIgnoreCase("encrypt")) && allowsPlainText(value);
+    }
+
     private static boolean suggestsTls(String name, String value) {
-        if (SWITCH.matcher(name).matches()) {
-            return !allowsPlainText(value);
+        if (value.isEmpty() || allowsPlainText(value)) {
+            return false;
         }
-        return TLS_NAME.matcher(name).matches()
+        return SWITCH.matcher(name).matches()
+                || TLS_NAME.matcher(name).matches()
                 || TLS_PROTOCOL.matcher(name + "=" + value).matches();
     }
 }
