@@ -108,6 +108,31 @@ final class IdleClientTest {
     }
 
     @Test
+    void stopsClosingALostSessionOnceANewOneIsOpen() throws Exception {
+        Hold lost = locker.lock("a").acquire();
+        store.beforeCall = method -> {
+            if (method.equals("close")) {
+                throw new BackendUnavailableException("The store cannot close sessions.", null);
+            }
+        };
+        time.advance(Duration.ofDays(3));
+        advanceUntilCalled("close", 5);
+        assertThat(lost.isValid()).isFalse();
+
+        try (Hold hold = locker.lock("b").acquire()) {
+            int attempts = store.calls("close");
+            advance(30, STEP);
+
+            assertThat(store.calls("close") - attempts)
+                    .as("last attempts, and one in flight")
+                    .isLessThanOrEqualTo(4);
+            assertThat(hold.isValid()).isTrue();
+        } finally {
+            store.beforeCall = method -> {};
+        }
+    }
+
+    @Test
     void staysActiveWhileItHoldsALock() throws Exception {
         try (Hold hold = locker.lock("a").acquire()) {
             advance(30, STEP);
