@@ -55,6 +55,19 @@ final class CombiningMutex {
         doPostedIfFree();
     }
 
+    /** Returns the result of a test, or true at once if another thread holds the mutex. */
+    boolean isBusyOr(Supplier<Boolean> test) {
+        if (!lock.tryLock()) {
+            return true;
+        }
+        try {
+            return with(test);
+        } finally {
+            lock.unlock();
+            doPostedIfFree();
+        }
+    }
+
     private void doPostedIfFree() {
         while (!posted.isEmpty() && lock.tryLock()) {
             try {

@@ -119,14 +119,17 @@ final class StoreLockDriver implements ClaimDriver {
         driveLater();
     }
 
-    /** A grant in the record reaches its caller from this thread, without a request. */
+    /**
+     * A grant in the record reaches its caller without a request. Does not wait for the mutex, because the timer's
+     * thread repeats such wake-ups.
+     */
     void wake(String session, CarriedRecord carried) {
-        mutex.with(() -> {
+        mutex.post(() -> {
             if (!dropped && lockClient.wake(session, carried, time.nanos())) {
                 recordReadAt = time.nanos();
             }
         });
-        if (hasWork()) {
+        if (mutex.isBusyOr(this::hasWork)) {
             driveLater();
         }
     }

@@ -5,17 +5,21 @@ import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions;
+import io.locker.spi.StoreSessions.WakeListener;
 import io.locker.spi.TimeSource;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A store in memory that counts and intercepts its calls by method name, and that a test can empty. */
 final class ObservedStore {
@@ -24,6 +28,9 @@ final class ObservedStore {
     final String address = "memory:" + UUID.randomUUID();
     volatile StoreBackend delegate;
     volatile Consumer<String> beforeCall = method -> {};
+
+    /** The listeners for wake-ups that the client has passed to the store. */
+    final List<WakeListener> listeners = new CopyOnWriteArrayList<>();
 
     ObservedStore(TimeSource time) {
         this.time = time;
@@ -54,6 +61,10 @@ final class ObservedStore {
                         return observe(StoreSessions.class, () -> delegate.sessions());
                     }
                     calls.merge(method.getName(), 1, Integer::sum);
+                    Stream.ofNullable(arguments)
+                            .flatMap(Stream::of)
+                            .filter(WakeListener.class::isInstance)
+                            .forEach(listener -> listeners.add((WakeListener) listener));
                     beforeCall.accept(method.getName());
                     try {
                         return method.invoke(target.get(), arguments);
