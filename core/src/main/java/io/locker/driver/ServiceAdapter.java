@@ -32,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -54,6 +55,12 @@ final class ServiceAdapter extends LockTableAdapter {
     /** The maximum number of rounds in which one thread sends on behalf of other threads. */
     private static final int MOST_ROUNDS = 8;
 
+    /** The response for a lock with a long queue is large, and a service disconnects a client that is far behind. */
+    private static final int MAX_LOOKS = 32;
+
+    private static final Response WITHDRAWN =
+            new Failed(0, new BackendUnavailableException("The request was withdrawn.", null));
+
     private final ServiceConnector service;
     private final ServiceClient serviceClient;
     private final TableSuspender suspender;
@@ -64,6 +71,10 @@ final class ServiceAdapter extends LockTableAdapter {
     private long respondedAt;
     /** The number of requests to send since the last check. */
     private final AtomicInteger looks = new AtomicInteger();
+    /** Lets one caller at a time ask for several locks. */
+    private final Semaphore looksTogether = new Semaphore(1);
+
+    private final List<Question> sentTogether = new ArrayList<>();
     /** Whether a request for details has timed out, and no message has arrived since. */
     private boolean mute;
 
@@ -308,6 +319,7 @@ final class ServiceAdapter extends LockTableAdapter {
                 over = why;
                 if (present == this) {
                     present = null;
+                    withdrawSentTogether();
                     serviceClient.ended(why, now());
                 }
             });
@@ -372,28 +384,39 @@ final class ServiceAdapter extends LockTableAdapter {
     }
 
     private Response awaitResponse(ToLongFunction<ServiceClient> asks, Duration atMost, boolean heartbeat) {
-        CompletableFuture<Response> answer = new CompletableFuture<>();
         long giveUpAt = now() + atMost.toNanos();
-        long ticket = guarded(() -> {
-            long drawn = asks.applyAsLong(serviceClient);
-            pendingRequests.put(drawn, answer);
-            return drawn;
-        });
+        Question question = guarded(() -> enqueue(asks));
         connect();
         send();
+        return await(question, giveUpAt, atMost, heartbeat);
+    }
+
+    /** A request whose response a caller awaits. */
+    private record Question(long ticket, CompletableFuture<Response> answer) {}
+
+    private Question enqueue(ToLongFunction<ServiceClient> asks) {
+        Question question = new Question(asks.applyAsLong(serviceClient), new CompletableFuture<>());
+        pendingRequests.put(question.ticket, question.answer);
+        return question;
+    }
+
+    /** Returns whether the request may have been executed. */
+    private boolean abandon(Question question) {
+        pendingRequests.remove(question.ticket);
+        return serviceClient.abandon(question.ticket);
+    }
+
+    private Response await(Question question, long giveUpAt, Duration atMost, boolean heartbeat) {
+        CompletableFuture<Response> answer = question.answer;
         boolean hopeless = client().isClosed() && guarded(() -> !serviceClient.isConnected());
         if ((heartbeat && !hopeless)
                 ? awaitHeartbeat(answer, giveUpAt, atMost.toNanos())
                 : time().await(hopeless ? now() : giveUpAt, answer)) {
             return answer.join();
         }
-        boolean maybeDone = guarded(() -> {
-            pendingRequests.remove(ticket);
-            return serviceClient.abandon(ticket);
-        });
         return new Failed(
                 0,
-                maybeDone
+                guarded(() -> abandon(question))
                         ? new OutcomeUnknownException("The lock server did not respond in time.", null)
                         : new BackendUnavailableException(
                                 "The request could not be sent to the lock server in time.", null));
@@ -462,6 +485,70 @@ final class ServiceAdapter extends LockTableAdapter {
     @Override
     public LockInfo inspect(LockName name) {
         return info(name, inspectLock(name));
+    }
+
+    /**
+     * Continues with single inspections after a refusal, whose failure then names its lock, and after the end of a
+     * connection, which large responses may have caused.
+     */
+    @Override
+    public List<LockInfo> inspectAll(List<LockName> names, Function<LockName, LockInfo> inspectOne) {
+        List<LockInfo> locks = new ArrayList<>();
+        boolean together = true;
+        while (locks.size() < names.size()) {
+            List<LockName> next = names.subList(locks.size(), Math.min(names.size(), locks.size() + MAX_LOOKS));
+            if (together && next.size() > 1 && looksTogether.tryAcquire()) {
+                try {
+                    List<LockInfo> read = suspender.request(() -> inspectTogether(next));
+                    locks.addAll(read);
+                    together = read.size() == next.size();
+                } finally {
+                    looksTogether.release();
+                }
+            } else {
+                locks.add(inspectOne.apply(next.get(0)));
+            }
+        }
+        return List.copyOf(locks);
+    }
+
+    /** Sends the requests at once, and returns the first locks. Each response may take the request timeout. */
+    private List<LockInfo> inspectTogether(List<LockName> names) {
+        client().requireOpen(names.get(0));
+        Duration timeout = client().requestTimeout();
+        long giveUpAt = now() + timeout.toNanos();
+        List<Question> questions = guarded(() -> {
+            names.forEach(name -> sentTogether.add(enqueue(one -> one.look(name))));
+            return List.copyOf(sentTogether);
+        });
+        try {
+            connect();
+            send();
+            List<LockInfo> locks = new ArrayList<>();
+            for (LockName name : names) {
+                Response answer = await(questions.get(locks.size()), giveUpAt, timeout, false);
+                if (answer instanceof LockInspected looked) {
+                    locks.add(info(name, looked));
+                    giveUpAt = now() + timeout.toNanos();
+                } else if (answer.equals(WITHDRAWN) || failureOf(answer) instanceof NotPermittedException) {
+                    break;
+                } else {
+                    client().requireOpen(name);
+                    throw failureOf(answer);
+                }
+            }
+            return locks;
+        } finally {
+            guarded(this::withdrawSentTogether);
+        }
+    }
+
+    private void withdrawSentTogether() {
+        for (Question question : sentTogether) {
+            abandon(question);
+            question.answer.complete(WITHDRAWN);
+        }
+        sentTogether.clear();
     }
 
     private LockInspected inspectLock(LockName name) {
