@@ -14,10 +14,14 @@ import io.locker.jobs.history.JobWrite;
 import io.locker.jobs.history.RecordedRun;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +58,18 @@ public final class JobExecution {
 
         /** The message is not recorded, because it may contain data that the readers of a history must not see. */
         Verdict verdict() {
-            return new Verdict(outcome().map(thrown -> thrown.getClass().getName()));
+            return new Verdict(
+                    outcome().map(thrown -> unwrapped(thrown).getClass().getName()));
+        }
+
+        /** Skips the exceptions that only carry a failure from another thread, or out of a reflective call. */
+        private static Throwable unwrapped(Throwable thrown) {
+            boolean isWrapper = thrown instanceof CompletionException
+                    || thrown instanceof ExecutionException
+                    || thrown instanceof InvocationTargetException
+                    || thrown instanceof UndeclaredThrowableException;
+            Throwable cause = thrown.getCause();
+            return isWrapper && cause != null ? unwrapped(cause) : thrown;
         }
     }
 
