@@ -13,6 +13,9 @@ import { eventTable } from './view-timeline.js';
 /** @import { Job, Lock, LockEvent, Status, View } from './types.js' */
 /** @typedef {{status: Status, lock: Lock | null, mayBreak: boolean, job: Job | null, events: LockEvent[]}} Answer */
 
+/** Matches the value with which `--once-per` and `runOncePer` remember a success. */
+const SUCCESS_RECORD = /^locker run succeeded, started (\d+ ms before this|at \S+)$/;
+
 /** @type {View<Answer>} */
 export const lock = {
     title: 'Lock',
@@ -23,11 +26,13 @@ export const lock = {
             return placeholder('This lock has not been read yet.');
         }
         const { value } = shown;
+        const isSuccess = value && SUCCESS_RECORD.test(value.text);
         return [
             summary(shown, job, mayBreak || status.viewer.breaking === 'login'),
             shown.holderCount > 0 && holders(shown),
             shown.waiterCount > 0 && queue(shown),
-            value && card('value', ['Value ', note(`attached ${ago(value.ageMillis)}`)],
+            isSuccess && !job && card('success', 'Last success', h('p.value', {}, `Ended ${ago(value.ageMillis)}`)),
+            value && !isSuccess && card('value', ['Value ', note(`attached ${ago(value.ageMillis)}`)],
                 h('p.value', {}, h('code', {}, userText(value.text)), value.truncated && note(' (shortened)'))),
             job && runCard(job),
             events.length > 0 && card('events', 'Observed', eventTable(events, false)),

@@ -371,6 +371,22 @@ final class PageInBrowserTest {
         }
     }
 
+    @Test
+    void theRecordOfASuccessIsNotShownAsAValue() throws Exception {
+        page.client("alice").job("report").runOncePer(Duration.ofDays(1), hold -> {});
+        attach("without-history", "locker run succeeded, started at 2026-03-01T03:00:00Z");
+
+        open("#/jobs");
+        browser.awaitExactly(NAMES, "report");
+        browser.click(NAMES);
+        browser.awaitExactly(".summary .badge", "succeeded");
+        assertThat(browser.texts("[data-key=value]")).isEmpty();
+
+        open("#/lock?name=without-history");
+        browser.awaitText("[data-key=success]", "Ended");
+        assertThat(browser.texts("[data-key=value]")).isEmpty();
+    }
+
     private void attach(String lock, String value) throws InterruptedException {
         try (Hold hold = page.client("alice").lock(lock).acquire()) {
             hold.attach(value, Duration.ofDays(1));
