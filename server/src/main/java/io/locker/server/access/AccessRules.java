@@ -2,12 +2,14 @@ package io.locker.server.access;
 
 import io.locker.server.groups.GroupDirectorySettings;
 import java.lang.System.Logger.Level;
+import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -30,6 +32,9 @@ final class AccessRules {
     private static final Pattern SUSPICIOUS_NAME = Pattern.compile(",([\\s\\h]|$)|[\\s\\h]#|^([\"']).*\\2$");
 
     private static final Pattern SEVERAL = Pattern.compile("[,\\s\\h]");
+
+    /** Matches the quotation marks of a word processor, and plain ones at the beginning. */
+    private static final Pattern QUOTE = Pattern.compile("[\\p{Pi}\\p{Pf}\u201a\u201e\u300c\uff02]|^[\"'`]");
 
     /** Each permission, with the number of its line. */
     private final Map<Allowed, Integer> allowed;
@@ -171,11 +176,18 @@ final class AccessRules {
                                 + " separate lines. names=" + written);
             }
             NamePattern names = NamePattern.parse(written);
+            Consumer<String> warn = text -> LOG.log(Level.WARNING, text + " line=" + number + " name=\"" + names + '"');
             if (SEVERAL.matcher(written).find()) {
-                LOG.log(
-                        Level.WARNING,
-                        "An access rule covers one name that contains a space or a comma; put several names on"
-                                + " separate lines. line=" + number + " name=\"" + names + '"');
+                warn.accept("An access rule covers one name that contains a space or a comma; put several names on"
+                        + " separate lines.");
+            }
+            if (QUOTE.matcher(written).find()) {
+                warn.accept("An access rule covers only names that contain its quotation marks; remove them unless the"
+                        + " locks have them too.");
+            }
+            if (!Normalizer.isNormalized(written, Normalizer.Form.NFC)) {
+                warn.accept("An access rule has decomposed accents, and does not cover the same name as it is usually"
+                        + " typed; save the file in Unicode's form NFC.");
             }
             return names;
         }

@@ -3,6 +3,12 @@ package io.locker.server.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +40,50 @@ class AccessRulesTest {
     void aRuleMatchesOneNameOrWithAStarAPrefix(String names, String name, boolean allowed) {
         assertThat(rights("ann", "allow ann acquire " + names).may(Permission.ACQUIRE, name))
                 .isEqualTo(allowed);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            \u201corders\u201d   | quotation marks
+            \u2018orders/\u2019* | quotation marks
+            \u201eorders\u201c   | quotation marks
+            \u00aborders\u00bb   | quotation marks
+            "orders/"*           | quotation marks
+            cafe\u0301/*         | decomposed accents
+            """)
+    void aNameThatOnlyLooksLikeTheIntendedOneLoadsWithAWarning(String names, String warning) {
+        assertThat(warningsOf("# The team.\nallow ann acquire " + names))
+                .singleElement()
+                .asString()
+                .contains(warning, "line=2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"caf\u00e9/*", "o'brien", "\u6ce8\u6587/*", "orders/* # the \u201cnew\u201d cafe\u0301"})
+    void anOrdinaryNameGetsNoWarning(String names) {
+        assertThat(warningsOf("allow ann acquire " + names)).isEmpty();
+    }
+
+    private static List<String> warningsOf(String text) {
+        List<String> warnings = new ArrayList<>();
+        Thread own = Thread.currentThread();
+        Handler handler = new StreamHandler() {
+            @Override
+            public boolean isLoggable(LogRecord entry) {
+                if (own.equals(Thread.currentThread())) {
+                    warnings.add(entry.getMessage());
+                }
+                return false;
+            }
+        };
+        Logger log = Logger.getLogger(AccessRules.class.getName());
+        log.addHandler(handler);
+        try {
+            AccessRules.parse(text);
+        } finally {
+            log.removeHandler(handler);
+        }
+        return warnings;
     }
 
     @ParameterizedTest
