@@ -28,7 +28,10 @@ record LockValue(long revision, long writtenAt, @Nullable String document, List<
         return document == null && inbox.isEmpty();
     }
 
-    /** While the revision stays the same, the inbox can only grow. */
+    /**
+     * Guesses the order of two values. Within a revision, posts make the inbox grow. The removal of a document also
+     * keeps the revision, but can empty the inbox, and then seems earlier.
+     */
     boolean isLaterThan(LockValue other) {
         return revision != other.revision ? revision > other.revision : inbox.size() > other.inbox.size();
     }

@@ -121,7 +121,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         try {
             boolean decided = !directory.isOpen();
             if (!decided && role.others().isEmpty() && !clusterJoin.listensFirst()) {
-                // There are no other nodes to query or to listen for.
+                // There are no other nodes to query or to listen for. A founder decides only after two equal rounds.
                 begin(role.evaluateRound(Map.of()).or(() -> role.evaluateRound(Map.of())));
                 decided = true;
             } else if (decided) {

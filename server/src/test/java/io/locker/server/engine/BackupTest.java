@@ -128,7 +128,20 @@ final class BackupTest {
     }
 
     @Test
-    void aNonEmptyDirectoryIsLeftUnchanged() {
+    void aNonEmptyDirectoryIsLeftUnchanged() throws IOException {
+        Path directory = Files.createDirectory(root.resolve("new"));
+        Path notes = Files.writeString(directory.resolve("notes"), "keep");
+
+        assertThatThrownBy(this::begin)
+                .isInstanceOf(LogException.class)
+                .hasMessageStartingWith("The data directory is not empty.");
+
+        assertThat(directory.toFile().list()).containsExactly("notes");
+        assertThat(notes).hasContent("keep");
+    }
+
+    @Test
+    void aDirectoryInUseIsRefused() {
         assertThatThrownBy(() -> RaftReplicatedLog.begin(
                         new RaftSettings(
                                 nodes.directory(0),

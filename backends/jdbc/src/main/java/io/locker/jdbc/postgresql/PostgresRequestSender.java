@@ -29,7 +29,7 @@ final class PostgresRequestSender {
     private final RequestRunner runner;
     private final PostgresErrors errors;
     private final Duration requestTimeout;
-    private volatile ConnectionTraits waitMode = new ConnectionTraits(true, false);
+    private volatile ConnectionTraits knownTraits = new ConnectionTraits(true, false);
 
     PostgresRequestSender(ConnectionSource connections, PostgresErrors errors, Duration requestTimeout) {
         this.connections = connections;
@@ -62,12 +62,12 @@ final class PostgresRequestSender {
     /** Determines once whether connections go directly to the server, which keeps prepared statements. */
     void findOutWhetherDirect() {
         boolean direct = ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.isDirect());
-        waitMode = new ConnectionTraits(!direct, waitMode.otherIsolation());
+        knownTraits = new ConnectionTraits(!direct, knownTraits.otherIsolation());
     }
 
     /** Returns whether there may be a pooler that gives each transaction a different server connection. */
     boolean arePooled() {
-        return waitMode.pooled();
+        return knownTraits.pooled();
     }
 
     /** Sends a request that is safe to repeat, and therefore never has an unknown outcome. */
@@ -104,7 +104,7 @@ final class PostgresRequestSender {
     private final class Attempts<T> implements RequestRunner.Request<T> {
         private final @Nullable Request<T> withoutWakeUps;
         private Request<T> present;
-        private ConnectionTraits traits = waitMode;
+        private ConnectionTraits traits = knownTraits;
 
         Attempts(Request<T> first, @Nullable Request<T> withoutWakeUps) {
             present = first;
@@ -113,14 +113,14 @@ final class PostgresRequestSender {
 
         @Override
         public T send(Connection connection, long millis) throws SQLException {
-            traits = waitMode;
+            traits = knownTraits;
             return present.send(new PostgresStatementRunner(connection, traits), (int) (millis - millis / 10));
         }
 
         @Override
         public boolean shouldRetry(SQLException e, long millisLeft) {
             if (PostgresErrors.isOtherIsolation(e) && !traits.otherIsolation()) {
-                waitMode = new ConnectionTraits(traits.pooled(), true);
+                knownTraits = new ConnectionTraits(traits.pooled(), true);
                 return true;
             }
             if (withoutWakeUps != null && !present.equals(withoutWakeUps) && PostgresErrors.mayBeForWaking(e)) {

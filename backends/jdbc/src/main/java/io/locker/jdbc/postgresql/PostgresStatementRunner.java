@@ -39,21 +39,21 @@ final class PostgresStatementRunner {
     record ConnectionTraits(boolean pooled, boolean otherIsolation) {}
 
     private final Connection connection;
-    private final ConnectionTraits waitMode;
+    private final ConnectionTraits traits;
 
-    PostgresStatementRunner(Connection connection, ConnectionTraits waitMode) {
+    PostgresStatementRunner(Connection connection, ConnectionTraits traits) {
         this.connection = connection;
-        this.waitMode = waitMode;
+        this.traits = traits;
     }
 
     /** Returns a runner whose statements are planned each time, for the present size of the tables. */
     PostgresStatementRunner unprepared() {
-        return new PostgresStatementRunner(connection, new ConnectionTraits(true, waitMode.otherIsolation));
+        return new PostgresStatementRunner(connection, new ConnectionTraits(true, traits.otherIsolation));
     }
 
     /** Returns a runner whose statements see all earlier commits, whatever the connection's isolation level is. */
     PostgresStatementRunner readCommitted() {
-        return new PostgresStatementRunner(connection, new ConnectionTraits(waitMode.pooled, true));
+        return new PostgresStatementRunner(connection, new ConnectionTraits(traits.pooled, true));
     }
 
     StoreSurvey survey(StoreName store) throws SQLException {
@@ -67,11 +67,11 @@ final class PostgresStatementRunner {
     /** Returns all rows. */
     <T> List<T> all(Row<T> row, String sql, @Nullable Object... values) throws SQLException {
         String marker = PostgresDialect.comment(connection);
-        String whole = waitMode.otherIsolation
+        String whole = traits.otherIsolation
                 ? BEGIN + marker + sql + "; " + marker + "commit"
                 : PostgresSafeguards.AT_PRIMARY + marker + sql;
         try (PreparedStatement statement = connection.prepareStatement(whole)) {
-            if (waitMode.pooled && statement.isWrapperFor(PGStatement.class)) {
+            if (traits.pooled && statement.isWrapperFor(PGStatement.class)) {
                 statement.unwrap(PGStatement.class).setPrepareThreshold(0);
             }
             for (int i = 0; i < values.length; i++) {
@@ -81,7 +81,7 @@ final class PostgresStatementRunner {
             PostgresSafeguards.refuseUnconfirmed(statement);
             return rows;
         } catch (SQLException e) {
-            if (waitMode.otherIsolation) {
+            if (traits.otherIsolation) {
                 rollBack(e);
             }
             throw e;
