@@ -34,7 +34,7 @@ final class BatchWatch {
 
     /** Idle threads end soon, so there is nothing to close. */
     private final Executor threads = new ThreadPoolExecutor(
-            0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), DaemonThreads.factory("locker-batch"));
+            0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), DaemonThreads.factory("locker-store"));
 
     /** The number of batches that were given up, and still occupy a connection. */
     private final AtomicInteger blocked = new AtomicInteger();

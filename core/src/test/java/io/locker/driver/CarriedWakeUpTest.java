@@ -38,7 +38,8 @@ final class CarriedWakeUpTest {
 
     @Test
     void itDoesNotWaitForTheDriversMutex() throws Exception {
-        LockerOptions options = LockerOptions.defaults().withKeptLocks(false);
+        LockerOptions options =
+                LockerOptions.defaults().withLease(Duration.ofDays(2)).withKeptLocks(false);
         try (Locker other = Locker.open(store.address, options.withTime(time));
                 Locker locker = Locker.using(store.backend(), options.withTime(stalling))) {
             Hold blocker = other.lock(NAME.value()).acquire();
@@ -58,7 +59,10 @@ final class CarriedWakeUpTest {
             }
 
             blocker.close();
-            ObservedStore.await(waiter::isDone);
+            ObservedStore.await(() -> {
+                time.advance(Duration.ofSeconds(1));
+                return waiter.isDone();
+            });
             assertThat(waiter.join().isValid()).isTrue();
         }
     }
