@@ -97,6 +97,15 @@ final class SharedWritesTest {
     }
 
     @Test
+    void aRepeatedWriteThatStopsAtItsOwnPlaceholderHasAKnownOutcome() {
+        Put floor = new Put(Keys.FLOOR, null, new ValueHeader(2, 0).encode(), Set.of());
+        assertThat(server.connect(TimeSource.system()).put(floor, TIMEOUT)).isPresent();
+        unanswered = Progress.NOTHING;
+
+        assertThat(writeUntilSomeShare("value").values()).containsOnly(Outcome.PLACEHOLDER);
+    }
+
+    @Test
     void largeValuesMakeSmallBatches() {
         Map<String, Outcome> outcomes = writeUntilSomeShare("x".repeat(MemoryVersionedServer.MAX_VALUE_BYTES / 8));
 
