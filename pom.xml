@@ -70,8 +70,8 @@
     <errorprone.annotations.version>2.50.0</errorprone.annotations.version>
     <grpc.version>1.83.1</grpc.version>
     <grpc-js.version>1.9.15</grpc-js.version>
-    <!-- Of the two kinds that grpc brings, the one for servers. -->
     <gson.version>2.14.0</gson.version>
+    <!-- gRPC brings Guava for Android and for the JRE; this is the latter. -->
     <guava.version>33.6.0-jre</guava.version>
     <h2.version>2.5.252</h2.version>
     <hsqldb.version>2.7.4</hsqldb.version>
@@ -139,6 +139,8 @@
     <test.plain>true</test.plain>
     <!-- What the profile "bare" leaves out in a module, unless it is tagged "each-java". -->
     <test.notInBare>!each-java</test.notInBare>
+    <!-- Not the caller's, which may be missing, or unable to encode the tests' file names. -->
+    <test.locale>C.UTF-8</test.locale>
     <!-- Seconds for all tests of one module. -->
     <test.timeout>1500</test.timeout>
     <!-- The most tests beside each other, for each core. Most of them wait for leases to end. ParallelTestThrottle in
@@ -278,7 +280,7 @@
         <artifactId>locker-benchmarks</artifactId>
         <version>${project.version}</version>
       </dependency>
-      <!-- Without what is annotations only, or reads and writes a kind of log that is not taken. -->
+      <!-- Without JSR 305, which has only annotations, and JNA, which only JRaft's own segment log needs. -->
       <dependency>
         <groupId>com.alipay.sofa</groupId>
         <artifactId>jraft-core</artifactId>
@@ -638,7 +640,7 @@
         <groupId>org.webjars.npm</groupId>
         <artifactId>grpc__grpc-js</artifactId>
         <version>${grpc-js.version}</version>
-        <!-- They want ranges of versions, and some that are no artifacts. -->
+        <!-- A WebJar declares its npm dependencies with version ranges, and Maven Central lacks some of them. -->
         <exclusions>
           <exclusion>
             <groupId>*</groupId>
@@ -650,7 +652,7 @@
         <groupId>org.webjars.npm</groupId>
         <artifactId>grpc__proto-loader</artifactId>
         <version>${proto-loader.version}</version>
-        <!-- They want ranges of versions, and some that are no artifacts. -->
+        <!-- A WebJar declares its npm dependencies with version ranges, and Maven Central lacks some of them. -->
         <exclusions>
           <exclusion>
             <groupId>*</groupId>
@@ -662,7 +664,7 @@
         <groupId>org.webjars.npm</groupId>
         <artifactId>lodash.camelcase</artifactId>
         <version>${lodash-camelcase.version}</version>
-        <!-- They want ranges of versions, and some that are no artifacts. -->
+        <!-- A WebJar declares its npm dependencies with version ranges, and Maven Central lacks some of them. -->
         <exclusions>
           <exclusion>
             <groupId>*</groupId>
@@ -674,7 +676,7 @@
         <groupId>org.webjars.npm</groupId>
         <artifactId>long</artifactId>
         <version>${long-js.version}</version>
-        <!-- They want ranges of versions, and some that are no artifacts. -->
+        <!-- A WebJar declares its npm dependencies with version ranges, and Maven Central lacks some of them. -->
         <exclusions>
           <exclusion>
             <groupId>*</groupId>
@@ -686,7 +688,7 @@
         <groupId>org.webjars.npm</groupId>
         <artifactId>protobufjs</artifactId>
         <version>${protobufjs.version}</version>
-        <!-- They want ranges of versions, and some that are no artifacts. -->
+        <!-- A WebJar declares its npm dependencies with version ranges, and Maven Central lacks some of them. -->
         <exclusions>
           <exclusion>
             <groupId>*</groupId>
@@ -761,7 +763,7 @@
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
             <compilerArgs>
-              <!-- Joins texts by plain code. The other way builds code at run time, which a short command pays for. -->
+              <!-- Concatenates strings with StringBuilder. The default, invokedynamic, slows the start of a command. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
@@ -784,6 +786,9 @@
               <test.ci>${test.ci}</test.ci>
               <!-- Spring Boot would send the tests' log to the console. -->
               <org.springframework.boot.logging.LoggingSystem>none</org.springframework.boot.logging.LoggingSystem>
+              <!-- SLF4J and JRaft's libraries would warn on the console that they have found no logger. -->
+              <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
+              <sofa.middleware.log.internal.level>ERROR</sofa.middleware.log.internal.level>
               <test.full>${test.full}</test.full>
               <test.named>${test.named}</test.named>
               <test.hangSeconds>${test.hangSeconds}</test.hangSeconds>
@@ -794,7 +799,13 @@
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
               <!-- The time limits that a test checks must not depend on how quickly its JVM has started. -->
               <LOCKER_SLOW_START_LIMIT>0</LOCKER_SLOW_START_LIMIT>
+              <LC_ALL>${test.locale}</LC_ALL>
+              <!-- Tests read the messages of the C library and of other programs. -->
+              <LANGUAGE>en</LANGUAGE>
             </environmentVariables>
+            <!-- The tests and the JVMs that they start choose their own collector and heap, and read each other's output,
+              to which Java would add "Picked up". -->
+            <excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</excludedEnvironmentVariables>
             <forkedProcessTimeoutInSeconds>${test.timeout}</forkedProcessTimeoutInSeconds>
             <!-- The other settings are in junit-platform.properties of tests/support. -->
             <properties>
@@ -881,7 +892,8 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>5.1.11</version>
+          <!-- The last version for Maven 3.8, which Debian 12 and Ubuntu 24.04 have. -->
+          <version>3.10.3</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -916,8 +928,8 @@
                   <version>[17,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.9,4)</version>
-                  <message>Locker needs Maven 3.9. Run ./mvnw, which fetches it.</message>
+                  <version>[3.8.1,4)</version>
+                  <message>Locker needs Maven 3.8 or 3.9. Run ./mvnw, which fetches it.</message>
                 </requireMavenVersion>
                 <requirePluginVersions />
                 <dependencyConvergence />
@@ -952,7 +964,7 @@
       </modules>
     </profile>
     <profile>
-      <!-- -Dlibrary builds what programs use, without anything that only tests need, not even to be fetched. -->
+      <!-- -Dlibrary builds what programs use. Of the libraries that only tests need, it fetches just JUnit's engine. -->
       <id>library</id>
       <activation>
         <property>
@@ -1043,8 +1055,8 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- processing: libraries on the class path offer processors nobody asked for. path: a module of tests alone
-                     has no directory of classes, yet Maven puts it on the class path. -->
+                <!-- processing: libraries on the class path offer processors nobody asked for. path: the manifests of some
+                     libraries, such as Derby, name jars that are not there. -->
                 <arg>-Xlint:all,-processing,-path</arg>
                 <!-- What is written is checked everywhere; what is missing, only where others can see it. -->
                 <arg>-Xdoclint:all/private,-missing/package</arg>
@@ -1081,6 +1093,43 @@
             <configuration>
               <compilerId>${gates.compiler}</compilerId>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Creates target/classes in a module that has only tests, because the compiler plugin warns if it is missing. -->
+      <id>only-tests</id>
+      <activation>
+        <file>
+          <missing>${basedir}/src/main</missing>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>empty-classes</id>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>src/test</directory>
+                      <excludes>
+                        <exclude>**</exclude>
+                      </excludes>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>
@@ -1178,7 +1227,7 @@
       </activation>
       <properties>
         <errorprone.version>2.52.0</errorprone.version>
-        <test.jvm.args>--enable-native-access=ALL-UNNAMED</test.jvm.args>
+        <test.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
       </properties>
     </profile>
     <profile>
@@ -1236,19 +1285,14 @@
         <test.named>true</test.named>
         <test.plain>false</test.plain>
         <test.quiet>false</test.quiet>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
       <build>
         <plugins>
           <plugin>
-            <groupId>org.codehaus.gmavenplus</groupId>
-            <artifactId>gmavenplus-plugin</artifactId>
-            <version>4.2.1</version>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
             <dependencies>
-              <dependency>
-                <groupId>org.apache.groovy</groupId>
-                <artifactId>groovy-xml</artifactId>
-                <version>4.0.28</version>
-              </dependency>
               <dependency>
                 <groupId>org.apache.maven.surefire</groupId>
                 <artifactId>surefire-api</artifactId>
@@ -1260,17 +1304,16 @@
                 <id>named-tests</id>
                 <phase>process-test-classes</phase>
                 <goals>
-                  <goal>execute</goal>
+                  <goal>enforce</goal>
                 </goals>
                 <configuration>
-                  <includeClasspath>PLUGIN_ONLY</includeClasspath>
-                  <!-- Without this, the plugin warns that Ant is missing. -->
-                  <properties>
-                    <ant>unused</ant>
-                  </properties>
-                  <scripts>
-                    <script>${maven.multiModuleProjectDirectory}/build-support/named-tests.groovy</script>
-                  </scripts>
+                  <!-- Also with enforcer.skip, because nothing else checks the names. -->
+                  <skip>false</skip>
+                  <rules>
+                    <evaluateBeanshell>
+                      <condition>source(System.getProperty("maven.multiModuleProjectDirectory") + "/build-support/named-tests.bsh"); true</condition>
+                    </evaluateBeanshell>
+                  </rules>
                 </configuration>
               </execution>
             </executions>

@@ -290,7 +290,11 @@
               <includes>
                 <include>${signals.class}.java</include>
               </includes>
-              <compilerArgs combine.self="override" />
+              <compilerArgs combine.self="override">
+                <!-- The least that javac accepts; 0 means no limit. -->
+                <arg>-Xmaxwarns</arg>
+                <arg>1</arg>
+              </compilerArgs>
               <compilerId>javac</compilerId>
               <proc>none</proc>
               <showWarnings>false</showWarnings>

@@ -74,7 +74,7 @@
               <goal>generate</goal>
             </goals>
             <configuration>
-              <protoc>${protobuf.version}</protoc>
+              <protocVersion>${protobuf.version}</protocVersion>
               <outputDirectory>${proto.sources}</outputDirectory>
               <!-- Compiled apart, see below. -->
               <registerAsCompilationRoot>false</registerAsCompilationRoot>

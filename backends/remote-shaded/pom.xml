@@ -102,6 +102,13 @@
                     <exclude>google/**</exclude>
                   </excludes>
                 </filter>
+                <!-- Guava has the same file. -->
+                <filter>
+                  <artifact>com.google.guava:failureaccess</artifact>
+                  <excludes>
+                    <exclude>META-INF/LICENSE</exclude>
+                  </excludes>
+                </filter>
                 <!-- Of the messages of Google's services only those in which gRPC tells of failures. -->
                 <filter>
                   <artifact>com.google.api.grpc:*</artifact>

@@ -61,20 +61,20 @@
               <goal>generate</goal>
             </goals>
             <configuration>
-              <protoc>${protobuf.version}</protoc>
+              <protocVersion>${protobuf.version}</protocVersion>
               <outputDirectory>${proto.sources}</outputDirectory>
               <!-- Compiled apart, see below. -->
               <registerAsCompilationRoot>false</registerAsCompilationRoot>
               <!-- For whoever writes a client in another language. -->
               <embedSourcesInClassOutputs>true</embedSourcesInClassOutputs>
-              <plugins>
-                <plugin kind="binary-maven">
+              <binaryMavenPlugins>
+                <binaryMavenPlugin>
                   <groupId>io.grpc</groupId>
                   <artifactId>protoc-gen-grpc-java</artifactId>
                   <version>${grpc.version}</version>
                   <options>@generated=omit</options>
-                </plugin>
-              </plugins>
+                </binaryMavenPlugin>
+              </binaryMavenPlugins>
             </configuration>
           </execution>
         </executions>

@@ -53,7 +53,7 @@
         <version>3.6.1</version>
         <configuration>
           <failIfNoTests>true</failIfNoTests>
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+          <argLine>-XX:TieredStopAtLevel=1</argLine>
           <excludedGroups>slow</excludedGroups>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <properties>

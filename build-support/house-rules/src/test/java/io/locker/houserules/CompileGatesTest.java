@@ -110,7 +110,9 @@ class CompileGatesTest {
     private static List<String> maven(Path top) {
         String artifacts = System.getProperty("locker.artifacts");
         String wrapper = REPOSITORY.root().resolve("mvnw").toString();
-        Stream<String> command = Stream.of(wrapper, "-B", "-fae", "-T1", "-Pci", "-f", top.toString(), "compile");
+        String verbose = "-Dorg.slf4j.simpleLogger.log.org.codehaus.plexus.compiler=info";
+        Stream<String> command =
+                Stream.of(wrapper, "-B", "-fae", "-T1", "-Pci", verbose, "-f", top.toString(), "compile");
         Stream<String> where = artifacts == null ? Stream.of() : Stream.of("-Dmaven.repo.local=" + artifacts);
         return Stream.concat(command, where).toList();
     }

@@ -77,6 +77,12 @@ final class NamedTestsTest {
 
     @Test
     @Tag("slow")
+    void aPatternMatchesAndAnExclusionNeedNot() {
+        assertThat(maven("Tagged*#wor*, !NoSuchTest").requireSuccess()).contains(ONE_HAS_RUN);
+    }
+
+    @Test
+    @Tag("slow")
     void aClassThatOnlyInheritsNestedTestsMatches() {
         assertThat(maven("HeirTest").requireSuccess()).contains(ONE_HAS_RUN);
     }
