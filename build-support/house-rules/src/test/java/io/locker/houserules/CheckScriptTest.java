@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 final class CheckScriptTest {
     private static final String TOOLS =
-            "bin/shellcheck bin/actionlint bin/npm bin/redis-server bin/initdb .ci/provision"
-                    + " .ci/web .ci/python .ci/released-programs"
+            "bin/shellcheck bin/actionlint bin/npm bin/redis-server bin/initdb bin/localedef"
+                    + " .ci/provision .ci/web .ci/python .ci/released-programs"
                     + " examples/applications/check locker deploy/release deploy/install site/build";
     private static final String CLI_FAILS = "case $* in *'-pl cli '*) echo '[ERROR] Tests run: 2, Failures: 1' ;; esac";
 
@@ -38,6 +38,7 @@ final class CheckScriptTest {
         for (String tool : TOOLS.split(" ", -1)) {
             script(tool, "true");
         }
+        Files.writeString(root.resolve(".ci/jvm.config"), "-XX:Tuning");
         Files.copy(Path.of("../../pom.xml"), root.resolve("pom.xml"));
         for (String module : List.of("core", "cli", "ui")) {
             Files.createDirectories(root.resolve(module + "/src/test/java"));
@@ -55,6 +56,8 @@ final class CheckScriptTest {
         return TestProcess.command("bash", "-c", "PATH=$PWD/bin:$PATH .ci/check " + arguments)
                 .directory(root)
                 .environment("CALLS", root.resolve("calls").toString())
+                .environment("HOME", root.toString())
+                .environment("MAVEN_OPTS", "")
                 .environment("MAVEN", maven)
                 .run();
     }
@@ -90,6 +93,16 @@ final class CheckScriptTest {
 
         assertThat(result.output()).containsPattern("tests:ui +FAILED").contains("which has failed. step=build");
         assertThat(calls()).hasLineCount(1);
+    }
+
+    @Test
+    void theBareStepRunsAsANewcomerWould() {
+        String probe = "echo \"uid=$(id -u) maven=$MAVEN_OPTS java=$JAVA_TOOL_OPTIONS\"";
+
+        assertThat(check("build", probe).requireSuccess()).contains("-XX:Tuning");
+        assertThat(check("bare", probe).requireSuccess())
+                .containsPattern("uid=[1-9].* java=-XX:\\+Use")
+                .doesNotContain("-XX:Tuning");
     }
 
     @Test
