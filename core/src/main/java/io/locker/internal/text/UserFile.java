@@ -1,6 +1,7 @@
 package io.locker.internal.text;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -135,7 +136,8 @@ public final class UserFile {
     }
 
     private static byte[] readUpToLimit(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
+        // The filter reads in a plain loop. In Java 21, the file's own readNBytes seeks, which fails on a pipe.
+        try (InputStream in = new FilterInputStream(Files.newInputStream(file)) {}) {
             byte[] bytes = in.readNBytes(BYTE_LIMIT + 1);
             if (bytes.length > BYTE_LIMIT) {
                 throw tooLarge();
