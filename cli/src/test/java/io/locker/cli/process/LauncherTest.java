@@ -361,9 +361,9 @@ final class LauncherTest extends CommandTest {
         }
 
         @Test
-        void isBuiltWithTheCallersPropertiesButNotItsAgents() throws IOException {
+        void isBuiltWithTheCallersPropertiesButNoAgentOrHeap() throws IOException {
             Path locker = make("echo \"$JAVA_TOOL_OPTIONS\" >options; exit 1");
-            String options = "-agentlib:jdwp=suspend=y -Dhttps.proxyHost=proxy -Dcom.sun.management.jmxremote.port=1";
+            String options = "-agentlib:jdwp=suspend=y -Dhttps.proxyHost=proxy -Xmx32m -Dcom.sun.management.jmxremote";
             launch(locker, Map.of("JAVA_TOOL_OPTIONS", options), "--version").awaitEnd();
             assertThat(checkout("options")).hasContent("-Dhttps.proxyHost=proxy");
         }
