@@ -22,7 +22,7 @@ public final class BridgeLock implements Lock {
      * Creates a lock that combines the two given locks. No I/O.
      *
      * @param oldLock the lock of the other library; its lease must also cover the wait for the new lock
-     * @param newLock the new lock, such as {@link Locker#reentrantLock}
+     * @param newLock the new lock, such as {@link Locker#reentrantLock(String)}
      */
     public BridgeLock(Lock oldLock, Lock newLock) {
         this.oldLock = Objects.requireNonNull(oldLock, "oldLock");

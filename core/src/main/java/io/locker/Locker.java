@@ -1,6 +1,7 @@
 package io.locker;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import io.locker.api.AcquireOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.DistributedJob;
 import io.locker.api.DistributedLock;
@@ -17,6 +18,7 @@ import io.locker.api.MergePoint;
 import io.locker.api.MultiLock;
 import io.locker.api.NotPermittedException;
 import io.locker.api.ReentrantDistributedLock;
+import io.locker.api.ReentrantDistributedReadWriteLock;
 import io.locker.api.ShardGroup;
 import io.locker.api.SingleFlight;
 import io.locker.api.TextCodec;
@@ -69,7 +71,8 @@ import org.jspecify.annotations.Nullable;
  * <tbody>
  * <tr><td>let one caller work at a time, or many readers</td><td>{@link #lock lock}</td></tr>
  * <tr><td>replace a {@code ReentrantLock}, which belongs to its thread</td>
- *     <td>{@link #reentrantLock reentrantLock}</td></tr>
+ *     <td>{@link #reentrantLock(String) reentrantLock}</td></tr>
+ * <tr><td>replace a {@code ReentrantReadWriteLock}</td><td>{@link #readWriteLock(String) readWriteLock}</td></tr>
  * <tr><td>let a limited number of callers work at a time</td><td>{@link #semaphore semaphore}</td></tr>
  * <tr><td>take several locks without a deadlock</td><td>{@link #all all}</td></tr>
  * <tr><td>run a scheduled job in only one process</td><td>{@link #job job}</td></tr>
@@ -83,9 +86,9 @@ import org.jspecify.annotations.Nullable;
  * <p>None of these methods locks anything. Each returns an object whose methods do, such as a {@link DistributedLock}.
  *
  * <p>A program opens one client per backend and keeps it open. Regardless of the number of locks, a client uses one
- * session with one heartbeat (plus one for each other {@linkplain io.locker.api.AcquireOptions#lease lease} in use),
- * and the connections of its backend. It has a few daemon threads, and starts more for concurrent requests and for the
- * work that it runs. All methods may be called from any thread.
+ * session with one heartbeat (plus one for each other {@linkplain AcquireOptions#lease lease} in use), and the
+ * connections of its backend. It has a few daemon threads, and starts more for concurrent requests and for the work
+ * that it runs. All methods may be called from any thread.
  */
 public final class Locker implements AutoCloseable {
     private final LockClient client;
@@ -229,7 +232,51 @@ public final class Locker implements AutoCloseable {
      */
     @CheckReturnValue
     public ReentrantDistributedLock reentrantLock(String name) {
-        return client.reentrantLock(named(name));
+        return reentrantLock(name, AcquireOptions.defaults());
+    }
+
+    /**
+     * Returns the same lock as {@link #reentrantLock(String)}, but one that acquires with options. Only a thread's
+     * first entry acquires, so a re-entry ignores the options, and any lookup of the name can unlock. A thread must
+     * unlock even after {@code maxHold} has ended its hold. No I/O.
+     *
+     * @param name the name of the lock
+     * @param options the options for the hold; the methods of the lock determine how to wait
+     * @return the lock
+     * @throws IllegalArgumentException if the name is not a valid {@link LockName}, or the options specify how to wait
+     *     or contradict each other
+     */
+    @CheckReturnValue
+    public ReentrantDistributedLock reentrantLock(String name, AcquireOptions options) {
+        return client.reentrantLock(named(name), options);
+    }
+
+    /**
+     * Returns the re-entrant read-write lock with the given name, without locking it. All lookups of a name share their
+     * owners, also with {@link #reentrantLock(String)}, which is the write lock. There is no need to store the result,
+     * and a name that no thread holds takes no memory. No I/O.
+     *
+     * @param name the name of the lock
+     * @return the lock, whose read lock requires the capability {@link Capability#SHARED}
+     * @throws IllegalArgumentException if the name is not a valid {@link LockName}
+     */
+    @CheckReturnValue
+    public ReentrantDistributedReadWriteLock readWriteLock(String name) {
+        return readWriteLock(name, AcquireOptions.defaults());
+    }
+
+    /**
+     * Returns the same lock as {@link #readWriteLock(String)}, but one that acquires with options. A thread that holds
+     * either of its locks keeps the options of its first entry. No I/O.
+     *
+     * @param name the name of the lock
+     * @param options the options for the hold; the methods of the locks determine how to wait
+     * @return the lock
+     * @throws IllegalArgumentException as for {@link #reentrantLock(String, AcquireOptions)}
+     */
+    @CheckReturnValue
+    public ReentrantDistributedReadWriteLock readWriteLock(String name, AcquireOptions options) {
+        return client.reentrantLock(named(name), options).withReadLock();
     }
 
     /**

@@ -272,7 +272,8 @@ public interface DistributedLock {
     Lock asJucLock();
 
     /**
-     * Returns a view like {@link #asJucLock()} that acquires with options.
+     * Returns a view like {@link #asJucLock()} that acquires with options. For an exclusive lock, prefer
+     * {@code Locker.reentrantLock(name, options)}.
      *
      * @param options the options for the hold; the methods of {@link Lock} determine how to wait
      * @return a new view, which keeps its own hold counts
@@ -286,7 +287,8 @@ public interface DistributedLock {
 
     /**
      * Returns a {@link ReadWriteLock} view of this lock. Its read lock is shared and its write lock exclusive,
-     * regardless of {@link #mode()}. Both behave like {@link #asJucLock()}.
+     * regardless of {@link #mode()}. Both behave like {@link #asJucLock()}. A thread can re-enter and unlock only
+     * through the same view, so prefer {@code Locker.readWriteLock}.
      *
      * <p>A writer may also take the read lock. If it then unlocks the write lock, it continues as a reader, and no
      * other writer can intervene. A reader cannot take the write lock, as it would wait for itself: {@code tryLock}

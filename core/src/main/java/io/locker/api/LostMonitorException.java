@@ -9,6 +9,8 @@ import java.util.Objects;
  */
 public final class LostMonitorException extends IllegalMonitorStateException {
     private static final long serialVersionUID = 1L;
+    private static final String UNLOCK_FIRST =
+            "This thread cannot lock it again until it has called unlock() for each earlier lock(). ";
 
     private final transient Loss loss;
 
@@ -18,7 +20,18 @@ public final class LostMonitorException extends IllegalMonitorStateException {
      * @param loss the reason for the loss, and the token that is no longer valid
      */
     public LostMonitorException(Loss loss) {
+        this(loss, 0);
+    }
+
+    /**
+     * Creates the exception for a thread that may still have to unlock.
+     *
+     * @param loss the reason for the loss, and the token that is no longer valid
+     * @param missingUnlocks how often the thread must unlock before it can lock again
+     */
+    public LostMonitorException(Loss loss, int missingUnlocks) {
         super("The lock was lost before it was unlocked; the work under it may overlap with the next holder's. "
+                + (missingUnlocks > 0 ? UNLOCK_FIRST + "missingUnlocks=" + missingUnlocks + " " : "")
                 + Objects.requireNonNull(loss, "loss").explain());
         this.loss = loss;
     }

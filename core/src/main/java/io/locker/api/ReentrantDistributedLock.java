@@ -3,8 +3,9 @@ package io.locker.api;
 import java.util.concurrent.locks.Lock;
 
 /**
- * An exclusive lock that is owned by a thread, which may acquire it again. All instances that one client returns for a
- * name are the same lock. Losses and interrupts are reported as by {@link DistributedLock#asJucLock()}.
+ * A lock that is owned by a thread, which may acquire it again. It is exclusive, unless it is a
+ * {@linkplain ReentrantDistributedReadWriteLock#readLock() read lock}. All instances that one client returns for a name
+ * and a mode are the same lock. Losses and interrupts are reported as by {@link DistributedLock#asJucLock()}.
  */
 public interface ReentrantDistributedLock extends Lock {
 
@@ -25,7 +26,8 @@ public interface ReentrantDistributedLock extends Lock {
     boolean isHeldByCurrentThread();
 
     /**
-     * Returns whether the current thread holds this lock and has not lost it. No I/O.
+     * Returns whether the current thread holds this lock and has not lost it. To decide whether to unlock, use
+     * {@link #isHeldByCurrentThread()} instead. No I/O.
      *
      * @return whether the thread has a {@linkplain Hold#isValid() valid} hold
      */

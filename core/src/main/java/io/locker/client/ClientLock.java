@@ -180,19 +180,24 @@ final class ClientLock implements DistributedLock {
 
     @Override
     public Lock asJucLock(AcquireOptions options) {
+        return new JucLock(this, checkViewOptions(name, options), services.threads::isCallbackThread);
+    }
+
+    /** Returns the options if a {@link Lock}, whose methods determine how to wait, can honor them. */
+    static AcquireOptions checkViewOptions(LockName name, AcquireOptions options) {
         AcquireOptionValidation.check(options, LockOperation.WaitMode.QUEUE);
         if (options.waitAtMost().isPresent() || !options.waiting().isQueue()) {
             throw new IllegalArgumentException(
                     "The options of a Lock must not set waitAtMost or polling; use tryLock with a timeout. name="
                             + name.value());
         }
-        return new JucLock(this, options, services.threads::isCallbackThread);
+        return options;
     }
 
     @Override
     public ReadWriteLock asJucReadWriteLock() {
-        return JucLock.readWrite(
-                new ClientLock(services, name, LockMode.EXCLUSIVE), services.threads::isCallbackThread);
+        ClientLock exclusive = new ClientLock(services, name, LockMode.EXCLUSIVE);
+        return new JucLock(exclusive, AcquireOptions.defaults(), services.threads::isCallbackThread).withReadLock();
     }
 
     @Override

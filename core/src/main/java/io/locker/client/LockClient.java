@@ -12,7 +12,6 @@ import io.locker.api.LockObserver;
 import io.locker.api.LockStatus;
 import io.locker.api.Loss;
 import io.locker.api.MultiLock;
-import io.locker.api.ReentrantDistributedLock;
 import io.locker.api.ShardGroup;
 import io.locker.driver.CallDeadline;
 import io.locker.driver.ClientContext;
@@ -151,8 +150,11 @@ public final class LockClient implements AutoCloseable {
     }
 
     /** Returns the re-entrant lock with the given name. No I/O. */
-    public ReentrantDistributedLock reentrantLock(LockName name) {
-        return reentrantLocks.viewOf(lock(name, LockMode.EXCLUSIVE), context.threads()::isCallbackThread);
+    public JucLock reentrantLock(LockName name, AcquireOptions options) {
+        return reentrantLocks.viewOf(
+                lock(name, LockMode.EXCLUSIVE),
+                ClientLock.checkViewOptions(name, options),
+                context.threads()::isCallbackThread);
     }
 
     /** Returns a semaphore with {@code limit} permits in total. No I/O. */

@@ -10,6 +10,7 @@ import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
 import io.locker.api.LostMonitorException;
 import io.locker.api.ReentrantDistributedLock;
+import io.locker.api.ReentrantDistributedReadWriteLock;
 import io.locker.api.Release;
 import io.locker.internal.concurrent.Futures;
 import java.time.Duration;
@@ -20,7 +21,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReadWriteLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +48,10 @@ public final class JucLock implements ReentrantDistributedLock {
         Entry(Hold hold) {
             this.hold = hold;
         }
+
+        LostMonitorException lost(LockLostException cause) {
+            return new LostMonitorException(cause.loss(), reads + writes);
+        }
     }
 
     private record Owner(LockName name, Thread thread) {}
@@ -56,12 +60,13 @@ public final class JucLock implements ReentrantDistributedLock {
     public static final class Registry {
         private final Map<Owner, Entry> entries = new ConcurrentHashMap<>();
 
-        public JucLock viewOf(DistributedLock lock, BooleanSupplier isCallbackThread) {
-            return new JucLock(lock, AcquireOptions.defaults(), isCallbackThread, entries);
+        public JucLock viewOf(DistributedLock lock, AcquireOptions options, BooleanSupplier isCallbackThread) {
+            return new JucLock(lock, options, isCallbackThread, entries);
         }
     }
 
-    private record ReadWriteView(Lock readLock, Lock writeLock) implements ReadWriteLock {}
+    private record ReadWriteView(ReentrantDistributedLock readLock, ReentrantDistributedLock writeLock)
+            implements ReentrantDistributedReadWriteLock {}
 
     /**
      * Creates an unlocked view.
@@ -80,16 +85,9 @@ public final class JucLock implements ReentrantDistributedLock {
         this.entries = entries;
     }
 
-    /**
-     * Creates a pair of read and write views that share one hold per thread.
-     *
-     * @param exclusive the lock that writers acquire
-     * @param isCallbackThread whether the caller is the thread that completes the futures of the lock's client
-     */
-    public static ReadWriteLock readWrite(DistributedLock exclusive, BooleanSupplier isCallbackThread) {
-        JucLock write = new JucLock(exclusive, AcquireOptions.defaults(), isCallbackThread);
-        return new ReadWriteView(
-                new JucLock(exclusive.shared(), write.options, isCallbackThread, write.entries), write);
+    /** Pairs this view of an exclusive lock with a read lock. The two share their options, and one hold per thread. */
+    public ReentrantDistributedReadWriteLock withReadLock() {
+        return new ReadWriteView(new JucLock(lock.shared(), options, isCallbackThread, entries), this);
     }
 
     private boolean reads() {
@@ -109,11 +107,11 @@ public final class JucLock implements ReentrantDistributedLock {
         return entry != null && !reads() && entry.writes == 0;
     }
 
-    private static void refuseIfLost(Hold hold) {
+    private static void refuseIfLost(Entry entry) {
         try {
-            hold.check();
+            entry.hold.check();
         } catch (LockLostException e) {
-            throw new LostMonitorException(e.loss());
+            throw entry.lost(e);
         }
     }
 
@@ -123,7 +121,7 @@ public final class JucLock implements ReentrantDistributedLock {
         if (entry == null) {
             return false;
         }
-        refuseIfLost(entry.hold);
+        refuseIfLost(entry);
         if (readerWantsToWrite()) {
             throw new IllegalMonitorStateException(
                     "A thread that holds the read lock cannot acquire the write lock; unlock the read lock first. name="
@@ -249,7 +247,7 @@ public final class JucLock implements ReentrantDistributedLock {
         if (entry.reads + entry.writes == 0) {
             entries.remove(owner());
             if (entry.hold.release() == Release.ALREADY_LOST) {
-                refuseIfLost(entry.hold);
+                refuseIfLost(entry);
             }
         } else if (!reads() && entry.writes == 0) {
             goOnReading(entry);
@@ -260,7 +258,7 @@ public final class JucLock implements ReentrantDistributedLock {
         try {
             entry.hold = entry.hold.downgrade(LockMode.SHARED);
         } catch (LockLostException e) {
-            throw new LostMonitorException(e.loss());
+            throw entry.lost(e);
         }
     }
 

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
+import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.LostMonitorException;
 import io.locker.memory.VirtualTime;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @SuppressWarnings("LockNotBeforeTry") // each test has locks of its own
 class ReadWriteViewTest {
@@ -20,10 +23,35 @@ class ReadWriteViewTest {
             Locker.open("memory:", LockerOptions.defaults().withTime(new VirtualTime()));
 
     private final DistributedLock lock = locker.lock("a");
-    private final ReadWriteLock view = lock.asJucReadWriteLock();
 
-    @Test
-    void aWriterMayReadAndStaysAWriter() {
+    /** The ways to get a read-write lock. */
+    enum Source {
+        KEPT_VIEW,
+        LOOKUP_AT_EACH_USE
+    }
+
+    private ReadWriteLock from(Source source) {
+        if (source == Source.KEPT_VIEW) {
+            return lock.asJucReadWriteLock();
+        }
+        return new ReadWriteLock() {
+            @Override
+            public Lock readLock() {
+                return locker.readWriteLock("a").readLock();
+            }
+
+            @Override
+            public Lock writeLock() {
+                return locker.readWriteLock("a", AcquireOptions.defaults().purpose("write"))
+                        .writeLock();
+            }
+        };
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aWriterMayReadAndStaysAWriter(Source source) {
+        ReadWriteLock view = from(source);
         view.writeLock().lock();
         assertThat(view.readLock().tryLock()).isTrue();
         view.readLock().unlock();
@@ -33,8 +61,10 @@ class ReadWriteViewTest {
         assertThat(lock.inspect().isFree()).isTrue();
     }
 
-    @Test
-    void aWriterThatKeepsOnlyItsReadLockAdmitsOnlyReaders() {
+    @ParameterizedTest
+    @EnumSource
+    void aWriterThatKeepsOnlyItsReadLockAdmitsOnlyReaders(Source source) {
+        ReadWriteLock view = from(source);
         view.writeLock().lock();
         view.readLock().lock();
         view.writeLock().unlock();
@@ -44,8 +74,10 @@ class ReadWriteViewTest {
         assertThat(lock.inspect().isFree()).isTrue();
     }
 
-    @Test
-    void aReaderDoesNotWaitForItself() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void aReaderDoesNotWaitForItself(Source source) throws Exception {
+        ReadWriteLock view = from(source);
         view.readLock().lock();
         assertThat(view.writeLock().tryLock()).isFalse();
         assertThat(view.writeLock().tryLock(1, TimeUnit.DAYS)).isFalse();
@@ -53,12 +85,16 @@ class ReadWriteViewTest {
         view.readLock().unlock();
     }
 
-    @Test
-    void bothLocksReportALoss() {
+    @ParameterizedTest
+    @EnumSource
+    void bothLocksReportALoss(Source source) {
+        ReadWriteLock view = from(source);
         view.writeLock().lock();
         view.readLock().lock();
         lock.breakHolds("test");
-        assertThatThrownBy(view.writeLock()::unlock).isInstanceOf(LostMonitorException.class);
+        assertThatThrownBy(view.writeLock()::unlock)
+                .isInstanceOf(LostMonitorException.class)
+                .hasMessageContaining("missingUnlocks=1");
         assertThatThrownBy(view.readLock()::unlock).isInstanceOf(LostMonitorException.class);
         assertThat(view.writeLock().tryLock()).isTrue();
     }

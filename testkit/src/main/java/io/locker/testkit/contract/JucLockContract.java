@@ -25,8 +25,13 @@ import org.junit.jupiter.api.Test;
 abstract class JucLockContract extends ContractPart {
     private static final long SHORT_MILLIS = 100;
 
+    /** Returns the view under test. */
+    Lock viewOf(Client client) {
+        return lockOf(client).asJucLock();
+    }
+
     private Lock view(String holder) {
-        return lockOf(fixture().client(holder)).asJucLock();
+        return viewOf(fixture().client(holder));
     }
 
     private static boolean attempt(Lock lock) {
@@ -77,7 +82,7 @@ abstract class JucLockContract extends ContractPart {
     @DetectsKnownFault({"B4", "I3"})
     void enteringAgainKeepsTheToken() throws Exception {
         Client client = fixture().client("a");
-        Lock lock = lockOf(client).asJucLock();
+        Lock lock = viewOf(client);
         lock.lock();
         FencingToken outer = lockOf(client).inspect().holders().get(0).token();
 
@@ -124,7 +129,7 @@ abstract class JucLockContract extends ContractPart {
     @DetectsKnownFault({"D3", "U7"})
     void unlockingALostLockSaysWhenAndWhy() throws Exception {
         Client client = fixture().client("a");
-        Lock lock = lockOf(client).asJucLock();
+        Lock lock = viewOf(client);
         lock.lock();
         lockOf(fixture().client("admin")).breakHolds("stuck since noon");
         Await.until("the loss has arrived", () -> lockOf(client).inspect().isFree());
@@ -162,13 +167,16 @@ abstract class JucLockContract extends ContractPart {
             assertThatThrownBy(() -> entrance.enter(lock))
                     .isInstanceOfSatisfying(
                             LostMonitorException.class,
-                            e -> assertThat(e.loss().reason()).isIn((Object[]) reasons));
+                            e -> assertThat(e.loss().reason()).isIn((Object[]) reasons))
+                    .hasMessageContainingAll("unlock()", "missingUnlocks=1");
         }
     }
 
     /** The thread leaves as often as it came in: the attempts in between do not count. */
     private static void assertLeavesOnce(Lock lock) {
-        assertThatThrownBy(lock::unlock).isInstanceOf(LostMonitorException.class);
+        assertThatThrownBy(lock::unlock)
+                .isInstanceOf(LostMonitorException.class)
+                .hasMessageNotContaining("unlock()");
         assertThatThrownBy(lock::unlock)
                 .isInstanceOf(IllegalMonitorStateException.class)
                 .isNotInstanceOf(LostMonitorException.class);
@@ -197,7 +205,7 @@ abstract class JucLockContract extends ContractPart {
     void aThreadCannotReenterAfterALongPause() throws Exception {
         fixture().requires(Fault.PAUSE);
         Client victim = fixture().client("victim", SHORT_LEASE);
-        Lock lock = lockOf(victim).asJucLock();
+        Lock lock = viewOf(victim);
         lock.lock();
         CompletableFuture<Hold> turn = queueUp(fixture().client("b"), 0);
         victim.faults().pause();
@@ -219,7 +227,7 @@ abstract class JucLockContract extends ContractPart {
     void aThreadCannotReenterAfterALongOutage() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         Client victim = fixture().client("victim", SHORT_LEASE);
-        Lock lock = lockOf(victim).asJucLock();
+        Lock lock = viewOf(victim);
         lock.lock();
         CompletableFuture<Hold> turn = queueUp(fixture().client("b"), 0);
         victim.faults().cutOff();
@@ -235,7 +243,7 @@ abstract class JucLockContract extends ContractPart {
     @DetectsKnownFault("D7")
     void aThreadCannotReenterAfterItsClientHasClosed() {
         Client client = fixture().client("a");
-        Lock lock = lockOf(client).asJucLock();
+        Lock lock = viewOf(client);
         lock.lock();
         client.locker().close();
 
@@ -288,8 +296,8 @@ abstract class JucLockContract extends ContractPart {
     @Test
     void lockInterruptiblyEndsOnAnInterrupt() throws Exception {
         Client client = fixture().client("a");
-        Lock lock = lockOf(client).asJucLock();
-        Lock other = lockOf(fixture().client("b")).asJucLock();
+        Lock lock = viewOf(client);
+        Lock other = view("b");
         lock.lock();
         CompletableFuture<Boolean> waiter = fixture().start(() -> {
             assertThatThrownBy(other::lockInterruptibly).isInstanceOf(InterruptedException.class);
@@ -307,8 +315,8 @@ abstract class JucLockContract extends ContractPart {
     @Test
     void tryLockWithATimeEndsOnAnInterrupt() throws Exception {
         Client client = fixture().client("a");
-        Lock lock = lockOf(client).asJucLock();
-        Lock other = lockOf(fixture().client("b")).asJucLock();
+        Lock lock = viewOf(client);
+        Lock other = view("b");
         lock.lock();
         CompletableFuture<Boolean> waiter = fixture().start(() -> {
             assertThatThrownBy(() -> other.tryLock(Await.SOON.toMillis(), TimeUnit.MILLISECONDS))
@@ -341,8 +349,8 @@ abstract class JucLockContract extends ContractPart {
     @Test
     void lockWaitsThroughAnInterruptAndKeepsIt() throws Exception {
         Client client = fixture().client("a");
-        Lock lock = lockOf(client).asJucLock();
-        Lock other = lockOf(fixture().client("b")).asJucLock();
+        Lock lock = viewOf(client);
+        Lock other = view("b");
         lock.lock();
         CompletableFuture<Boolean> waiter = fixture().start(() -> {
             other.lock();
@@ -386,7 +394,7 @@ abstract class JucLockContract extends ContractPart {
     @Test
     void twoViewsOfOneLockExcludeEachOther() throws Exception {
         Client client = fixture().client("a");
-        Lock one = lockOf(client).asJucLock();
+        Lock one = viewOf(client);
         Lock other = lockOf(client).asJucLock();
         one.lock();
 
