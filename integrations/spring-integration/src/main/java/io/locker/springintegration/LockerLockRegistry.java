@@ -12,8 +12,9 @@ import org.springframework.integration.support.locks.ExpirableLockRegistry;
  * {@code toString()}, {@linkplain LockName#encode encoded} if necessary.
  *
  * <p>A lock behaves like {@link io.locker.api.DistributedLock#asJucLock()}, and all locks that one registry returns for
- * a key count as the same lock. It is renewed until it is unlocked. A time to live, specified when a thread first
- * acquires the lock, becomes the hold's {@code maxHold}.
+ * a key are equal, and count as the same lock. It is renewed until it is unlocked. An unlock by a thread that does not
+ * hold it throws {@link IllegalMonitorStateException}. A time to live, specified when a thread first acquires the lock,
+ * becomes the hold's {@code maxHold}.
  */
 public final class LockerLockRegistry implements ExpirableLockRegistry<DistributedLock> {
     private final ThreadOwnedLocks locks;

@@ -6,8 +6,12 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
+import org.jspecify.annotations.Nullable;
 
-/** The lock of one key. It has no state, so a thread may lock one instance and unlock another. */
+/**
+ * The lock of one key. It has no state, so a thread may lock one instance and unlock another. The instances of one
+ * registry and name are equal.
+ */
 class RegistryLock implements Lock {
     private final ThreadOwnedLocks locks;
     private final LockName name;
@@ -61,5 +65,15 @@ class RegistryLock implements Lock {
     @Override
     public Condition newCondition() {
         throw new UnsupportedOperationException("A distributed lock does not support conditions. name=" + name);
+    }
+
+    @Override
+    public final boolean equals(@Nullable Object other) {
+        return other instanceof RegistryLock that && locks.equals(that.locks) && name.equals(that.name);
+    }
+
+    @Override
+    public final int hashCode() {
+        return name.hashCode();
     }
 }

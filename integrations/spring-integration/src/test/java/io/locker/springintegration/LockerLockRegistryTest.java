@@ -12,6 +12,7 @@ import io.locker.api.Ticket;
 import io.locker.test.TestLocker;
 import io.locker.testkit.Await;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
@@ -48,6 +49,21 @@ class LockerLockRegistryTest {
         registry.obtain(42).unlock();
         assertThat(locks.isLocked("orders/42")).isFalse();
         assertThatThrownBy(registry.obtain(42)::unlock).isInstanceOf(IllegalMonitorStateException.class);
+    }
+
+    @Test
+    void theLocksOfOneRegistryAndKeyAreEqual() {
+        LockerLockRegistry6 older = new LockerLockRegistry6(locks.locker(), "orders/");
+        for (LockRegistry<?> each : List.<LockRegistry<?>>of(registry, older::obtain)) {
+            Lock held = each.obtain(42);
+            int hash = held.hashCode();
+            held.lock();
+            assertThat(each.obtain("42")).isEqualTo(held).hasSameHashCodeAs(held);
+            assertThat(held.hashCode()).isEqualTo(hash);
+            assertThat(each.obtain(43)).isNotEqualTo(held);
+            assertThat(lockRegistry(locks.locker()).obtain(42)).isNotEqualTo(held);
+            held.unlock();
+        }
     }
 
     @Test
