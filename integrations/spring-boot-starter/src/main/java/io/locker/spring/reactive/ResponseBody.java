@@ -110,13 +110,9 @@ final class ResponseBody {
     }
 
     /** Returns an entity, an inserter or a model like the given one, whose work runs under the locks. */
-    @SuppressWarnings("unchecked") // the inserter gets only what its caller would have given it
     private @Nullable Object covered(@Nullable Object part) {
         if (part instanceof BodyInserter<?, ?>) {
-            var inserter = (BodyInserter<?, ServerHttpResponse>) part;
-            return (BodyInserter<?, ServerHttpResponse>)
-                    (answer, context) -> asCopy(Publishers.deferred(() -> inserter.insert(answer, context)))
-                            .then();
+            return Responses.transformedInserter(part, this::asCopy);
         }
         if (part instanceof Map<?, ?> model) {
             Map<Object, @Nullable Object> copy = new LinkedHashMap<>();
@@ -182,6 +178,7 @@ final class ResponseBody {
         }
     }
 
+    /** The code that the JVM cannot verify without WebFlux. Every reactive call loads the outer class. */
     private static final class Responses {
         private static final Object EMPTY =
                 ServerResponse.ok().build().toFuture().join();
@@ -193,6 +190,14 @@ final class ResponseBody {
             return value instanceof EntityResponse<?>
                     ? isPublisherIn(value)
                     : value instanceof ServerResponse && !isEmpty(value);
+        }
+
+        @SuppressWarnings("unchecked") // the inserter gets only what its caller would have given it
+        static Object transformedInserter(Object part, UnaryOperator<Flux<Object>> operator) {
+            var inserter = (BodyInserter<?, ServerHttpResponse>) part;
+            return (BodyInserter<?, ServerHttpResponse>)
+                    (answer, context) -> operator.apply(Publishers.deferred(() -> inserter.insert(answer, context)))
+                            .then();
         }
 
         private static boolean isEmpty(Object response) {
