@@ -214,9 +214,8 @@ final class RowReader {
 
     private StatelessSession open(Connection connection) {
         SessionFactory factory = session.getFactory();
-        StatelessSessionBuilder builder = factory.withStatelessOptions()
-                .connection(connection)
-                .tenantIdentifier(session.getTenantIdentifierValue());
+        StatelessSessionBuilder builder =
+                withTenant(factory.withStatelessOptions().connection(connection));
         if (purpose == Purpose.LOCKING_CHECK) {
             // Hibernate's lock modes apply only to queries that select entities.
             StatementInspector inspector = session.getJdbcSessionContext().getStatementInspector();
@@ -231,6 +230,15 @@ final class RowReader {
             }
         }
         return builder.openStatelessSession();
+    }
+
+    @SuppressWarnings({"deprecation", "removal"}) // Spring Boot 3.2.0 has a Hibernate whose tenants are strings
+    private StatelessSessionBuilder withTenant(StatelessSessionBuilder builder) {
+        try {
+            return builder.tenantIdentifier(session.getTenantIdentifierValue());
+        } catch (NoSuchMethodError e) {
+            return builder.tenantIdentifier(session.getTenantIdentifier());
+        }
     }
 
     <T> T withSavepoint(ReturningWork<T> queries) {

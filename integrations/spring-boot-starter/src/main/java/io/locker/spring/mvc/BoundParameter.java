@@ -164,7 +164,7 @@ record BoundParameter(MethodParameter parameter, @Nullable HandlerMethodArgument
         if (converter instanceof GenericHttpMessageConverter<?> generic) {
             return generic.canRead(type.getType(), parameter.getContainingClass(), contentType);
         }
-        return HAS_SMART_CONVERTERS && converter instanceof SmartHttpMessageConverter<?> smart
+        return (HAS_SMART_CONVERTERS && converter instanceof SmartHttpMessageConverter<?> smart)
                 ? smart.canRead(type, contentType)
                 : converter.canRead(type.toClass(), contentType);
     }

@@ -13,9 +13,11 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.http.server.ServletServerHttpRequest;
+import org.springframework.util.ClassUtils;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 import org.springframework.web.context.request.async.AsyncWebRequest;
+import org.springframework.web.context.request.async.WebAsyncManager;
 import org.springframework.web.context.request.async.WebAsyncUtils;
 
 /**
@@ -25,6 +27,10 @@ import org.springframework.web.context.request.async.WebAsyncUtils;
 final class PrefetchedRequest extends HttpServletRequestWrapper {
     /** New attributes would not share the request's scoped beans, or be inherited, so the existing ones are changed. */
     private static final PrivateField CURRENT_REQUEST = new PrivateField(ServletRequestAttributes.class, "request");
+
+    /** False in the first releases of Spring Boot 3.2. */
+    private static final boolean SHOWS_ASYNC_REQUEST =
+            ClassUtils.hasMethod(WebAsyncManager.class, "getAsyncWebRequest");
 
     private final ReceivedBody body;
     private @Nullable BufferedReader reader;
@@ -88,7 +94,8 @@ final class PrefetchedRequest extends HttpServletRequestWrapper {
 
     /** Frees what the body occupies, as soon as no asynchronous handler can read it any more. */
     void discard() {
-        AsyncWebRequest async = WebAsyncUtils.getAsyncManager(this).getAsyncWebRequest();
+        AsyncWebRequest async =
+                SHOWS_ASYNC_REQUEST ? WebAsyncUtils.getAsyncManager(this).getAsyncWebRequest() : null;
         if (!isAsyncStarted()) {
             body.discard();
         } else if (async != null && async.isAsyncStarted()) {

@@ -79,7 +79,7 @@ final class ReactorHooks {
         Flux<Object> linked = new SubscriberDefer(subscriber -> {
             // With automatic propagation, contextWrite clears the thread-local values that the context lacks. Capturing
             // them helps the source, but not callbacks.
-            boolean propagates = Hooks.isAutomaticContextPropagationEnabled();
+            boolean propagates = ContextPropagation.isAutomatic();
             boolean staysAsItIs = subscriber.currentContext().hasKey(ThreadTransaction.class)
                     || (propagates && SubscriberDefer.endsInCallbacks(subscriber));
             ThreadTransaction transaction = staysAsItIs ? null : ThreadTransaction.current();
