@@ -12,7 +12,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -36,6 +35,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @ConditionalOnProperty(name = "locker.enabled", matchIfMissing = true)
 @ImportRuntimeHints(LockerRuntimeHints.class)
 @Import({
+    BootVersionCheck.class,
     MetricsAndTracingConfiguration.class,
     ActuatorConfiguration.class,
     HoldParameters.class,
@@ -85,7 +85,6 @@ public final class LockerAutoConfiguration {
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static LockedPostProcessor lockedPostProcessor(ConfigurableListableBeanFactory beans, Environment environment) {
-        BootVersionCheck.require(SpringBootVersion.getVersion()); // Spring creates this before ordinary beans
         return new LockedPostProcessor(beans, environment);
     }
 
