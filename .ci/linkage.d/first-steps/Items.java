@@ -1,0 +1,5 @@
+package program;
+
+import org.springframework.data.jpa.repository.JpaRepository;
+
+interface Items extends JpaRepository<Item, String> {}
