@@ -16,7 +16,7 @@ final class Linkage {
     private static final String NEWEST = System.getProperty("linkage.newest");
     private static final List<String> REFUSED = List.of("2.6.15", "2.7.18", "3.1.12");
     private static final String SPRING_BOOT = "org.springframework.boot";
-    private static final String ACTUATOR = "spring-boot-actuator-autoconfigure";
+    private static final String ACTUATOR = "spring-boot-starter-actuator";
 
     /** What the starter's backends and Spring itself use if it is present, and no style names. */
     private static final List<String> FURTHER = List.of(

@@ -71,6 +71,7 @@ public class Main {
     private static void callHandlers(ApplicationContext context, int port) throws IOException {
         context.getBean(Items.class).saveAll(List.of(new Item("tea"), new Item("coffee")));
         Expect.equal("200 1", Http.post(port, "/stock/tea", ""));
+        Expect.equal("200 3", Http.post(port, "/stock/tea/add", "2", "Content-Type", "application/json"));
         Expect.equal("200 1", Http.post(port, "/stock/tea/move", "coffee", "Content-Type", "text/plain"));
         Expect.equal(true, context.getBean(JdbcTemplate.class).queryForList("select * from locker_guard").size() > 1);
         try (Hold busy = context.getBean(Locker.class).lock("stock/tea").tryAcquire().orElseThrow()) {

@@ -20,6 +20,13 @@ class Stock {
         return items.findById(name).orElseThrow().add(1);
     }
 
+    @PostMapping("/stock/{name}/add")
+    @Locked("stock/#{#name}")
+    @Transactional
+    public int add(@PathVariable String name, @RequestBody int quantity) {
+        return items.findById(name).orElseThrow().add(quantity);
+    }
+
     @PostMapping("/stock/{from}/move")
     @Locked(
             all = {"stock/#{#from}", "stock/#{#to}"},
