@@ -33,6 +33,7 @@ final class CheckScriptTest {
     void createCheckout() throws IOException {
         Programs.need("flock", "flock");
         script(".ci/check", Files.readString(Path.of("../../.ci/check")));
+        script(".ci/linkage", "true");
         script(".ci/watchdog", "shift; exec \"$@\"");
         script("mvnw", "echo \"$*\" >>\"$CALLS\"; eval \"$MAVEN\"");
         for (String tool : TOOLS.split(" ", -1)) {
