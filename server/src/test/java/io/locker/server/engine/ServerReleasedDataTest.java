@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ServerReleasedDataTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225"})
+    @ValueSource(
+            strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225"})
     void aBackupIsRead(String release) throws IOException {
         ReleasedData data = ReleasedData.named(release);
 
@@ -38,7 +39,8 @@ class ServerReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225"})
+    @ValueSource(
+            strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225"})
     void aSnapshotAndTheLaterEntriesAreRead(String release, @TempDir Path directory) throws IOException {
         ReleasedData data = ReleasedData.named(release);
         Path node = data.extractTo(directory);
@@ -48,7 +50,8 @@ class ServerReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225"})
+    @ValueSource(
+            strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225"})
     void aRestoredNodeKeepsTheHoldsAndRaisesTokens(String release, @TempDir Path directory) throws Exception {
         ReleasedData data = ReleasedData.named(release);
         NodeAddress self =
