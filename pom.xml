@@ -168,6 +168,8 @@
     <test.jvm.pages>-XX:+UseTransparentHugePages ${test.jvm.quiet}</test.jvm.pages>
     <test.jvm.quiet>-XX:+IgnoreUnrecognizedVMOptions -XX:-PrintWarnings -Xlog:pagesize=off</test.jvm.quiet>
     <!-- What a newer Java needs on its command line and 17 does not know. -->
+    <test.jvm.permissions />
+    <!-- The caller's options for the tests. -->
     <test.jvm.args />
     <!-- Set by .ci/full to measure coverage. -->
     <test.jvm.agent />
@@ -780,7 +782,7 @@
               <disable>${test.quiet}</disable>
             </statelessTestsetInfoReporter>
             <reuseForks>true</reuseForks>
-            <argLine>-Xmx1g ${test.jvm.compiler} ${test.jvm.pages} ${test.jvm.args} ${test.jvm.agent}</argLine>
+            <argLine>-Xmx1g ${test.jvm.compiler} ${test.jvm.pages} ${test.jvm.permissions} ${test.jvm.args} ${test.jvm.agent}</argLine>
             <excludedGroups>${test.aloneTags},${test.excludedGroups}</excludedGroups>
             <systemPropertyVariables>
               <test.ci>${test.ci}</test.ci>
@@ -1227,7 +1229,7 @@
       </activation>
       <properties>
         <errorprone.version>2.52.0</errorprone.version>
-        <test.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.args>
+        <test.jvm.permissions>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.permissions>
       </properties>
     </profile>
     <profile>

@@ -78,6 +78,7 @@
               <outputDirectory>${proto.sources}</outputDirectory>
               <!-- Compiled apart, see below. -->
               <registerAsCompilationRoot>false</registerAsCompilationRoot>
+              <embedSourcesInClassOutputs>true</embedSourcesInClassOutputs>
             </configuration>
           </execution>
         </executions>
