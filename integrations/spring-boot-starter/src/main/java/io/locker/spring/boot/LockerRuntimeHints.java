@@ -2,6 +2,7 @@ package io.locker.spring.boot;
 
 import io.locker.api.Hold;
 import io.locker.spi.BackendProvider;
+import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,16 @@ final class LockerRuntimeHints implements RuntimeHintsRegistrar {
             "org.springframework.web.context.request.ServletRequestAttributes", "request",
             "org.springframework.web.reactive.function.server.DefaultServerResponseBuilder$WriterFunctionResponse",
                     "writeFunction");
+
+    /** Types in which the starter looks up methods, or whose presence it tests. */
+    private static final List<String> REFLECTED_TYPES = List.of(
+            "com.mongodb.client.MongoDatabase",
+            "com.zaxxer.hikari.HikariDataSource",
+            "org.mybatis.spring.SqlSessionHolder",
+            "org.apache.ibatis.session.SqlSession",
+            "org.springframework.http.converter.SmartHttpMessageConverter",
+            "org.springframework.web.context.request.async.WebAsyncManager",
+            "reactor.core.publisher.Hooks");
 
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
@@ -36,8 +47,7 @@ final class LockerRuntimeHints implements RuntimeHintsRegistrar {
         hints.reflection().registerType(Hold.class, MemberCategory.INVOKE_PUBLIC_METHODS);
         PRIVATE_FIELDS.forEach((owner, field) ->
                 hints.reflection().registerTypeIfPresent(loader, owner, type -> type.withField(field)));
-        hints.reflection()
-                .registerTypeIfPresent(
-                        loader, "com.zaxxer.hikari.HikariDataSource", MemberCategory.INVOKE_PUBLIC_METHODS);
+        REFLECTED_TYPES.forEach(
+                type -> hints.reflection().registerTypeIfPresent(loader, type, MemberCategory.INVOKE_PUBLIC_METHODS));
     }
 }

@@ -227,6 +227,7 @@ class LockerPropertiesTest {
                         .forInterfaces(AopProxyUtils.completeJdkProxyInterfaces(Hold.class)))
                 .matches(RuntimeHintsPredicates.reflection().onType(PostgresBackendProvider.class))
                 .matches(RuntimeHintsPredicates.reflection().onField(LettuceConnectionFactory.class, "configuration"))
+                .matches(RuntimeHintsPredicates.reflection().onType(com.mongodb.client.MongoDatabase.class))
                 .matches(RuntimeHintsPredicates.reflection()
                         .onMethod(Job.class, "later")
                         .invoke());
