@@ -7,10 +7,18 @@ const { inBackground, jitter, sleep } = require('./time.js');
 /** @import { Cluster, Reply } from './cluster.js' */
 /** @import { LockRequest, Wait } from './session.js' */
 
-/** A place is the right to wait in the server's queue. A shorter lease needs more renewals, so it takes several. */
+/** The lines in the server's queues. More could not be polled so often that a grant is used before others give up. */
+const MOST_LINES = 250;
+const LONGEST_UNNOTICED_MILLIS = 500;
+/** So often, a line that has been displaced takes the place of another, because a try never passes a queue. */
+const TURN_MILLIS = 1_000;
+/** A place is the right to queue behind a line's first waiter. A shorter lease needs more renewals, so more places. */
 const MOST_PLACES = 1_000;
 const LEASE_OF_ONE_PLACE_MILLIS = 12_000;
 const MOST_PLACES_OF_A_WAITER = 17;
+/** When places are shared, a wait counts as at least and at most this long. */
+const SHORTEST_WAIT_SECONDS = 1;
+const LONGEST_WAIT_SECONDS = 3_600;
 /** A watch is a poll that waits on the server. The last few are for lines that have just moved. */
 const MOST_WATCHES = 56;
 const COMMON_WATCHES = 50;
@@ -32,6 +40,7 @@ class Waiter {
     hasPlace = false;
     /** Its wait is too short for a ticket, but no connection is left to wait on. */
     isHurried = false;
+    onlyTries = false;
     wasKeptOut = true;
     isRefused = false;
     isAsleep = false;
@@ -46,6 +55,8 @@ class Waiter {
         this.giveUp = giveUp;
         this.signal = signal;
         this.size = Math.min(Math.max(1, LEASE_OF_ONE_PLACE_MILLIS / request.ttl), MOST_PLACES_OF_A_WAITER);
+        const seconds = Math.round((giveUp - this.began) / 1_000);
+        this.weight = Math.min(Math.max(SHORTEST_WAIT_SECONDS, seconds), LONGEST_WAIT_SECONDS);
     }
 
     /** @param {number} end */
@@ -72,12 +83,27 @@ class Line {
     calls = 0;
     placed = 0;
     movedAt = performance.now();
-    wasDisplaced = false;
+    isDisplaced = false;
     /** @type {NodeJS.Timeout | undefined} */
     pause;
 
     get last() {
         return this.queued[this.queued.length - 1];
+    }
+
+    /**
+     * A wait that is half as long must be served twice as fast, so it gets twice the places.
+     * @param {number} waiters
+     */
+    load(waiters = this.queued.length) {
+        const [first] = this.queued.length > 0 ? this.queued : this.unplaced;
+        return waiters * first.weight;
+    }
+
+    /** Makes the line count as new. */
+    refresh() {
+        this.movedAt = performance.now();
+        this.isDisplaced = false;
     }
 
     refuseOverdue() {
@@ -93,7 +119,7 @@ class Line {
      * @param {Waiter} waiter
      */
     noteGrant(waiter) {
-        this.movedAt = performance.now();
+        this.refresh();
         if (waiter.number !== undefined && waiter.request.fields.mode !== 'exclusive') {
             this.queued.find(each => each.isAsleep)?.wake();
             this.queued.find(each => each.isAsleep)?.wake();
@@ -104,7 +130,8 @@ class Line {
 /**
  * The limits on the claims that a client has waiting on the server, and on the connections that they use.
  *
- * When all places are taken, a line takes one from the line that has most, if it has none or at least two fewer.
+ * One line too many displaces the unwatched one that has stood still longest, which then only tries until its turn.
+ * The waiters behind the first share the places so that the lines' loads are even.
  * A place needs no connection: the server grants in order, so only the first waiter of a line watches its ticket.
  */
 class Waiters {
@@ -113,14 +140,15 @@ class Waiters {
     #lines = new Map();
     #places = 0;
     #fullAt = -Infinity;
+    #nextTurn = -Infinity;
     /** @type {Set<Waiter>} */
     #entering = new Set();
     /** @type {Set<Waiter>} */
     #watching = new Set();
     /** @type {Set<Line>} the longest there first */
     #inQueue = new Set();
-    // The lines that await a place, each served in turn: new ones, those that have lost their last place and have
-    // paused or still do, and those that have some.
+    // The lines that await a place, each served in turn: new ones, displaced ones that have paused or still do, and
+    // those that have some.
     /** @type {Set<Line>} */
     #new = new Set();
     /** @type {Set<Line>} */
@@ -147,6 +175,10 @@ class Waiters {
         this.#lines.set(key, line);
         line.unplaced.add(waiter);
         line.calls++;
+        if (line.isDisplaced && waiter.giveUp > waiter.began) {
+            line.refresh();
+            this.#resume(line);
+        }
         try {
             return await this.#awaitGrant(line, waiter, ask);
         } catch (error) {
@@ -184,12 +216,12 @@ class Waiters {
      * @param {(wait: Wait) => Promise<Reply>} ask
      */
     async #awaitGrant(line, waiter, ask) {
-        const { began, giveUp, signal } = waiter;
+        const { began, signal } = waiter;
         /** @type {Wait['awaitPoll']} */
         const awaitPoll = number => this.#awaitPoll(line, waiter, number);
         while (await this.#awaitPlace(line, waiter)) {
             try {
-                const deadline = this.#deadline(giveUp);
+                const [giveUp, deadline] = [waiter.onlyTries ? 0 : waiter.giveUp, this.#deadline(waiter.giveUp)];
                 const grant = await ask({ began, giveUp, deadline, signal, needsTicket: waiter.isHurried, awaitPoll });
                 line.noteGrant(waiter);
                 return grant;
@@ -199,11 +231,12 @@ class Waiters {
                 }
                 line.refuseOverdue();
                 // A hurried call ends with a try, which gives a Java client the time to return a kept lock.
-                if (waiter.hasPlace && !waiter.isHurried) {
+                if (waiter.hasPlace && !waiter.isHurried && !waiter.onlyTries) {
                     throw error;
                 }
             }
             this.#endTurn(line, waiter);
+            this.#beginPause(line);
             line.unplaced = new Set([waiter, ...line.unplaced]);
         }
         throw busyError(waiter.request.name);
@@ -249,10 +282,10 @@ class Waiters {
         }
         this.#update(line);
         if (waiter.hasPlace && !this.#mayWatch(line, waiter)) {
-            let pause = waiter.request.ttl / 2;
+            let pause = waiter.request.ttl / 4;
             if (waiter === line.queued[0]) {
-                const stillFor = performance.now() - line.movedAt;
-                pause = Math.min(pause, this.#pause(), Math.max(SHORTEST_PAUSE_MILLIS, stillFor));
+                const stillFor = Math.max(SHORTEST_PAUSE_MILLIS, performance.now() - line.movedAt);
+                pause = Math.min(pause, LONGEST_UNNOTICED_MILLIS, this.#pause(), stillFor);
             }
             await waiter.sleepUntil(Math.min(waiter.giveUp, performance.now() + pause));
         }
@@ -278,6 +311,13 @@ class Waiters {
         return jitter(Math.max(PAUSE_MILLIS, 1_000 * (this.#lines.size - this.#watching.size) / LOOKS_PER_SECOND));
     }
 
+    /** @param {Line} line */
+    #beginPause(line) {
+        if (line.isDisplaced && !line.pause) {
+            line.pause = inBackground(() => this.#resume(line), this.#pause());
+        }
+    }
+
     /** @param {Line} [line] */
     #resume(line) {
         if (line?.pause) {
@@ -297,20 +337,31 @@ class Waiters {
         waiter.number = number;
         line.queued.splice(line.queued.findLastIndex(each => (each.number ?? 0n) <= number) + 1, 0, waiter);
         this.#inQueue.add(line);
-        while (this.#places > MOST_PLACES && this.#inQueue.size > 0) {
-            const largest = this.#largest();
-            if (this.#places - largest.last.size < MOST_PLACES) {
+        if (this.#inQueue.size > MOST_LINES) {
+            const unwatched = [...this.#inQueue].filter(each => !this.#watching.has(each.queued[0]));
+            const stillest = unwatched.reduce((found, each) => each.movedAt < found.movedAt ? each : found);
+            while (stillest.queued.length > 0) {
+                this.#displace(stillest);
+            }
+        }
+        while (this.#isFull()) {
+            const heaviest = this.#heaviest();
+            if (!heaviest || !this.#isFull(heaviest.last.size)) {
                 break;
             }
-            this.#displace(largest, largest.last);
+            this.#displace(heaviest);
         }
     }
 
-    /** Among equals, a wait without a limit gives way first, and then the one that has been there longest. */
-    #largest() {
-        /** @type {(line: Line) => number} */
-        const rank = line => 2 * line.queued.length + Number(line.last.giveUp === Infinity);
-        return [...this.#inQueue].reduce((largest, line) => rank(line) > rank(largest) ? line : largest);
+    #isFull(without = 0) {
+        const excess = this.#places - without - MOST_PLACES;
+        return excess >= 0 && excess >= [...this.#inQueue].reduce((sum, line) => sum + line.queued[0].size, 0);
+    }
+
+    /** @returns {Line | undefined} */
+    #heaviest() {
+        const lines = [...this.#inQueue].filter(line => line.queued.length > 1);
+        return lines.reduce((found, line) => line.load() > found.load() ? line : found, lines[0]);
     }
 
     /**
@@ -330,19 +381,15 @@ class Waiters {
         }
     }
 
-    /**
-     * @param {Line} line
-     * @param {Waiter} waiter
-     */
-    #displace(line, waiter) {
+    /** @param {Line} line */
+    #displace(line) {
+        const waiter = line.last;
         this.#fullAt = performance.now();
         this.#takePlace(line, waiter);
         waiter.wasKeptOut = true;
         waiter.wake();
-        if (line.placed === 0 && !line.pause) {
-            line.wasDisplaced = true;
-            line.pause = inBackground(() => this.#resume(line), this.#pause());
-        }
+        line.isDisplaced = line.placed === 0;
+        this.#beginPause(line);
         this.#enlist(line);
     }
 
@@ -398,7 +445,8 @@ class Waiters {
             const left = waiter.giveUp - performance.now();
             line.unplaced.delete(waiter);
             waiter.hasPlace = true;
-            waiter.isHurried = requests >= MOST_WATCHES && left > 0 && left <= RECALL_MILLIS;
+            waiter.onlyTries = line.isDisplaced && !this.#readmit(line);
+            waiter.isHurried = requests >= MOST_WATCHES && left > 0 && left <= RECALL_MILLIS && !waiter.onlyTries;
             waiter.wasKeptOut = waiter.began < this.#fullAt;
             line.placed++;
             this.#places += waiter.size;
@@ -409,15 +457,34 @@ class Waiters {
         }
     }
 
+    #hasRoom() {
+        return this.#inQueue.size + this.#entering.size < MOST_LINES;
+    }
+
+    /**
+     * Lets a displaced line queue again, if there is room or a turn is due.
+     * @param {Line} line
+     */
+    #readmit(line) {
+        if (this.#hasRoom()) {
+            line.isDisplaced = false;
+        } else if (performance.now() >= this.#nextTurn) {
+            this.#nextTurn = performance.now() + TURN_MILLIS;
+            line.refresh();
+        }
+        return !line.isDisplaced;
+    }
+
     /** Returns the line that gets the next place. Another loses one only if the server tells this one to wait. */
     #nextLine() {
-        if (this.#new.size + this.#rested.size > 0 || this.#places < MOST_PLACES) {
-            const [line] = [this.#new, this.#rested, this.#pausing, this.#further].find(({ size }) => size > 0) ?? [];
+        const first = [this.#new, this.#rested, ...this.#hasRoom() ? [this.#pausing] : []].find(({ size }) => size > 0);
+        if (first || this.#further.size === 0 || !this.#isFull()) {
+            const [line] = first ?? this.#further;
             return line;
         }
         this.#fullAt = performance.now();
-        const most = this.#further.size > 0 && this.#inQueue.size > 0 ? this.#largest().queued.length : 0;
-        return [...this.#further].find(line => line.placed + 2 <= most);
+        const most = this.#heaviest()?.load() ?? 0;
+        return [...this.#further].find(line => line.load(line.placed + 1) < most);
     }
 
     /**
@@ -425,9 +492,10 @@ class Waiters {
      * @param {Line} line
      */
     #enlist(line) {
-        const withoutPlace = line.pause ? this.#pausing : line.wasDisplaced ? this.#rested : this.#new;
+        const withoutPlace = !line.isDisplaced ? this.#new : line.pause ? this.#pausing : this.#rested;
+        const withPlace = line.isDisplaced ? undefined : this.#further;
         for (const lines of [this.#new, this.#rested, this.#pausing, this.#further]) {
-            if (line.unplaced.size > 0 && lines === (line.placed > 0 ? this.#further : withoutPlace)) {
+            if (line.unplaced.size > 0 && lines === (line.placed > 0 ? withPlace : withoutPlace)) {
                 lines.add(line);
             } else {
                 lines.delete(line);

@@ -17,6 +17,7 @@ const { NO_PLACE, Waiters } = require('../src/waiters.js');
 const TTL = 30_000;
 const ROUND_TRIP = 2;
 const PLACES = 1_000;
+const LINES = 250;
 const HELD = { session: '1', state: 'held', expiresInMillis: TTL };
 const NEVER = /** @type {AbortSignal} */ (/** @type {unknown} */ (
     { aborted: false, throwIfAborted() {}, addEventListener() {}, removeEventListener() {} }));
@@ -73,6 +74,7 @@ class Server {
     numbers = 0;
     mostWaitingRequests = 0;
     mostTickets = 0;
+    longestSilence = 0;
     #waitingRequests = 0;
     /** @type {Map<string, Ticket[]>} the holders first */
     #queues = new Map();
@@ -132,6 +134,7 @@ class Server {
         }
         const ticket = this.#tickets.get(session);
         assert.ok(ticket && performance.now() < ticket.renewedAt + TTL, 'A ticket has expired.');
+        this.longestSilence = Math.max(this.longestSilence, performance.now() - ticket.renewedAt);
         ticket.renewedAt = performance.now();
         if (!ticket.isHeld && parseInt(wait) > 0) {
             this.mostWaitingRequests = Math.max(this.mostWaitingRequests, ++this.#waitingRequests);
@@ -237,7 +240,7 @@ function runMix(client, [standbyLocks, waitersOfOneLock, readers], seed) {
         const failures = easy.map(({ result }) => result).filter(result => result instanceof BusyError).map(String);
         assert.deepEqual(failures.filter(failure => standbyLocks < PLACES || !failure.includes(NO_PLACE)), []);
         assert.ok(client.server.mostWaitingRequests <= 64);
-        assert.ok(client.server.mostTickets <= PLACES + 64 + 56);
+        assert.ok(client.server.mostTickets <= PLACES + 64 + LINES);
     });
 });
 
@@ -252,10 +255,59 @@ test('a lock with a queue is reached beside more locks than places', async () =>
     }
 });
 
+test('an unlimited wait is served beside limited ones', async () => {
+    // The call is the newest, or the oldest, or it is displaced and needs a turn.
+    for (const [locks, earlier, patience] of [[400, 400, 4_000], [400, 0, 4_000], [LINES + 4, 50, 60_000]]) {
+        assert.equal(typeof await simulate(async () => {
+            const [client, names] = [new Client(), list(locks, index => `standby${index}`)];
+            client.standBy(names.slice(0, earlier), 600_000, 4_000);
+            list(3, () => client.server.takeTurns('busy', 1_000));
+            await sleep(500, {});
+            const call = client.call('busy', Infinity);
+            await sleep(100, {});
+            client.standBy(names.slice(earlier), 600_000, 4_000);
+            return Promise.race([call, sleep(patience, {})]);
+        }), 'number');
+    }
+});
+
+test('readers with a short wait take the places of long waits', async () => {
+    for (const [each, wait] of [[1, Infinity], [2, Infinity], [2, 600_000]]) {
+        const results = await simulate(async () => {
+            const client = new Client();
+            client.standBy(list(each * 200, index => `standby${index % 200}`), wait, 2_000);
+            list(3, () => client.server.takeTurns('busy', 300));
+            await sleep(1_000, {});
+            return Promise.all(list(100, () => client.call('busy', 3_000, { mode: 'shared' })));
+        });
+        assert.equal(results.filter(result => result instanceof BusyError).length, 0);
+    }
+});
+
+test('a grant is used within the default wait of others', () => simulate(async () => {
+    const [client, names] = [new Client(), list(900, index => `standby${index}`)];
+    const holds = names.map(name => client.server.enter(name));
+    names.forEach(name => client.call(name, Infinity));
+    await sleep(3_000, {});
+    const tickets = list(100, index => {
+        client.server.leave(names[9 * index], holds[9 * index]);
+        return client.server.enter(names[9 * index]);
+    });
+    await sleep(750, {});
+    assert.equal(tickets.filter(ticket => !ticket.isHeld).length, 0);
+}));
+
+test('a ticket is renewed as often as a hold', () => simulate(async () => {
+    const client = new Client();
+    client.standBy(list(8, () => 'stuck'));
+    await sleep(TTL, {});
+    assert.ok(Math.abs(client.server.longestSilence - TTL / 4) < 100);
+}));
+
 test('an error says whether the call has lacked a place', async () => {
     const errors = await simulate(() => Promise.all(new Client().standBy(list(PLACES + 100, () => 'stuck'), 1_000)));
     const lacked = errors.map(error => String(error).includes(NO_PLACE));
-    assert.deepEqual(lacked, list(PLACES + 100, index => index >= PLACES));
+    assert.deepEqual(lacked, list(PLACES + 100, index => index > PLACES));
 });
 
 test('a renewal passes the requests that await a connection', () => simulate(async () => {

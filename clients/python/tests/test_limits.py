@@ -24,11 +24,12 @@ from locker._connection import Response
 from locker._node import Node, Request
 from locker._session import LockRequest, Session, Wait
 from locker._time import sleep_until, wake
-from locker._waiters import MOST_PLACES, MOST_REQUESTS, MOST_WATCHES, NO_PLACE, Waiters
+from locker._waiters import MOST_PLACES, MOST_REQUESTS, NO_PLACE, Waiters
 
 T = TypeVar("T")
 
 TTL = 30
+LINES = 250
 ROUND_TRIP = 0.002
 HELD = {"session": "1", "state": "held", "expiresInMillis": 1000 * TTL}
 
@@ -90,6 +91,7 @@ class Server:
         self.tickets: dict[str, Ticket] = {}  # by session
         self.numbers = itertools.count(1)
         self.waiting_requests = self.most_waiting_requests = self.most_tickets = 0
+        self.longest_silence = 0.0
 
     def enter(self, name: str, is_shared: bool = False) -> Ticket:
         self.queues[name].append(ticket := Ticket(next(self.numbers), is_shared))
@@ -123,6 +125,7 @@ class Server:
             self.most_tickets = max(self.most_tickets, len(self.tickets))
         ticket = self.tickets[session]
         assert clock() < ticket.renewed_at + TTL, "A ticket has expired."
+        self.longest_silence = max(self.longest_silence, clock() - ticket.renewed_at)
         ticket.renewed_at = clock()
         if seconds := int(fields.get("wait", "0ms")[:-2]) / 1000:
             self.waiting_requests += 1
@@ -223,7 +226,7 @@ class LimitsTest(unittest.TestCase):
                     self.assertEqual(failures, [])
                 self.assertEqual([failure for failure in failures if NO_PLACE not in failure], [])
                 self.assertLessEqual(client.server.most_waiting_requests, MOST_REQUESTS)
-                self.assertLessEqual(client.server.most_tickets, MOST_PLACES + MOST_REQUESTS + MOST_WATCHES)
+                self.assertLessEqual(client.server.most_tickets, MOST_PLACES + MOST_REQUESTS + LINES)
 
     def test_a_lock_with_a_queue_is_reached_beside_more_locks_than_places(self) -> None:
         async def main(wait: float) -> float | BusyError:
@@ -235,12 +238,60 @@ class LimitsTest(unittest.TestCase):
         for wait in 4, math.inf:
             self.assertIsInstance(simulate(main(wait)), float)
 
+    def test_an_unlimited_wait_is_served_beside_limited_ones(self) -> None:
+        async def main(locks: int, earlier: int, patience: float) -> float | BusyError:
+            client, names = Client(), [f"standby{index}" for index in range(locks)]
+            tasks = client.stand_by(names[:earlier], 600, ttl=4)
+            tasks += [asyncio.create_task(client.server.take_turns("busy", 1)) for _ in range(3)]
+            await asyncio.sleep(0.5)
+            call = asyncio.create_task(client.call("busy", math.inf))
+            await asyncio.sleep(0.1)
+            tasks += client.stand_by(names[earlier:], 600, ttl=4)
+            return await asyncio.wait_for(call, patience)
+
+        # The call is the newest, or the oldest, or it is displaced and needs a turn.
+        for case in (400, 400, 4), (400, 0, 4), (LINES + 4, 50, 60):
+            self.assertIsInstance(simulate(main(*case)), float)
+
+    def test_readers_with_a_short_wait_take_the_places_of_long_waits(self) -> None:
+        async def main(each: int, wait: float) -> list[float | BusyError]:
+            client = Client()
+            tasks = client.stand_by(each * [f"standby{index}" for index in range(200)], wait, ttl=2)
+            tasks += [asyncio.create_task(client.server.take_turns("busy", 0.3)) for _ in range(3)]
+            await asyncio.sleep(1)
+            return await asyncio.gather(*(client.call("busy", 3, "shared") for _ in range(100)))
+
+        for case in (1, math.inf), (2, math.inf), (2, 600):
+            self.assertEqual([each for each in simulate(main(*case)) if isinstance(each, BusyError)], [])
+
+    def test_a_grant_is_used_within_the_default_wait_of_others(self) -> None:
+        async def main() -> list[str]:
+            client, names = Client(), [f"standby{index}" for index in range(900)]
+            tasks = client.stand_by(names)
+            await asyncio.sleep(3)
+            for name in names[::9]:
+                client.server.leave(name, client.server.queues[name][0])
+            tickets = {name: client.server.enter(name) for name in names[::9]}
+            await asyncio.wait(tasks, timeout=0.75)
+            return [name for name, ticket in tickets.items() if not ticket.is_held]
+
+        self.assertEqual(simulate(main()), [])
+
+    def test_a_ticket_is_renewed_as_often_as_a_hold(self) -> None:
+        client = Client()
+
+        async def main() -> None:
+            await asyncio.wait(client.stand_by(8 * ["stuck"]), timeout=TTL)
+
+        simulate(main())
+        self.assertAlmostEqual(client.server.longest_silence, TTL / 4, delta=0.1)
+
     def test_an_error_says_whether_the_call_has_lacked_a_place(self) -> None:
         async def main() -> list[bool]:
             errors = await asyncio.gather(*Client().stand_by((MOST_PLACES + 100) * ["stuck"], 1))
             return [NO_PLACE in str(error) for error in errors]
 
-        self.assertEqual(simulate(main()), MOST_PLACES * [False] + 100 * [True])
+        self.assertEqual(simulate(main()), (1 + MOST_PLACES) * [False] + 99 * [True])
 
     def test_a_renewal_passes_the_requests_that_await_a_connection(self) -> None:
         stalled = []

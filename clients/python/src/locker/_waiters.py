@@ -16,10 +16,18 @@ from ._errors import BusyError, busy_error
 from ._session import RECALL_TIME, LockRequest, Wait
 from ._time import jitter, sleep_until, wake
 
-# A place is the right to wait in the server's queue. A shorter lease needs more renewals, so its waiter takes several.
+# The lines in the server's queues. More could not be polled so often that a grant is used before others give up.
+MOST_LINES = 250
+LONGEST_UNNOTICED = 0.5
+# So often, a line that has been displaced takes the place of another, because a try never passes a queue.
+TURN = 1.0
+# A place is the right to queue behind a line's first waiter. A shorter lease needs more renewals, so it takes several.
 MOST_PLACES = 1000
 LEASE_OF_ONE_PLACE = 12.0
 MOST_PLACES_OF_A_WAITER = 17
+# When places are shared, a wait counts as at least and at most this long.
+SHORTEST_WAIT = 1.0
+LONGEST_WAIT = 3600.0
 # A watch is a poll that waits on the server. The last few are for lines that have just moved.
 MOST_WATCHES = 56
 COMMON_WATCHES = 50
@@ -40,11 +48,13 @@ class _Waiter:
         self.began = time.monotonic()
         self.give_up = give_up
         self.size = min(max(1, LEASE_OF_ONE_PLACE / request.ttl), MOST_PLACES_OF_A_WAITER)
+        self.weight = round(min(max(SHORTEST_WAIT, give_up - self.began), LONGEST_WAIT))
         self.alarm: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self.number = 0  # of its ticket
         self.has_place = False
         self.is_queued = False
         self.is_hurried = False  # its wait is too short for a ticket, but no connection is left to wait on
+        self.only_tries = False
         self.was_kept_out = True
         self.is_refused = False
 
@@ -62,8 +72,17 @@ class _Line:
         self.calls = 0
         self.placed = 0
         self.moved_at = time.monotonic()
-        self.was_displaced = False
+        self.is_displaced = False
         self.pause: asyncio.TimerHandle | None = None
+
+    def load(self, waiters: int) -> float:
+        """A wait that is half as long must be served twice as fast, so it gets twice the places."""
+        return waiters * next(iter(self.queued or self.unplaced)).weight
+
+    def refresh(self) -> None:
+        """Makes the line count as new."""
+        self.moved_at = time.monotonic()
+        self.is_displaced = False
 
     def refuse_overdue(self) -> None:
         while self.overdue:
@@ -77,7 +96,7 @@ class _Line:
 
     def note_grant(self, waiter: _Waiter) -> None:
         """Grants that overlap come many at once, so each that is found lets two more waiters ask for theirs."""
-        self.moved_at = time.monotonic()
+        self.refresh()
         if waiter.is_queued and waiter.request.fields.get("mode") != "exclusive":
             for sleeper in itertools.islice((each for each in self.queued if not each.alarm.done()), 2):
                 wake(sleeper.alarm)
@@ -86,7 +105,8 @@ class _Line:
 class Waiters:
     """Shares the places in the server's queues between the lines. For the worker's thread.
 
-    When all places are taken, a line takes one from the line that has most, if it has none or at least two fewer.
+    One line too many displaces the unwatched one that has stood still longest, which then only tries until its turn.
+    The waiters behind the first share the places so that the lines' loads are even.
     A place needs no connection: the server grants in order, so only the first waiter of a line watches its ticket.
     """
 
@@ -95,11 +115,12 @@ class Waiters:
         self._lines: dict[Hashable, _Line] = {}
         self._places = 0.0
         self._full_at = -math.inf
+        self._next_turn = -math.inf
         self._entering: set[_Waiter] = set()
         self._watching: set[_Waiter] = set()
         self._in_queue: dict[_Line, None] = {}  # the longest there first
-        # The lines that await a place, each served in turn: new ones, those that have lost their last place and have
-        # paused or still do, and those that have some.
+        # The lines that await a place, each served in turn: new ones, displaced ones that have paused or still do, and
+        # those that have some.
         self._new: OrderedDict[_Line, None] = OrderedDict()
         self._rested: OrderedDict[_Line, None] = OrderedDict()
         self._pausing: OrderedDict[_Line, None] = OrderedDict()
@@ -111,6 +132,9 @@ class Waiters:
         line = self._lines[key] = self._lines.get(key) or _Line()
         line.unplaced[waiter] = None
         line.calls += 1
+        if line.is_displaced and give_up > waiter.began:
+            line.refresh()
+            self._resume(line)
         try:
             return await self._await_grant(line, waiter, ask)
         except BusyError:
@@ -135,7 +159,8 @@ class Waiters:
     async def _await_grant(self, line: _Line, waiter: _Waiter, ask: Callable[[Wait], Awaitable[Reply]]) -> Reply:
         await_poll = partial(self._await_poll, line, waiter)
         while await self._await_place(line, waiter):
-            wait = Wait(waiter.began, waiter.give_up, self._deadline(waiter.give_up), waiter.is_hurried, await_poll)
+            give_up = 0 if waiter.only_tries else waiter.give_up
+            wait = Wait(waiter.began, give_up, self._deadline(waiter.give_up), waiter.is_hurried, await_poll)
             try:
                 grant = await ask(wait)
                 line.note_grant(waiter)
@@ -143,9 +168,10 @@ class Waiters:
             except BusyError:
                 line.refuse_overdue()
                 # A hurried call ends with a try, which gives a Java client the time to return a kept lock.
-                if waiter.has_place and not waiter.is_hurried:
+                if waiter.has_place and not waiter.is_hurried and not waiter.only_tries:
                     raise
             self._end_turn(line, waiter)
+            self._begin_pause(line)
             line.unplaced[waiter] = None
             line.unplaced.move_to_end(waiter, last=False)
         raise busy_error(waiter.request.name)
@@ -175,9 +201,10 @@ class Waiters:
             self._enqueue(line, waiter, number)
         self._update(line)
         if waiter.has_place and not self._may_watch(line, waiter):
-            pause = waiter.request.ttl / 2
+            pause = waiter.request.ttl / 4
             if waiter is line.queued[0]:
-                pause = min(pause, self._pause(), max(SHORTEST_PAUSE, time.monotonic() - line.moved_at))
+                still_for = time.monotonic() - line.moved_at
+                pause = min(pause, LONGEST_UNNOTICED, self._pause(), max(SHORTEST_PAUSE, still_for))
             waiter.alarm = asyncio.get_running_loop().create_future()
             await sleep_until(min(waiter.give_up, time.monotonic() + pause), waiter.alarm)
         if not waiter.has_place:
@@ -193,6 +220,10 @@ class Waiters:
     def _pause(self) -> float:
         return jitter(max(PAUSE, (len(self._lines) - len(self._watching)) / LOOKS_PER_SECOND))
 
+    def _begin_pause(self, line: _Line) -> None:
+        if line.is_displaced and not line.pause:
+            line.pause = asyncio.get_running_loop().call_later(self._pause(), self._resume, line)
+
     def _resume(self, line: _Line) -> None:
         if line.pause:
             line.pause.cancel()
@@ -204,12 +235,21 @@ class Waiters:
         waiter.is_queued, waiter.number = True, number
         bisect.insort(line.queued, waiter)
         self._in_queue[line] = None
-        while self._places > MOST_PLACES and self._in_queue:
-            # Among equals, a wait without a limit gives way first, and then the one that has been there longest.
-            largest = max(self._in_queue, key=lambda each: (len(each.queued), each.queued[-1].give_up == math.inf))
-            if self._places - largest.queued[-1].size < MOST_PLACES:
-                break
-            self._displace(largest, largest.queued[-1])
+        if len(self._in_queue) > MOST_LINES:
+            unwatched = (each for each in self._in_queue if each.queued[0] not in self._watching)
+            stillest = min(unwatched, key=lambda each: each.moved_at)
+            while stillest.queued:
+                self._displace(stillest)
+        while self._is_full() and (heaviest := self._heaviest()) and self._is_full(heaviest.queued[-1].size):
+            self._displace(heaviest)
+
+    def _is_full(self, without: float = 0) -> bool:
+        excess = self._places - without - MOST_PLACES
+        return excess >= 0 and excess >= sum(line.queued[0].size for line in self._in_queue)
+
+    def _heaviest(self) -> _Line | None:
+        lines = (line for line in self._in_queue if len(line.queued) > 1)
+        return max(lines, key=lambda line: line.load(len(line.queued)), default=None)
 
     def _dequeue(self, line: _Line, waiter: _Waiter) -> None:
         if waiter.is_queued:
@@ -221,14 +261,14 @@ class Waiters:
             if not line.queued:
                 del self._in_queue[line]
 
-    def _displace(self, line: _Line, waiter: _Waiter) -> None:
+    def _displace(self, line: _Line) -> None:
+        waiter = line.queued[-1]
         self._full_at = time.monotonic()
         self._take_place(line, waiter)
         waiter.was_kept_out = True
         wake(waiter.alarm)
-        if not line.placed and not line.pause:
-            line.was_displaced = True
-            line.pause = asyncio.get_running_loop().call_later(self._pause(), self._resume, line)
+        line.is_displaced = not line.placed
+        self._begin_pause(line)
         self._enlist(line)
 
     def _take_place(self, line: _Line, waiter: _Waiter) -> None:
@@ -258,7 +298,9 @@ class Waiters:
         while (requests := len(self._entering) + len(self._watching)) < MOST_REQUESTS and (line := self._next_line()):
             waiter = line.unplaced.popitem(last=False)[0]
             waiter.has_place = True
-            waiter.is_hurried = requests >= MOST_WATCHES and 0 < waiter.give_up - time.monotonic() <= RECALL_TIME
+            waiter.only_tries = line.is_displaced and not self._readmit(line)
+            is_short = 0 < waiter.give_up - time.monotonic() <= RECALL_TIME
+            waiter.is_hurried = requests >= MOST_WATCHES and is_short and not waiter.only_tries
             waiter.was_kept_out = waiter.began < self._full_at
             line.placed += 1
             self._places += waiter.size
@@ -267,19 +309,34 @@ class Waiters:
             self._further.pop(line, None)
             self._enlist(line)
 
+    def _has_room(self) -> bool:
+        return len(self._in_queue) + len(self._entering) < MOST_LINES
+
+    def _readmit(self, line: _Line) -> bool:
+        """Lets a displaced line queue again, if there is room or a turn is due."""
+        if self._has_room():
+            line.is_displaced = False
+        elif time.monotonic() >= self._next_turn:
+            self._next_turn = time.monotonic() + TURN
+            line.refresh()
+        return not line.is_displaced
+
     def _next_line(self) -> _Line | None:
         """Returns the line that gets the next place. Another loses one only if the server tells this one to wait."""
-        if self._new or self._rested or self._places < MOST_PLACES:
-            return next(iter(self._new or self._rested or self._pausing or self._further), None)
+        if self._new or self._rested or (self._pausing and self._has_room()):
+            return next(iter(self._new or self._rested or self._pausing))
+        if not self._further or not self._is_full():
+            return next(iter(self._further), None)
         self._full_at = time.monotonic()
-        most = max((len(line.queued) for line in self._in_queue), default=0) if self._further else 0
-        return next((line for line in self._further if line.placed + 2 <= most), None)
+        most = heaviest.load(len(heaviest.queued)) if (heaviest := self._heaviest()) else 0
+        return next((line for line in self._further if line.load(line.placed + 1) < most), None)
 
     def _enlist(self, line: _Line) -> None:
         """Lists a line if it awaits a place. Where it is listed already, it keeps its turn."""
-        without_place = self._pausing if line.pause else self._rested if line.was_displaced else self._new
+        without_place = self._new if not line.is_displaced else self._pausing if line.pause else self._rested
+        with_place = None if line.is_displaced else self._further
         for lines in self._new, self._rested, self._pausing, self._further:
-            if line.unplaced and lines is (self._further if line.placed else without_place):
+            if line.unplaced and lines is (with_place if line.placed else without_place):
                 lines[line] = None
             else:
                 lines.pop(line, None)
