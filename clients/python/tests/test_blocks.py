@@ -158,6 +158,97 @@ class BlocksTest(LockTestCase):
         asyncio.run(main())
         self.assert_holders(other)
 
+    def test_an_exit_is_not_matched_by_a_decorator_that_has_returned(self) -> None:
+        def retried(method: Callable[..., T]) -> Callable[..., T]:
+            def call(wrapper: Any, *arguments: object) -> T:
+                if wrapper.has_failed:
+                    return method(wrapper, *arguments)
+                return method(wrapper, *arguments)
+
+            return call
+
+        class Retried(Wrapper):
+            has_failed = False
+            __enter__ = retried(Wrapper.__enter__)
+            __exit__ = retried(Wrapper.__exit__)
+
+        def block(has_failed: bool) -> Block:
+            wrapper = Retried(self.permits)
+            wrapper.has_failed = has_failed
+            with wrapper as hold:
+                yield hold
+
+        for thread in 0, 1:
+            slow = block(True)
+            hold = self.on(thread, next, slow)
+            for _ in range(5):
+                self.on(0, list, block(False))
+                self.assert_holders(hold)
+            slow.close()
+
+    def test_an_exit_is_not_matched_by_a_coroutine_that_has_returned(self) -> None:
+        permits = self.permits
+
+        class Retried:
+            def __init__(self, has_failed: bool) -> None:
+                self.has_failed = has_failed
+
+            async def retry(self, method: Callable[..., Any], *arguments: object) -> Any:
+                if self.has_failed:
+                    return await method(*arguments)
+                return await method(*arguments)
+
+            async def __aenter__(self) -> Any:
+                return await self.retry(permits.__aenter__)
+
+            async def __aexit__(self, *error: Any) -> None:
+                await self.retry(permits.__aexit__, *error)
+
+        async def main() -> None:
+            async with Retried(True) as hold:
+                for _ in range(5):
+                    async with Retried(False):
+                        pass
+                    self.assert_holders(hold)
+
+        asyncio.run(main())
+
+    def test_a_wrapper_that_is_entered_by_hand_may_be_closed_by_any_method(self) -> None:
+        other, wrapper = self.slow_block(), Indirect(self.permits)
+        with Wrapper(self.permits) as outer:
+            for entered in self.permits, wrapper, DecoratedEntry(self.permits):
+                entered.__enter__()
+                wrapper.end()
+                self.assert_holders(other, outer)
+
+    def test_a_wrapped_block_is_not_mistaken_for_the_hooks_of_another_thread(self) -> None:
+        hooks = Indirect(self.permits)
+        for kind in WRAPPERS:
+            self.on(0, hooks.begin)
+            with kind(self.permits) as hold, self.assertLogs("locker", "WARNING"):
+                hooks.end()
+                hold.check()
+            self.assert_holders()
+
+    def test_an_exit_on_a_task_of_its_own_belongs_to_its_caller(self) -> None:
+        other, permits = self.slow_block(), self.permits
+
+        class Shielded:
+            async def __aenter__(self) -> None:
+                await permits.__aenter__()
+
+            async def __aexit__(self, *error: Any) -> None:
+                await asyncio.shield(permits.__aexit__(*error))
+
+        async def main() -> None:
+            async with Shielded():
+                pass
+            await permits.__aenter__()
+            await asyncio.wait_for(permits.__aexit__(None, None, None), PATIENCE)
+
+        asyncio.run(main())
+        self.assert_holders(other)
+
     def test_a_cleanup_of_a_test_releases_the_hold_of_its_set_up(self) -> None:
         other, permits = self.slow_block(), self.permits
 
@@ -260,6 +351,15 @@ class BlocksTest(LockTestCase):
         self.assertIn("released nothing", logs.output[0])
         self.assert_holders(*holds)
         run(self.permits.__exit__, None, None, None)
+        self.assert_holders()
+
+    def test_an_exit_through_a_pool_leaves_the_block_that_its_thread_has_entered(self) -> None:
+        hooks = Indirect(self.permits)
+        running, _ = self.on(0, hooks.begin), self.on(1, hooks.begin)
+        with self.assertLogs("locker", "WARNING"):
+            self.on(0, hooks.end)
+        running.check()
+        self.on(1, hooks.end)
         self.assert_holders()
 
     def test_release_takes_no_hold_of_another_block(self) -> None:

@@ -98,6 +98,9 @@ class LockTest(LockTestCase):
             entry = mock.patch.object(locker.Lock, "__aenter__", autospec=autospec, return_value="mocked")
             with entry, mock.patch.object(locker.Lock, "__aexit__", autospec=autospec):
                 self.assertEqual(asyncio.run(block()), "mocked")
+        for method in "__aenter__", "__aexit__":
+            with mock.patch.object(self.lock, method) as replacement:
+                self.assertIsInstance(replacement, mock.AsyncMock)
 
     def test_a_wait_for_a_loss_ends_although_the_clock_is_frozen(self) -> None:
         frozen = mock.patch("time.monotonic", return_value=time.monotonic())

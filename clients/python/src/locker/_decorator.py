@@ -22,15 +22,15 @@ class _Context(Protocol):
 
     def __aenter__(self) -> Awaitable[object]: ...
 
-    async def __aexit__(self, kind: type[BaseException] | None, *rest: object) -> None: ...
+    def __aexit__(self, kind: type[BaseException] | None, *rest: object) -> Awaitable[None]: ...
 
 
 def passes_for_async(method: F) -> F:
     """Lets `inspect`, and so `unittest.mock`, take a method that returns a coroutine for an `async def`."""
 
     @functools.wraps(method)
-    async def model(self: object) -> Any:
-        return await method(self)
+    async def model(self: object, *args: object) -> Any:
+        return await method(self, *args)
 
     class Proxy:
         __call__ = staticmethod(method)
@@ -39,7 +39,7 @@ def passes_for_async(method: F) -> F:
             return getattr(model, name)
 
         def __get__(self, instance: object, owner: type | None = None) -> Function:
-            return self if instance is None else MethodType(method, instance)
+            return self if instance is None else MethodType(self, instance)
 
     return cast(F, Proxy())
 

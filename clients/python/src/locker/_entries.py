@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import contextlib
+import dis
 import inspect
 import itertools
 import logging
 import os
 from collections import deque
-from types import FrameType
+from types import CodeType, FrameType
 from typing import NamedTuple
 
 from ._claim import Claim
@@ -23,15 +24,24 @@ logger = logging.getLogger("locker.block")
 class Site(NamedTuple):
     """How a call has passed through a scope, which is a frame or an exit stack."""
 
-    instruction: object
+    instruction: tuple[CodeType, int]
     route: str  # to the lock: "direct", through a "manager" of a context, or through "functions" alone
     may_be_with: bool  # the scope has itself called the lock or a context manager
 
+    def is_with_statement(self) -> bool:
+        """Returns whether an entry is that of a `with`, which makes the exit too."""
+        code, offset = self.instruction
+        names = [each.opname for each in dis.get_instructions(code) if each.offset <= offset]
+        # From Python 3.14 on, `with` loads the special method and makes an ordinary call.
+        calls = [(before, name) for before, name in zip(names, names[1:]) if "CALL" in name or "WITH" in name]
+        return not calls or "WITH" in calls[-1][1] or calls[-1][0] == "LOAD_SPECIAL"
+
 
 class Call:
-    """Who calls a lock, and from where. It refers to no frame, which would keep the caller's objects alive.
+    """Who calls a lock, and from where. Frames would keep the caller's objects alive, so it knows them by ids.
 
     Attributes:
+        coroutines: The frames of those that may have made a block's entry, so that no later one gets their ids.
         sites: By scope, innermost first. Unless they are the whole stack, they end with the first generator or exit
             stack, because a block of those does not end with their caller's.
     """
@@ -42,15 +52,21 @@ class Call:
         self.generator = _scope(frame) if frame and _is_generator(frame) else None
         self.sites: dict[object, Site] = {}
         self.owner: object = None  # that generator or exit stack
-        route, may_be_with = "direct", True
+        frames = []
         while frame and (whole_stack or not self.owner):
-            scope = _scope(frame)
-            self.sites.setdefault(scope, Site((frame.f_code, frame.f_lasti), route, may_be_with))
-            if not self.owner and _owns_blocks(frame, scope):
+            frames.append(frame)
+            if not self.owner and _owns_blocks(frame, scope := _scope(frame)):
                 self.owner = scope
-            may_be_with = frame.f_code.co_name in _PROTOCOL
-            route = "manager" if may_be_with or route == "manager" else "functions"
             frame = frame.f_back
+        self.coroutines: list[FrameType] = []
+        route, may_be_with, is_known = "direct", True, False  # by a generator or an exit stack further in
+        for each, scope in zip(frames, _scopes(frames)):
+            self.sites.setdefault(scope, Site((each.f_code, each.f_lasti), route, may_be_with))
+            is_known = is_known or _is_generator(each) or scope == self.owner
+            if _is_coroutine(each) and route != "functions" and not is_known and not whole_stack:
+                self.coroutines.append(each)
+            may_be_with = each.f_code.co_name in _PROTOCOL
+            route = "manager" if may_be_with or route == "manager" else "functions"
 
     def has_moved_on(self, scope: object, earlier: Call) -> bool:
         """The loop of a thread pool makes all calls from one instruction, and a block has two."""
@@ -71,6 +87,10 @@ def _is_generator(frame: FrameType) -> bool:
     return bool(frame.f_code.co_flags & (inspect.CO_GENERATOR | inspect.CO_ASYNC_GENERATOR))
 
 
+def _is_coroutine(frame: FrameType) -> bool:
+    return bool(frame.f_code.co_flags & inspect.CO_COROUTINE)
+
+
 def _owns_blocks(frame: FrameType, scope: object) -> bool:
     """Returns whether a frame is of an exit stack, or of a generator other than a context manager's."""
     if _is_generator(frame):
@@ -83,6 +103,17 @@ def _scope(frame: FrameType) -> object:
     stack = frame.f_locals.get("self") if frame.f_globals is vars(contextlib) else None
     callbacks = getattr(stack, "_exit_callbacks", None)
     return (id(frame), frame.f_code) if callbacks is None else id(callbacks)
+
+
+def _scopes(frames: list[FrameType]) -> list[object]:
+    """A frame that has ended passes its id on, so a plain function is the same only while its callers stand still."""
+    path, scopes = id(current_thread()), []
+    for frame in reversed(frames):
+        scope = _scope(frame)
+        is_plain = isinstance(scope, tuple) and not _is_generator(frame) and not _is_coroutine(frame)
+        scopes.append((scope, path) if is_plain else scope)
+        path = hash((path if is_plain else 0, id(frame), id(frame.f_code), frame.f_lasti))
+    return scopes[::-1]
 
 
 class Entry(NamedTuple):
@@ -115,6 +146,8 @@ class Entries:
         return bool(self._entries)
 
     def add(self, claim: Claim, call: Call, is_block: bool) -> None:
+        if not is_block:
+            call.coroutines.clear()
         self._entries[claim] = Entry(call, is_block)
 
     def discard(self, claim: Claim) -> None:
@@ -164,9 +197,11 @@ class Entries:
             alike = [began for began in passed if began.sites[scope].route == site.route]
             if site.may_be_with and passed:
                 return (alike or passed)[-1:]  # the `with` statements of one scope are nested
-            own = [began for began in alike if began.caller is call.caller or began.owner == scope]
-            if own := [began for began in own if began.number > last_acquire]:
-                return own
+            own = [began for began in passed if began.caller is call.caller or began.owner == scope]
+            own = [began for began in own if began.number > last_acquire]
+            by_hand = (began for began in own if not began.sites[scope].is_with_statement())
+            if found := [began for began in own if began in alike] or list(by_hand):
+                return found
         return []
 
     def _count_exit(self, call: Call, suspects: dict[Call, Claim]) -> Ending:

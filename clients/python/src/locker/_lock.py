@@ -99,13 +99,14 @@ class Lock:
     def __exit__(self, kind: type[BaseException] | None, *_: object) -> None:
         _end(self._entries.exit(_call(whole_stack=True)), report_loss=kind is None)
 
-    # It notes its caller at once, because `asyncio.wait_for` may run the coroutine on a task of its own.
+    # These two note their callers at once, because `wait_for` and `shield` may run the coroutine on a task of its own.
     @passes_for_async
     def __aenter__(self) -> Coroutine[Any, Any, Hold]:
         return self._enter_async(self._block_wait, _call(), is_block=True)
 
-    async def __aexit__(self, kind: type[BaseException] | None, *_: object) -> None:
-        await _end_async(self._entries.exit(_call(whole_stack=True)), report_loss=kind is None)
+    @passes_for_async
+    def __aexit__(self, kind: type[BaseException] | None, *_: object) -> Coroutine[Any, Any, None]:
+        return self._exit_async(_call(whole_stack=True), report_loss=kind is None)
 
     def __call__(self, function: F) -> F:
         """Holds the lock during each call of a function or coroutine, or from a generator's first step to its end."""
@@ -149,6 +150,9 @@ class Lock:
             if isinstance(error, asyncio.CancelledError):
                 await claim.ended.wait_async(time.monotonic() + LEAVE_TIMEOUT)
             raise
+
+    async def _exit_async(self, call: Call, report_loss: bool) -> None:
+        await _end_async(self._entries.exit(call), report_loss)
 
     async def _is_held(self) -> bool:
         if self._client.is_closed:
