@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunningCalls {
 
-    /** The default limit, which leaves time to close within the 30 seconds that Kubernetes gives a pod. */
+    /** The default limit, well below the 30 seconds that Kubernetes gives a pod. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
 
     /** The time for a call that a destroy method may have told to stop. It may pass the default limit. */
@@ -46,7 +46,6 @@ public final class RunningCalls {
     private final CompletableFuture<Long> deadline = new CompletableFuture<>();
     private volatile Consumer<String> warnings =
             text -> System.getLogger("io.locker").log(Level.WARNING, text);
-    private volatile boolean graceHasPassedLimit;
     private volatile boolean finished;
 
     /** One running call. */
@@ -219,13 +218,10 @@ public final class RunningCalls {
         awaitUntil(withGrace(deadline.getNow(time.nanos())), call -> call.isAwaited(ofBean), destroy);
     }
 
-    /**
-     * Runs the last destroy methods that may stop a call, and then waits five seconds. Does neither if no call is
-     * awaited, or if the calls have already had such time beyond the limit, so that the shutdown stays within 30 s.
-     */
+    /** If a call is awaited, runs the last destroy methods that may stop it, and then waits up to five seconds. */
     public void awaitAfter(Runnable destroy) {
         Predicate<Call> awaited = call -> call.needsLock && call.isAwaited(bean -> true);
-        if (!graceHasPassedLimit && !running(awaited).isEmpty()) {
+        if (!running(awaited).isEmpty()) {
             destroy.run();
             awaitUntil(time.nanos() + GRACE, awaited, beans -> false);
         }
@@ -233,11 +229,7 @@ public final class RunningCalls {
 
     private long withGrace(long end) {
         long endOfGrace = time.nanos() + GRACE;
-        if (endOfGrace - end <= 0 || isIdle()) {
-            return end;
-        }
-        graceHasPassedLimit = true;
-        return endOfGrace;
+        return endOfGrace - end <= 0 || isIdle() ? end : endOfGrace;
     }
 
     private void awaitUntil(long limit, Predicate<Call> which, Predicate<List<Class<?>>> destroy) {

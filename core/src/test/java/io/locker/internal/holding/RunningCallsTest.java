@@ -113,8 +113,8 @@ class RunningCallsTest implements TimeSource {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 0, 25", "18, 0, 23", "20, 0, 25", "30, 0, 35", "20, 10, 35"})
-    void aCallGetsFiveSecondsAfterTheDestroyMethods(long spent, long destroying, long total) {
+    @CsvSource({"0, 0, 20", "18, 0, 23", "20, 0, 25", "30, 0, 35", "20, 10, 35"})
+    void aCallGetsFiveSecondsAfterTheDestroyMethods(long spent, long destroying, long firstWait) {
         begin("import", "earlier").close();
         begin("import", "endless");
         calls.stop(Duration.ofSeconds(20));
@@ -126,10 +126,14 @@ class RunningCallsTest implements TimeSource {
             now += isFirst ? Duration.ofSeconds(destroying).toNanos() : 0;
             return isFirst;
         });
-        calls.awaitAfter(() -> {});
+        assertThat(destroyed).isTrue();
+        assertThat(Duration.ofNanos(now)).hasSeconds(firstWait);
+
+        destroyed.set(false);
+        calls.awaitAfter(() -> destroyed.set(true));
 
         assertThat(destroyed).isTrue();
-        assertThat(Duration.ofNanos(now)).hasSeconds(total);
+        assertThat(Duration.ofNanos(now)).hasSeconds(firstWait + 5);
     }
 
     @Test

@@ -143,6 +143,17 @@ class DefaultShutdownTest {
     }
 
     @Test
+    @Tag("slow")
+    void aCallThatItsDependencyStopsAfterTheLimitStillHasTimeToEnd() throws Exception {
+        try (Program program = new Program("its own thread", "time", "a dependency")) {
+            program.completeCall();
+            program.shortenDefaultLimit(Duration.ZERO);
+
+            assertThat(program.closeUntold()).as("the call finishes").isTrue();
+        }
+    }
+
+    @Test
     void aCallThatGotOnlySomeOfItsLocksDoesNotCountAsEnded() throws Exception {
         try (Program program = new Program("a call with two locks", "nothing else", "its own bean")) {
             try (Hold held = program.other.lock("b").acquire()) {
