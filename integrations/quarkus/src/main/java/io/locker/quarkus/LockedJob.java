@@ -53,7 +53,10 @@ public @interface LockedJob {
 
     /**
      * {@return how long after a tick without a run the job is overdue} The default is half the time until the following
-     * tick, or a whole interval of {@code every}, but at least a minute and at most an hour.
+     * tick, or a whole interval of {@code every}, but at least a minute and at most an hour. A job is also overdue if
+     * its run lasts longer than this, than a minute, and than twice each recorded success; for that, the default is two
+     * intervals, but at most an hour. That default also replaces a value that equals {@code every}, or a minute if the
+     * interval is shorter.
      */
     @Nonbinding
     String overdueAfter() default "";

@@ -70,6 +70,7 @@ public @interface LockedJob {
      * {@return how long after a tick without a run the job is overdue} The default is half the time until the following
      * tick, but at least a minute and at most an hour. A job is also overdue if its run lasts longer than this, than a
      * minute, and than twice each recorded success; for that, the default is two such intervals, but at most an hour.
+     * That default also replaces a value that equals the {@code fixedRate}, or a minute if the rate is shorter.
      */
     String overdueAfter() default "";
 }
