@@ -16,6 +16,7 @@ import io.locker.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.mock.web.MockHttpServletRequest;
@@ -39,6 +42,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
+import reactor.core.publisher.BaseSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -49,13 +53,17 @@ class ReactiveCallerThreadTest {
     private static final Mono<String> DONE = Mono.just("done");
 
     @AutoClose
-    private final TestApplication application = new TestApplication(Stock.class);
+    private final TestApplication application = new TestApplication(Stock.class, Events.class);
 
     private final TestLocker locks = application.bean(TestLocker.class);
     private final Stock stock = application.bean(Stock.class);
     private final DataSourceTransactionManager manager =
             new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:"));
     private final TransactionTemplate transaction = new TransactionTemplate(manager);
+
+    record Events(ApplicationEventPublisher publisher) {}
+
+    record Sold(Mono<String> work) {}
 
     static class Stock {
         @Locked("#{#name}")
@@ -96,6 +104,12 @@ class ReactiveCallerThreadTest {
         @Locked(all = {"a", "b"})
         public Mono<String> both(Supplier<String> body) {
             return Mono.just(body.get());
+        }
+
+        @Locked("a")
+        @EventListener
+        public Mono<Void> on(Sold event) {
+            return event.work().then();
         }
 
         @Locked(value = "a", waitTime = "1m")
@@ -158,6 +172,48 @@ class ReactiveCallerThreadTest {
             assertThat(subscribeTo(call)).isEqualTo("done");
             assertThat(List.of("a", "b")).noneMatch(locks::isLocked);
             locks.expireHolds(); // must not fail the commit
+        });
+    }
+
+    @Test
+    void aDetachedSubscriptionLeavesTheThreadHoweverQuickItsGrant() {
+        Thread caller = Thread.currentThread();
+        Mono<String> call =
+                stock.reactive("a", Mono.fromSupplier(() -> "same=" + caller.equals(Thread.currentThread())));
+        for (int round = 0; round < 300; round++) {
+            CompletableFuture<String> outcome = new CompletableFuture<>();
+            inTransaction(() -> {
+                call.subscribe(outcome::complete, outcome::completeExceptionally);
+                assertThat(outcome).succeedsWithin(Await.SOON).isEqualTo("same=false");
+            });
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "cache, false", "share, false", "subscriber, false", "event, false",
+        "cache, true", "share, true", "subscriber, true", "event, true"
+    })
+    void theTransactionKeepsAnotherUnawaitedChainOnlyIfItsThreadRunsIt(String how, boolean busy) {
+        CompletableFuture<Thread> worker = new CompletableFuture<>();
+        Mono<String> work = DONE.doOnNext(done -> worker.complete(Thread.currentThread()));
+        Mono<String> call = stock.reactive("a", work);
+        Optional<Hold> elsewhere = busy ? Optional.of(locks.holdElsewhere("a")) : Optional.empty();
+        inTransaction(() -> {
+            switch (how) {
+                case "cache" -> call.cache().subscribe();
+                case "share" -> call.flux().share().subscribe();
+                case "subscriber" -> call.subscribe(new BaseSubscriber<String>() {});
+                default -> application.bean(Events.class).publisher().publishEvent(new Sold(work));
+            }
+            elsewhere.ifPresent(Hold::close);
+            Await.until("the work has run", worker::isDone);
+            assertThat(worker.join().equals(Thread.currentThread())).isEqualTo(!busy);
+            if (busy) {
+                Await.until("the release", () -> !locks.isLocked("a"));
+            } else {
+                Await.always(ofMillis(50), "the lock is held", () -> locks.isLocked("a"));
+            }
         });
     }
 
@@ -334,9 +390,8 @@ class ReactiveCallerThreadTest {
         inRequest(() -> assertThat(call.block()).isEqualTo("same=true"));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aTimedBlockEndsAlthoughTheBackendIsStalled(boolean transactional) {
+    @Test
+    void aTimedBlockOfARequestEndsAlthoughTheBackendIsStalled() {
         AtomicInteger subscriptions = new AtomicInteger();
         Flux<String> calls = Flux.range(0, 200)
                 .doOnNext(number -> subscriptions.incrementAndGet())
@@ -344,9 +399,8 @@ class ReactiveCallerThreadTest {
         Runnable block = () ->
                 assertThatThrownBy(() -> calls.blockLast(ofMillis(1))).hasMessageContaining("Timeout on blocking read");
         locks.delayRequests(Duration.ofDays(1));
-        CompletableFuture<Void> caller = CompletableFuture.runAsync(
-                transactional ? () -> inTransaction(block) : () -> inRequest(block),
-                task -> DaemonThreads.start("caller", task));
+        CompletableFuture<Void> caller =
+                CompletableFuture.runAsync(() -> inRequest(block), task -> DaemonThreads.start("caller", task));
         try {
             assertThat(caller).succeedsWithin(Await.SOON);
             assertThat(subscriptions).hasValue(200);
@@ -364,6 +418,15 @@ class ReactiveCallerThreadTest {
         inRequest(() -> assertThat(stock.both(() -> "same=" + caller.equals(Thread.currentThread()))
                         .block())
                 .isEqualTo("same=true"));
+    }
+
+    @Test
+    @Tag("ci")
+    void aTimedBlockStaysInItsTransactionWithASlowBackend() {
+        Mono<String> call = stock.both(() -> "active=" + TransactionSynchronizationManager.isActualTransactionActive());
+        locks.delayRequests(Duration.ofDays(1));
+        CompletableFuture.delayedExecutor(1500, TimeUnit.MILLISECONDS).execute(locks::reset);
+        inRequest(() -> inTransaction(() -> assertThat(call.block(Await.SOON)).isEqualTo("active=true")));
     }
 
     private void inRequest(Runnable work) {

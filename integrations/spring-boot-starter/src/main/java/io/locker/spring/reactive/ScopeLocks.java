@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 import reactor.util.context.ContextView;
 
 /**
@@ -71,11 +72,13 @@ final class ScopeLocks {
 
     /** Adds the locks to the scope one after the other, and completes on the {@link StartingThread}. */
     Mono<Void> enter(List<LockRequest> requests) {
-        return Flux.fromIterable(requests)
+        Mono<Void> entered = Flux.fromIterable(requests)
                 .concatMap(request ->
                         whileOpen(() -> enter(request)).doOnNext(hold -> scope.add(hold.narrowedTo(request))))
                 .onErrorMap(LockTimeoutException.class, Busy::new)
                 .then();
+        // After a quick grant, concatMap completes on the subscriber's thread, whichever thread has delivered it.
+        return starting.thread() == null ? entered.publishOn(Schedulers.fromExecutor(stages)) : entered;
     }
 
     /** Returns the holds that this call has acquired rather than shared. */

@@ -75,7 +75,8 @@ record StartingThread(@Nullable Thread thread, boolean waits, CompletableFuture<
         try {
             response.get(STALLED.contains(waiter) ? 0 : PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException slow) {
-            if (!isInTimedBlock()) {
+            // On another thread, the method's writes would be outside the transaction, and survive its rollback.
+            if (CallersTransaction.isActive() || !isInTimedBlock()) {
                 response.get();
             } else if (STALLED.add(waiter)) {
                 CompletableFuture<?> unused = response.whenComplete((result, failure) -> STALLED.remove(waiter));

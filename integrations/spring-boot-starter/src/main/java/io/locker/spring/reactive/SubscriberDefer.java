@@ -5,8 +5,10 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.ApplicationListenerMethodAdapter;
 import reactor.core.CoreSubscriber;
 import reactor.core.Scannable;
+import reactor.core.publisher.BaseSubscriber;
 import reactor.core.publisher.Flux;
 
 /** As {@link Flux#defer}, but the source can depend on the subscriber. */
@@ -31,9 +33,16 @@ final class SubscriberDefer extends Flux<Object> implements Scannable {
         return endsInCallbacks(subscriber) || chainOf(subscriber).anyMatch(Future.class::isInstance);
     }
 
-    /** As {@link #endsInCallbacks}, also across an operator that passes on only the context, as Kotlin's do. */
+    /**
+     * As {@link #endsInCallbacks}, also across an operator that passes on only the context, as Kotlin's do. Nor does a
+     * thread await a {@link BaseSubscriber}, or the result of an event listener.
+     */
     static boolean isUnawaited(CoreSubscriber<?> subscriber) {
-        return subscriber.currentContext().hasKey(UNAWAITED) || endsInCallbacks(subscriber);
+        return subscriber.currentContext().hasKey(UNAWAITED)
+                || endsInCallbacks(subscriber)
+                || chainOf(subscriber)
+                        .anyMatch(each -> each instanceof BaseSubscriber
+                                || each.getClass().getNestHost() == ApplicationListenerMethodAdapter.class);
     }
 
     private static Stream<Object> chainOf(Object subscriber) {
