@@ -23,7 +23,7 @@ final class FlockProbe {
     /** Adds what Java cannot pass to a process: bytes that are not text, and ignored signals. */
     private static final String CALLER = """
             mkdir -p 'a directory' && ln -sfn 'a directory' link && cd link || exit
-            umask 027; ulimit -S -c 0 -s 4096; ulimit -f 1000000
+            umask 027; ulimit -S -c 0; ulimit -s 4096; ulimit -f 1000000
             echo the input | env --ignore-signal=HUP,INT,QUIT,PIPE,USR1,USR2,XFSZ \\
                 BYTES="$(printf 'a\\377b')" "$@" 2>../errors
             echo "exit code $?"; cat ../errors
