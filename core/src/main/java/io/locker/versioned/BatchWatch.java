@@ -22,7 +22,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * Sends batches, and tells one that a key blocks from one whose store has paused. This class is thread-safe.
  *
  * <p>A late batch counts as blocked only if the store responds to a later request. During a pause its callers wait,
- * because their separate requests would not all fit into the time that remains after it.
+ * because their separate requests would not all fit into the time that remains after it. A blocked batch is aborted, so
+ * that a blocked key occupies only the connection of its own caller.
  */
 final class BatchWatch {
     /** A blocked batch is given up after three steps, which on a quick store are a fifth of its time. */
@@ -36,7 +37,7 @@ final class BatchWatch {
     private final Executor threads = new ThreadPoolExecutor(
             0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), DaemonThreads.factory("locker-store"));
 
-    /** The number of batches that were given up, and still occupy a connection. */
+    /** The number of batches that could not be aborted, and still occupy a connection. */
     private final AtomicInteger blocked = new AtomicInteger();
 
     /** When the youngest request that has a response was sent. */
@@ -54,19 +55,31 @@ final class BatchWatch {
     /** Acts as {@link BulkWriteStore#writeAll}, but reports an unknown outcome as soon as the batch is blocked. */
     List<Result> writeAll(List<Write> writes, Duration timeout) {
         long sentAt = time.nanos();
-        // A request cannot be withdrawn, and blocked batches must not take all connections.
+        // Blocked batches that only their timeout ends must not take all connections.
         Duration limit =
                 blocked.get() == 0 ? timeout : Duration.ofNanos(Math.min(timeout.toNanos(), 3 * step(timeout)));
         CompletableFuture<List<Result>> response =
                 CompletableFuture.supplyAsync(() -> store.writeAll(writes, limit), threads);
         if (isBlocked(response, timeout)) {
-            blocked.incrementAndGet();
-            CompletableFuture<?> unused = response.whenComplete((results, failure) -> blocked.decrementAndGet());
+            // The abort needs a connection before the callers' own requests, which may block too, take the last one.
+            endsWithinStep(abort(writes, response, timeout), timeout);
             throw new OutcomeUnknownException("The store responds to other requests, but not to a batch.", null);
         }
         List<Result> results = Futures.join(response);
         writeAnswered(sentAt);
         return results;
+    }
+
+    private CompletableFuture<?> abort(List<Write> writes, CompletableFuture<?> response, Duration timeout) {
+        return CompletableFuture.supplyAsync(() -> store.abort(writes, timeout), threads)
+                .exceptionally(refused -> false)
+                .thenAccept(aborted -> {
+                    if (!aborted) {
+                        blocked.incrementAndGet();
+                        CompletableFuture<?> unused =
+                                response.whenComplete((results, failure) -> blocked.decrementAndGet());
+                    }
+                });
     }
 
     /** The last step lets the response arrive if a pause has just ended. */

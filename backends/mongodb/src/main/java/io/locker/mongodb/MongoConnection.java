@@ -2,9 +2,11 @@ package io.locker.mongodb;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import com.mongodb.ClientSessionOptions;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoNamespace;
 import com.mongodb.ReadPreference;
+import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.connection.ServerDescription;
@@ -13,10 +15,14 @@ import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.TimeSource;
 import io.locker.versioned.Attempt;
 import io.locker.versioned.StoreRunner;
+import io.locker.versioned.StoreRunner.Kind;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import org.bson.BsonDocument;
 import org.bson.Document;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +44,9 @@ final class MongoConnection implements AutoCloseable {
     /** More than the driver's default pool. A smaller pool, such as Locker's own, limits how many are sent. */
     private static final int MAX_PINGS = 128;
 
+    private static final ClientSessionOptions WITHOUT_CAUSALITY =
+            ClientSessionOptions.builder().causallyConsistent(false).build();
+
     /** A client with its view of the locks' database. Each new view would have to look up its codecs again. */
     private record Client(MongoClient driver, MongoDatabase locks) {
         MongoDatabase database(String name, Duration timeout) {
@@ -51,6 +60,10 @@ final class MongoConnection implements AutoCloseable {
     private final TimeSource time;
     private final StoreRunner runner;
     private final ReentrantLock loginLock = new ReentrantLock();
+
+    /** The ids of the sessions in which abortable commands run. */
+    private final Map<Object, BsonDocument> abortable = new ConcurrentHashMap<>();
+
     private volatile @Nullable Client latest;
     private volatile boolean loggedIn;
     private volatile boolean closed;
@@ -109,12 +122,49 @@ final class MongoConnection implements AutoCloseable {
     }
 
     BsonDocument send(String database, Document command, Attempt attempt) {
+        return send(
+                attempt,
+                client -> client.database(database, attempt.remaining()).runCommand(command, BsonDocument.class));
+    }
+
+    /** Sends a command to the database of the locks, so that {@link #abort} can end it by an equal key. */
+    BsonDocument sendAbortable(Object key, Document command, Attempt attempt) {
+        return send(attempt, client -> {
+            MongoDatabase database = client.database(namespace.getDatabaseName(), attempt.remaining());
+            if (client.driver.getClusterDescription().getLogicalSessionTimeoutMinutes() == null) {
+                return database.runCommand(command, BsonDocument.class);
+            }
+            try (ClientSession session = client.driver.startSession(WITHOUT_CAUSALITY)) {
+                BsonDocument id = session.getServerSession().getIdentifier();
+                abortable.put(key, id);
+                try {
+                    return database.runCommand(session, command, BsonDocument.class);
+                } finally {
+                    if (!abortable.remove(key, id)) {
+                        // The driver must not reuse the session, or a late abort would end another command.
+                        session.getServerSession().markDirty();
+                    }
+                }
+            }
+        });
+    }
+
+    /** Kills the session of a command in progress, which needs no privilege. Returns false if there is none. */
+    boolean abort(Object key, Duration timeout) {
+        BsonDocument id = abortable.remove(key);
+        if (id != null) {
+            runner.run(Kind.WRITE, timeout, attempt -> send(new Document("killSessions", List.of(id)), attempt));
+        }
+        return id != null;
+    }
+
+    private BsonDocument send(Attempt attempt, Function<Client, BsonDocument> command) {
         attempt.notSent();
         attempt.describeTimeout(() -> errors().noResponse(null));
         Client client = readyClient(attempt);
         try {
             attempt.sending();
-            return client.database(database, attempt.remaining()).runCommand(command, BsonDocument.class);
+            return command.apply(client);
         } catch (RuntimeException e) {
             LockException failure = errors().translate(e, attempt);
             if (MongoErrors.needsNewConnection(e)) {

@@ -245,6 +245,11 @@ final class MongoStore extends AbstractVersionedStore implements BulkWriteStore 
     }
 
     @Override
+    public boolean abort(List<Write> writes, Duration timeout) {
+        return connection.abort(writes, timeout);
+    }
+
+    @Override
     public void deleteAll(Map<String, String> versions, Duration timeout) {
         connection.runner().run(Kind.WRITE, timeout, attempt -> {
             writer.deleteAll(versions, attempt);

@@ -8,6 +8,7 @@ import io.locker.internal.store.BulkWriteStore.Write;
 import io.locker.versioned.Attempt;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.Document;
@@ -54,9 +55,12 @@ final class MongoWriter {
 
     /** Sends a command with the write concern, and returns its response. */
     BsonDocument send(Document command, Attempt attempt) {
+        return sendDurably(command, durable -> connection.send(durable, attempt));
+    }
+
+    private BsonDocument sendDurably(Document command, Function<Document, BsonDocument> sender) {
         boolean standalone = isStandalone();
-        BsonDocument response =
-                connection.send(command.append("writeConcern", standalone ? DURABLY_ALONE : DURABLY), attempt);
+        BsonDocument response = sender.apply(command.append("writeConcern", standalone ? DURABLY_ALONE : DURABLY));
         if (standalone && response.containsKey("operationTime")) {
             throw new OutcomeUnknownException(
                     "The MongoDB server has joined a replica set, and confirmed a request without a majority."
@@ -81,8 +85,10 @@ final class MongoWriter {
         Document command =
                 command("update").append("updates", batch.statements()).append("ordered", batch.isOrdered());
         try {
-            return batch.results(
-                    send(command, attempt), error -> connection.errors().translate(error, attempt));
+            BsonDocument response = writes.size() == 1
+                    ? send(command, attempt)
+                    : sendDurably(command, durable -> connection.sendAbortable(writes, durable, attempt));
+            return batch.results(response, error -> connection.errors().translate(error, attempt));
         } catch (BackendUnavailableException e) {
             if (writes.size() > 1 && attempt.isSent() && MongoErrors.code(e) != 0 && e.mayPass()) {
                 throw new OutcomeUnknownException(

@@ -42,6 +42,14 @@ public interface BulkWriteStore extends VersionedStore {
     List<Result> writeAll(List<Write> writes, Duration timeout);
 
     /**
+     * Has the server end a {@link #writeAll} of several writes that is in progress, which frees its connection. Any of
+     * the writes may still take effect. Returns false if the store cannot do that.
+     */
+    default boolean abort(List<Write> writes, Duration timeout) {
+        return false;
+    }
+
+    /**
      * Deletes each of 1 to {@value #MAX_KEYS} keys that has its expected version. After a failure, any of them may have
      * been deleted.
      */

@@ -33,6 +33,8 @@ final class BatchWatchTest {
     private final AtomicInteger reads = new AtomicInteger();
     private final List<Duration> timeouts = new CopyOnWriteArrayList<>();
     private final BatchWatch watch = new BatchWatch(new HeldStore(), TimeSource.system());
+    private final List<String> aborted = new CopyOnWriteArrayList<>();
+    private volatile boolean canAbort;
 
     @AfterEach
     void resume() {
@@ -69,21 +71,36 @@ final class BatchWatchTest {
     }
 
     @Test
+    void aBlockedBatchIsAbortedAndLaterOnesKeepTheirTimeForAPause() {
+        canAbort = true;
+        readsResume.complete(true);
+
+        assertThatThrownBy(() -> write("l1")).isInstanceOf(OutcomeUnknownException.class);
+        assertThatThrownBy(() -> write("l2")).isInstanceOf(OutcomeUnknownException.class);
+
+        Await.until("both are sent and aborted", () -> timeouts.size() == 2 && aborted.size() == 2);
+        assertThat(aborted).containsExactlyInAnyOrder("l1", "l2");
+        assertThat(timeouts).containsOnly(TIMEOUT);
+    }
+
+    @Test
     void batchesGetLessTimeWhileABlockedOneOccupiesAConnection() {
         readsResume.complete(true);
         assertThatThrownBy(() -> write("l1")).isInstanceOf(OutcomeUnknownException.class);
         Await.until("the first batch is sent", () -> timeouts.size() == 1);
 
-        assertThatThrownBy(() -> write("l2")).isInstanceOf(OutcomeUnknownException.class);
+        Await.until("a further batch gets less time", () -> {
+            assertThatThrownBy(() -> write("l2")).isInstanceOf(OutcomeUnknownException.class);
+            return timeouts.stream().anyMatch(timeout -> timeout.compareTo(TIMEOUT.dividedBy(4)) < 0);
+        });
 
-        Await.until("the second batch is sent", () -> timeouts.size() == 2);
-        assertThat(timeouts.get(1)).isLessThan(TIMEOUT.dividedBy(4));
+        timeouts.clear();
         writesResume.complete(true);
         Await.until("a batch gets the whole time again", () -> {
             CompletableFuture.runAsync(() -> write("l3"), Runnable::run)
                     .exceptionally(lateOnASlowMachine -> null)
                     .join();
-            return timeouts.lastIndexOf(TIMEOUT) > 0;
+            return timeouts.contains(TIMEOUT);
         });
     }
 
@@ -97,6 +114,12 @@ final class BatchWatchTest {
             timeouts.add(timeout);
             writesResume.join();
             return super.writeAll(writes, Await.EVENTUALLY);
+        }
+
+        @Override
+        public boolean abort(List<Write> writes, Duration timeout) {
+            aborted.add(writes.get(0).put().key());
+            return canAbort;
         }
 
         @Override
