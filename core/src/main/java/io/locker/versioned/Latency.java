@@ -81,7 +81,7 @@ final class Latency {
 
     /** Returns whether a call cannot afford a refused write, but can afford the read that avoids it. */
     boolean favoursReading() {
-        return write > timeout / 10 && read < write / 2 && read + write < timeout - timeout / 10;
+        return repeatedWrite > timeout / 10 && read < write / 2 && read + write < timeout - timeout / 10;
     }
 
     /** Ends a call whose next write would probably time out, and so have an unknown outcome. A retry has the time. */

@@ -1,5 +1,6 @@
 package io.locker.versioned;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,7 +9,7 @@ import io.locker.memory.VirtualTime;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Whether a call may write again after a write has taken most of its time. */
+/** Whether a call may write again, and how, after a write has taken most of its time. */
 final class LatencyTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final long QUICK = Duration.ofMillis(10).toNanos();
@@ -23,6 +24,16 @@ final class LatencyTest {
         latency.writeTook(SLOW, QUICK);
 
         assertThatNoException().isThrownBy(() -> latency.requireTimeToWrite(rest));
+    }
+
+    @Test
+    void onlyTwoSlowWritesInSuccessionMakeACallReadFirst() {
+        latency.readTook(QUICK);
+        latency.writeTook(SLOW, QUICK);
+        assertThat(latency.favoursReading()).isFalse();
+
+        latency.writeTook(SLOW, latency.lastWrite());
+        assertThat(latency.favoursReading()).isTrue();
     }
 
     @Test
