@@ -60,7 +60,7 @@ final class LockWriter {
             }
         }
         if (edit.revises && edit.next.revision() == 0 && !base.floorWasRead()) {
-            floor.refresh(deadline);
+            floor.refreshShared(deadline);
             cache.put(edit.key, new KnownLock(base.value(), base.version(), true));
         }
         return put(edit, base.version(), contention.isQuiet(), deadline);

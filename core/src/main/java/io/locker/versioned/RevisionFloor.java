@@ -1,7 +1,10 @@
 package io.locker.versioned;
 
+import io.locker.internal.concurrent.Uninterruptibly;
 import io.locker.spi.VersionedStore.Item;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +29,18 @@ final class RevisionFloor {
     private final StoreClient client;
     private final StoreTime time;
     private final AtomicLong highestSeen = new AtomicLong();
+    private final Semaphore readers;
+
+    /** The number of shared reads that have begun, and the highest number of one that has succeeded. */
+    private final AtomicLong begun = new AtomicLong();
+
+    private final AtomicLong succeeded = new AtomicLong();
     private volatile Known known = new Known(0, null);
 
     RevisionFloor(StoreClient client, StoreTime time) {
         this.client = client;
         this.time = time;
+        readers = new Semaphore(client.parallelism(), true);
     }
 
     /**
@@ -39,6 +49,31 @@ final class RevisionFloor {
      */
     boolean refresh(Deadline deadline) {
         return read(deadline).version() != null;
+    }
+
+    /**
+     * Acts as {@link #refresh}, for rule 2. Where writes share requests, callers that would queue for a connection
+     * share a read too, but only one that began after their call.
+     */
+    void refreshShared(Deadline deadline) {
+        long earlier = begun.get();
+        boolean hasTurn = client.timing().waits()
+                && client.acceptsBulkWrites()
+                && Uninterruptibly.until(
+                        client.time(), deadline.end(), nanos -> readers.tryAcquire(nanos, TimeUnit.NANOSECONDS));
+        if (!hasTurn) {
+            read(deadline);
+            return;
+        }
+        try {
+            if (succeeded.get() <= earlier) {
+                long number = begun.incrementAndGet();
+                read(deadline);
+                succeeded.accumulateAndGet(number, Math::max);
+            }
+        } finally {
+            readers.release();
+        }
     }
 
     /** Records a revision that the store has shown. */

@@ -70,10 +70,4 @@ final class H2OutageContractTest extends OutageContract {
                 DriverManager.getConnection(server.url()),
                 "select 1 from locker_item where item_key >= X'6c' and item_key < X'6d' for update"));
     }
-
-    /** Each try reads the revision floor with a request of its own. */
-    @Override
-    protected int callersDuringPause() {
-        return 40;
-    }
 }
