@@ -23,12 +23,18 @@ public final class UnenforcedTls {
     private static final Pattern TLS_PROTOCOL = Pattern.compile("(?i)(security[^=]*|[^=]*protocol)=.*(ssl|tls).*");
 
     private static final Pattern SWITCH = Pattern.compile("(?i)(pg|use|require)?[-_]?(ssl|tls)[-_]?(mode|connection)?");
+
+    /** Matches a {@code name=value} that turns TLS off by being on, such as {@code ssl_disabled=true}. */
+    private static final Pattern OPT_OUT =
+            Pattern.compile("(?i)((ssl|tls)[-_.]?disabled?|(disable|skip|no)[-_.]?(ssl|tls))=(t(rue)?|1|y(es)?|on)");
+
     private static final Pattern NO_DEMAND =
             Pattern.compile("(?i)f(alse)?|0|n(o|one)?|off|disabled?|allow|optional|prefer(red)?");
 
     /** Matches a {@code name=value} that only waives a check of the server's certificate. */
     private static final Pattern WAIVER =
-            Pattern.compile("(?i)[^=]*(trustServerCert|insecure|invalid|disable).*|.*NonValidatingFactory");
+            Pattern.compile("(?i)[^=]*(trustServerCert|insecure|invalid|disable|(skip|no)[-_]?verify).*"
+                    + "|.*(NonValidatingFactory|CERT_NONE|CERT_OPTIONAL|accept_invalid_certs)");
 
     private UnenforcedTls() {}
 
@@ -65,11 +71,13 @@ public final class UnenforcedTls {
     }
 
     private static boolean declinesTls(String name, String value) {
-        return (SWITCH.matcher(name).matches() || name.equalsIgnoreCase("encrypt")) && allowsPlainText(value);
+        boolean isSwitch = SWITCH.matcher(name).matches() || name.equalsIgnoreCase("encrypt");
+        return (isSwitch && allowsPlainText(value))
+                || OPT_OUT.matcher(name + "=" + value).matches();
     }
 
     private static boolean suggestsTls(String name, String value) {
-        if (value.isEmpty() || allowsPlainText(value)) {
+        if (value.isEmpty() || allowsPlainText(value) || declinesTls(name, value)) {
             return false;
         }
         return SWITCH.matcher(name).matches()
