@@ -534,7 +534,8 @@ final class ServiceAdapter extends LockTableAdapter {
                     break;
                 } else {
                     client().requireOpen(name);
-                    throw failureOf(answer);
+                    LockException why = failureOf(answer);
+                    throw new BackendUnavailableException(why.getMessage() + " name=" + name.value(), why);
                 }
             }
             return locks;

@@ -89,7 +89,9 @@ final class ServiceInspectionTest {
         try (Locker hasty = client(Duration.ofMillis(200))) {
             isSilent = true;
 
-            assertThatThrownBy(() -> hasty.inspectAll(NAMES)).isInstanceOf(BackendUnavailableException.class);
+            assertThatThrownBy(() -> hasty.inspectAll(NAMES))
+                    .isInstanceOf(BackendUnavailableException.class)
+                    .hasMessageContaining("name=orders/100");
 
             assertThat(asked).isSubsetOf(NAMES.subList(0, 32));
         }
