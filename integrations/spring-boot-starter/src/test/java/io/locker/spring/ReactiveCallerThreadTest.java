@@ -194,7 +194,7 @@ class ReactiveCallerThreadTest {
         "cache, false", "share, false", "subscriber, false", "event, false",
         "cache, true", "share, true", "subscriber, true", "event, true"
     })
-    void theTransactionKeepsAnotherUnawaitedChainOnlyIfItsThreadRunsIt(String how, boolean busy) {
+    void anotherUnawaitedChainIsKeptOnlyIfTheThreadRunsIt(String how, boolean busy) {
         CompletableFuture<Thread> worker = new CompletableFuture<>();
         Mono<String> work = DONE.doOnNext(done -> worker.complete(Thread.currentThread()));
         Mono<String> call = stock.reactive("a", work);
