@@ -484,7 +484,8 @@ public abstract class OutageContract {
     final void aPauseWithinTheTimeoutFailsNoCall() throws Exception {
         assumeTrue(callersDuringPause() > 0, "Each call has requests of its own.");
         LockerOptions options = patientOptions().withRequestTimeout(ShortPause.TIMEOUT);
-        runWith(serverUse.readLock(), (server, proxied) -> {
+        // Other tests' clients would raise the revision floor, which costs each try a request of its own.
+        runAlone((server, proxied) -> {
             String address = allowingSilence(proxied.address(), ShortPause.TIMEOUT);
             try (Locker client = OutageClients.connect(() -> open(address, options))) {
                 ShortPause.assertFailsNoCall(client, proxied.proxy(), callersDuringPause());
@@ -639,16 +640,12 @@ public abstract class OutageContract {
     }
 
     private void runAlone(SoleScenario scenario) throws Exception {
-        runWith(serverUse.writeLock(), scenario);
-    }
-
-    private void runWith(Lock use, SoleScenario scenario) throws Exception {
         TestServer server = Objects.requireNonNull(running);
-        use.lock();
+        serverUse.writeLock().lock();
         try (ProxiedAddress proxied = proxied(server)) {
             scenario.run(server, proxied);
         } finally {
-            use.unlock();
+            serverUse.writeLock().unlock();
         }
     }
 
