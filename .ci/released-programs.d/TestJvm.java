@@ -32,7 +32,7 @@ final class TestJvm {
         Files.write(directory.resolve(TestMain.LEFT_OUT), selection.leftOut().keySet());
         Path log = directory.resolve("output.log");
         Process process = new ProcessBuilder(command(selection))
-                .directory(directory.toFile())
+                .directory(suite.directory().toFile()) // as under Maven, because a test may read its manual
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
@@ -75,6 +75,7 @@ final class TestJvm {
                 "-XX:ReservedCodeCacheSize=200m",
                 "-XX:MetaspaceSize=256m",
                 "-XX:+UseSerialGC",
+                "-D" + TestMain.DIRECTORY + "=" + directory,
                 "-cp",
                 Checkout.join(Stream.concat(own.stream(), jars)),
                 "TestMain"));

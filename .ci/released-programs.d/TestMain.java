@@ -20,12 +20,13 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
 
 /**
- * Runs the test classes that the arguments name, and exchanges files with {@link TestJvm} in the current directory.
+ * Runs the test classes that the arguments name, and exchanges files with {@link TestJvm} in its directory.
  *
  * <p>A released test cannot be repaired if it depends on the speed of the machine. So a test that fails runs once more,
  * alone, and the summary names it. A change of behaviour fails both times.
  */
 final class TestMain {
+    static final String DIRECTORY = "released.directory";
     static final String INTENDED = "intended.txt";
     static final String LEFT_OUT = "left-out.txt";
     static final String MATCHED = "matched.txt";
@@ -34,8 +35,9 @@ final class TestMain {
 
     private static final String PARALLEL = "junit.jupiter.execution.parallel.";
 
-    private final List<String> intended = Files.readAllLines(Path.of(INTENDED));
-    private final List<String> leftOut = Files.readAllLines(Path.of(LEFT_OUT));
+    private final Path directory = Path.of(System.getProperty(DIRECTORY));
+    private final List<String> intended = Files.readAllLines(directory.resolve(INTENDED));
+    private final List<String> leftOut = Files.readAllLines(directory.resolve(LEFT_OUT));
     private final Set<String> matched = new TreeSet<>();
 
     private TestMain() throws IOException {}
@@ -76,9 +78,9 @@ final class TestMain {
                 failures.add(describe(failure));
             }
         }
-        Files.write(Path.of(MATCHED), matched);
-        Files.write(Path.of(SUMMARY), summary);
-        Files.write(Path.of(FAILURES), failures);
+        Files.write(directory.resolve(MATCHED), matched);
+        Files.write(directory.resolve(SUMMARY), summary);
+        Files.write(directory.resolve(FAILURES), failures);
     }
 
     private TestExecutionSummary execute(Stream<DiscoverySelector> selectors, boolean parallel) {
