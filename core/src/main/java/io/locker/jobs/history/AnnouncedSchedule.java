@@ -71,6 +71,8 @@ final class AnnouncedSchedule {
     @Nullable
     Duration overdueAfter;
 
+    boolean isOverdueAfterDefault;
+
     long missedCount;
 
     /** The latest misses, the earliest first. */
@@ -128,6 +130,7 @@ final class AnnouncedSchedule {
                         && timetable.timeAfter(horizon.at()).isPresent();
         return runsLow
                 || pending.stream().anyMatch(this::hasExpired)
+                || isOverdueAfterDefault != timetable.isOverdueAfterDefault()
                 || !Optional.ofNullable(overdueAfter).equals(timetable.overdueAfter());
     }
 
@@ -211,6 +214,7 @@ final class AnnouncedSchedule {
 
     private void announceAfter(Instant from, Timetable timetable) {
         overdueAfter = timetable.overdueAfter().orElse(null);
+        isOverdueAfterDefault = timetable.isOverdueAfterDefault();
         long ahead = pending.stream().filter(tick -> tick.at().isAfter(now)).count();
         Set<Instant> listed = pending.stream().map(Tick::at).collect(Collectors.toSet());
         Optional<Tick> next = timetable.tickAfter(from);
@@ -374,15 +378,9 @@ final class AnnouncedSchedule {
                 isAnnounced() || !pending.isEmpty() ? Optional.of(graceOfRun()) : Optional.empty());
     }
 
-    /**
-     * The default grace period is too short for a poller that is usually idle. Quarkus stores its own default, a whole
-     * fixed rate, so that value counts as none of the user's.
-     */
+    /** A default grace period is too short for a poller that is usually idle. */
     private Duration graceOfRun() {
-        boolean isDefault = interval != null
-                && !interval.countsFromEnd()
-                && JobSchedule.graceFor(interval.length()).equals(overdueAfter);
-        return overdueAfter == null || isDefault ? JobSchedule.LONGEST_GRACE : overdueAfter;
+        return overdueAfter == null || isOverdueAfterDefault ? JobSchedule.LONGEST_GRACE : overdueAfter;
     }
 
     private boolean isOverdue(Tick tick) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * tick AT GAP                a pending tick
  * horizon AT GAP             the last announced tick, if it is no longer pending
  * rate LENGTH FIRST-CALL     or "delay"
- * overdue-after TIME
+ * overdue-after TIME         followed by "default" if the scheduler, and not the user, has chosen it
  * missed COUNT
  * miss AT GAP SINCE
  * unserved AT GAP
@@ -59,7 +59,8 @@ final class AnnouncedScheduleCodec {
                     + interval.length().toMillis() + " " + interval.firstCall().toEpochMilli());
         }
         if (schedule.overdueAfter != null) {
-            lines.add("overdue-after " + schedule.overdueAfter.toMillis());
+            lines.add("overdue-after " + schedule.overdueAfter.toMillis()
+                    + (schedule.isOverdueAfterDefault ? " default" : ""));
         }
         lines.add("missed " + schedule.missedCount);
         schedule.misses.forEach(miss ->
@@ -128,7 +129,10 @@ final class AnnouncedScheduleCodec {
                 case "horizon" -> into.horizon = tick(fields);
                 case "rate", "delay" ->
                     into.interval = new Interval(length(fields, 1), fields[0].equals("delay"), time(fields, 2));
-                case "overdue-after" -> into.overdueAfter = length(fields, 1);
+                case "overdue-after" -> {
+                    into.overdueAfter = length(fields, 1);
+                    into.isOverdueAfterDefault = line.endsWith(" default");
+                }
                 case "missed" -> into.missedCount = number(fields, 1, 0);
                 case "miss" -> into.misses.add(new Miss(tick(fields), time(fields, 3)));
                 case "unserved" -> into.unserved = tick(fields);

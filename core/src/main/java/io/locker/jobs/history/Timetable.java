@@ -49,6 +49,11 @@ public interface Timetable {
         return Optional.empty();
     }
 
+    /** Returns whether {@link #overdueAfter} is the scheduler's own default, which does not limit a run's duration. */
+    default boolean isOverdueAfterDefault() {
+        return false;
+    }
+
     /** Returns the tick at a scheduled time. */
     default Tick tickAt(Instant time) {
         return new Tick(

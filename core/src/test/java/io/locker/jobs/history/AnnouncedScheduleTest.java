@@ -30,6 +30,23 @@ class AnnouncedScheduleTest {
         }
     }
 
+    private record Lenient(boolean isOverdueAfterDefault) implements Timetable {
+        @Override
+        public Instant now() {
+            return minute(10);
+        }
+
+        @Override
+        public Optional<Instant> timeAfter(Instant time) {
+            return new Hourly(now()).timeAfter(time);
+        }
+
+        @Override
+        public Optional<Duration> overdueAfter() {
+            return Optional.of(Duration.ofHours(1));
+        }
+    }
+
     AnnouncedScheduleTest() {
         schedule.replace(new Hourly(minute(10)), minute(10), minute(10));
     }
@@ -70,7 +87,8 @@ class AnnouncedScheduleTest {
             a poller                 | 240     | delay 120000 0                                | 240000
             a frequent cron job      | 1200    | tick 1000 600000                              | 1200000
             an hourly job            | 3600    | rate 3600000 0                                | 7200000
-            a poller of Quarkus      | 240     | rate 120000 0;overdue-after 120000            | 240000
+            a poller of Quarkus      | 240     | rate 120000 0;overdue-after 120000 default    | 240000
+            that of a whole rate     | 120     | rate 120000 0;overdue-after 120000            | 240000
             a grace period of a user | 90      | rate 120000 0;overdue-after 90000             | 210000
             that of a whole delay    | 120     | delay 120000 0;overdue-after 120000           | 240000
             a long one               | 10800   | tick 90000000 86400000;overdue-after 10800000 | 97200000
@@ -88,6 +106,15 @@ class AnnouncedScheduleTest {
                     .state();
         });
         assertThat(states).as(situation).containsExactly(JobState.RUNNING, JobState.OVERDUE);
+    }
+
+    @Test
+    void theRecordKeepsWhetherAUserChoseTheGracePeriod() {
+        schedule.extend(new Lenient(true));
+        AttachedValue stored = new AttachedValue(AnnouncedScheduleCodec.encode(schedule), Duration.ZERO);
+        AnnouncedSchedule read = AnnouncedScheduleCodec.decode(stored, true).orElseThrow();
+        assertThat(read.isStaleFor(new Lenient(true))).isFalse();
+        assertThat(read.isStaleFor(new Lenient(false))).isTrue();
     }
 
     @Test

@@ -151,4 +151,9 @@ final class JobTimetable implements Timetable {
     public Optional<Duration> overdueAfter() {
         return overdueAfter.or(() -> interval().map(Interval::length).map(JobSchedule::graceFor));
     }
+
+    @Override
+    public boolean isOverdueAfterDefault() {
+        return overdueAfter.isEmpty() && interval != null;
+    }
 }

@@ -153,6 +153,27 @@ class LockedJobTest {
                 .containsExactly("2027-03-29T00:30:00Z", "2027-10-31T00:30:00Z", "2027-11-01T01:30:00Z");
     }
 
+    static class Pollers {
+        @Scheduled(every = "2m")
+        @LockedJob("plain")
+        void plain(ScheduledExecution execution) {}
+
+        @Scheduled(every = "2m")
+        @LockedJob(value = "watched", overdueAfter = "2m")
+        void watched(ScheduledExecution execution) {}
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plain", "watched"})
+    void aUsersGracePeriodIsNotTakenForTheDefault(String name) {
+        Method method = Calls.method(Pollers.class, name);
+        JobTimetable ticks = new JobTimetable(
+                first.scheduled.parsed(method, method.getAnnotation(LockedJob.class)),
+                new Settings(key -> Optional.empty()));
+        assertThat(ticks.overdueAfter()).contains(Duration.ofMinutes(2));
+        assertThat(ticks.isOverdueAfterDefault()).isEqualTo(name.equals("plain"));
+    }
+
     @Test
     void aCallThatAnOutageFailsIsRepeated() throws Exception {
         locks.refuseRequests();
