@@ -39,7 +39,7 @@ public final class HttpEndpoint implements AutoCloseable {
             THREADS, new DefaultThreadFactory("locker-http", true), NioIoHandler.newFactory());
     private final ExecutorService helper =
             Executors.newSingleThreadExecutor(DaemonThreads.factory("locker-http-helper"));
-    private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+    private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, /* stayClosed= */ true);
     private final SharedConnectionContext shared;
     private final EngineConnectionCache connections;
     private final ConnectionAdmission admission;

@@ -7,6 +7,7 @@ import io.locker.server.engine.ServerEngine;
 import io.locker.server.http.request.AllowedHosts;
 import io.locker.spi.TimeSource;
 import io.locker.testsupport.server.TestServers;
+import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -62,6 +63,15 @@ final class HttpCluster implements AutoCloseable {
         return nodes;
     }
 
+    EventLoopGroup network(int node) {
+        return fronts.get(node).network();
+    }
+
+    void closeEndpoints() {
+        fronts.forEach(HttpEndpoint::close);
+        fronts.clear();
+    }
+
     int port(int node) {
         return fronts.get(node).address().getPort();
     }
@@ -71,7 +81,7 @@ final class HttpCluster implements AutoCloseable {
      */
     CompletableFuture<Void> stall(int node) {
         CompletableFuture<Void> resume = new CompletableFuture<>();
-        for (EventExecutor loop : fronts.get(node).network()) {
+        for (EventExecutor loop : network(node)) {
             CompletableFuture<Void> blocked = new CompletableFuture<>();
             loop.execute(() -> {
                 blocked.complete(null);
@@ -97,7 +107,7 @@ final class HttpCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        fronts.forEach(HttpEndpoint::close);
+        closeEndpoints();
         nodes.close();
     }
 }

@@ -11,8 +11,10 @@ import com.alipay.sofa.jraft.rpc.impl.cli.GetPeersRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.AppendEntriesRequestProcessor;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.server.log.LogException;
+import io.locker.server.tls.ReloadingTls;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
@@ -29,12 +31,19 @@ public final class PeerServer extends BoltRpcServer {
     private final List<AppendEntriesRequestProcessor> takers = new ArrayList<>();
     private final PeerId self;
     private final PeerCallFilter.Checks checks;
+    private final IncomingConnections connections;
     private volatile Consumer<AppendEntriesRequest> appendListener = request -> {};
 
-    PeerServer(com.alipay.remoting.rpc.RpcServer server, PeerId self, PeerCallFilter.Checks checks) {
+    PeerServer(
+            com.alipay.remoting.rpc.RpcServer server,
+            PeerId self,
+            Optional<ReloadingTls> tls,
+            PeerCallFilter.Checks checks) {
         super(server);
         this.self = self;
         this.checks = checks;
+        connections = new IncomingConnections(tls);
+        server.option(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, connections);
     }
 
     /**
@@ -50,11 +59,8 @@ public final class PeerServer extends BoltRpcServer {
         RuntimeException last = null;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             // A server from SOFAJRaft's factory would listen on all addresses of the machine.
-            PeerServer server =
-                    new PeerServer(new com.alipay.remoting.rpc.RpcServer(at, self.getPort(), true), self, checks);
-            options.tls()
-                    .ifPresent(tls -> server.getServer()
-                            .option(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, PeerTls.in(tls)));
+            PeerServer server = new PeerServer(
+                    new com.alipay.remoting.rpc.RpcServer(at, self.getPort(), true), self, options.tls(), checks);
             RaftRpcServerFactory.addRaftRequestProcessors(server);
             server.registerProcessor(responder);
             try {
@@ -103,6 +109,7 @@ public final class PeerServer extends BoltRpcServer {
     @Override
     public void shutdown() {
         super.shutdown();
+        connections.close();
         // Use a separate thread: this waits for entries in progress, which a failed node may never finish.
         DaemonThreads.start("locker-peers-end", () -> takers.forEach(AppendEntriesRequestProcessor::destroy));
     }

@@ -26,8 +26,8 @@ final class PeerTls implements ExtendedNettyChannelHandler {
     }
 
     /** Returns the handler for incoming connections. */
-    static PeerTls in(ReloadingTls tls) {
-        return new PeerTls(new In(tls));
+    static ChannelHandler in(ReloadingTls tls) {
+        return new In(tls);
     }
 
     /** Returns the handler for outgoing connections. */

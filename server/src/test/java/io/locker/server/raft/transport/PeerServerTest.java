@@ -2,6 +2,8 @@ package io.locker.server.raft.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.alipay.remoting.config.BoltOption;
+import com.alipay.remoting.config.BoltServerOption;
 import com.alipay.sofa.jraft.rpc.Connection;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.rpc.impl.core.AppendEntriesRequestProcessor;
@@ -12,11 +14,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests what happens to SOFAJRaft's state for a peer when that peer's connection closes. */
+/** Tests when a peer's connection closes, and what then happens to SOFAJRaft's state for that peer. */
 @Timeout(180)
 final class PeerServerTest {
     private final List<String> told = new CopyOnWriteArrayList<>();
@@ -41,6 +45,14 @@ final class PeerServerTest {
         }
     }
 
+    private PeerServer peerServer(com.alipay.remoting.rpc.RpcServer transport) {
+        return new PeerServer(
+                transport,
+                PeerIds.parse("127.0.0.1:" + port),
+                Optional.empty(),
+                new PeerCallFilter.Checks(caller -> true, (call, address) -> Verdict.ADMITTED));
+    }
+
     private void connectAndLeave(BoltRpcServer server) throws IOException {
         server.registerConnectionClosedEventListener(new Taker());
         server.registerConnectionClosedEventListener((remote, connection) -> told.add("seen"));
@@ -53,10 +65,7 @@ final class PeerServerTest {
 
     @Test
     void thePeerStateIsKeptUntilShutdown() throws IOException {
-        PeerServer server = new PeerServer(
-                bolt,
-                PeerIds.parse("127.0.0.1:" + port),
-                new PeerCallFilter.Checks(caller -> true, (call, address) -> Verdict.ADMITTED));
+        PeerServer server = peerServer(bolt);
         connectAndLeave(server);
 
         assertThat(told).containsExactly("seen");
@@ -64,6 +73,31 @@ final class PeerServerTest {
 
         Await.until("what belongs to peers has ended", () -> told.size() == 2);
         assertThat(told).containsExactly("seen", "destroyed");
+    }
+
+    /** A leader would keep such a connection, and never call the node that next listens on the port. */
+    @Test
+    void closesAConnectionThatItAcceptedAsItStopped() throws IOException {
+        CompletableFuture<Void> accepted = new CompletableFuture<>();
+        PeerServer server = peerServer(new com.alipay.remoting.rpc.RpcServer("127.0.0.1", port, true) {
+            /** Bolt reads this option after it has accepted a connection, and before it records it. */
+            @Override
+            public <T> T option(BoltOption<T> option) {
+                if (option.equals(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER)) {
+                    accepted.complete(null);
+                }
+                return super.option(option);
+            }
+        });
+        CompletableFuture<Void> stopped = accepted.thenRun(server::shutdown);
+        assertThat(server.init(null)).isTrue();
+
+        try (Socket peer = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            peer.setSoTimeout((int) Await.EVENTUALLY.toMillis());
+
+            assertThat(peer.getInputStream().read()).as("the end of the stream").isEqualTo(-1);
+        }
+        assertThat(stopped).isCompleted();
     }
 
     @Test
