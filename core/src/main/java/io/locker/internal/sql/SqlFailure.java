@@ -77,10 +77,12 @@ public enum SqlFailure {
                 e, Code.MARIADB_RECORD_CHANGED, Code.ORACLE_CANNOT_SERIALIZE, Code.SQL_SERVER_SNAPSHOT_CONFLICT);
     }
 
-    /** Returns whether a table exists already, on Derby, Db2 and Oracle, or after a lost race on SQL Server. */
+    /** Returns whether a table exists already, on Derby, Db2 and Oracle, or elsewhere after a lost race. */
     public static boolean isExistingTable(SQLException e) {
         return Code.isAny(
                 e,
+                Code.TABLE_EXISTS,
+                Code.POSTGRES_DUPLICATE_TABLE,
                 Code.DERBY_OBJECT_EXISTS,
                 Code.DB2_DUPLICATE_NAME,
                 Code.ORACLE_NAME_IN_USE,
@@ -113,6 +115,7 @@ public enum SqlFailure {
      * vendor's code. The first row that matches decides the kind, so a single code precedes its class.
      *
      * <p>A star stands for the rest of a state, {@code none} for a missing state, and a space separates alternatives.
+     * With {@code xopenStates=true}, SQL Server's driver reports nearly all errors of the server with the state 42000.
      */
     private enum Code {
         // Constraints other than a unique key. Many products give these the same state as a duplicate key.
@@ -122,8 +125,8 @@ public enum SqlFailure {
         H2_PARENT_MISSING(OTHER_CONSTRAINT, "23506"),
         CHECK_VIOLATION(OTHER_CONSTRAINT, "23513"),
         POSTGRES_CHECK_VIOLATION(OTHER_CONSTRAINT, "23514"),
-        SQL_SERVER_NULL_VALUE(OTHER_CONSTRAINT, "23000", 515),
-        SQL_SERVER_CONSTRAINT_CONFLICT(OTHER_CONSTRAINT, "23000", 547),
+        SQL_SERVER_NULL_VALUE(OTHER_CONSTRAINT, "23000 42000", 515),
+        SQL_SERVER_CONSTRAINT_CONFLICT(OTHER_CONSTRAINT, "23000 42000", 547),
         ORACLE_NULL_INSERTED(OTHER_CONSTRAINT, "23000", 1400),
         ORACLE_UPDATED_TO_NULL(OTHER_CONSTRAINT, "23000", 1407),
         ORACLE_CHECK_VIOLATED(OTHER_CONSTRAINT, "23000", 2290),
@@ -139,6 +142,8 @@ public enum SqlFailure {
 
         // Any remaining violation counts as a duplicate key.
         INTEGRITY_VIOLATION(DUPLICATE_KEY, "23*"),
+        SQL_SERVER_DUPLICATE_IN_INDEX(DUPLICATE_KEY, "42000", 2601),
+        SQL_SERVER_DUPLICATE_KEY(DUPLICATE_KEY, "42000", 2627),
         SQLITE_CONSTRAINT(DUPLICATE_KEY, "none", 19),
 
         // Deadlocks and concurrent updates.
@@ -149,14 +154,15 @@ public enum SqlFailure {
         ORACLE_DEADLOCK(CONFLICT, "61000", 60),
         MARIADB_RECORD_CHANGED(CONFLICT, "HY000", 1020),
         ORACLE_CANNOT_SERIALIZE(CONFLICT, "72000", 8177),
-        SQL_SERVER_SNAPSHOT_CONFLICT(CONFLICT, "S*", 3960),
+        SQL_SERVER_DEADLOCK(CONFLICT, "42000", 1205),
+        SQL_SERVER_SNAPSHOT_CONFLICT(CONFLICT, "S* 42000", 3960),
 
         // Waits for a lock.
         DERBY_LOCK_TIMEOUT(LOCK_TIMEOUT, "40XL1"),
         POSTGRES_LOCK_NOT_AVAILABLE(LOCK_TIMEOUT, "55P03"),
         H2_LOCK_TIMEOUT(LOCK_TIMEOUT, "HYT00", 50200),
         MYSQL_LOCK_WAIT_TIMEOUT(LOCK_TIMEOUT, "HY000", 1205),
-        SQL_SERVER_LOCK_TIMEOUT(LOCK_TIMEOUT, "S*", 1222),
+        SQL_SERVER_LOCK_TIMEOUT(LOCK_TIMEOUT, "S* 42000", 1222),
         SQLITE_BUSY(LOCK_TIMEOUT, "none", 5),
 
         // Missing objects.
@@ -183,12 +189,12 @@ public enum SqlFailure {
 
         // Refused logins.
         INVALID_AUTHORIZATION(LOGIN_REFUSED, "28*"),
-        SQL_SERVER_UNTRUSTED_LOGIN(LOGIN_REFUSED, "S*", 18452),
-        SQL_SERVER_LOGIN_FAILED(LOGIN_REFUSED, "S*", 18456),
-        SQL_SERVER_ACCOUNT_DISABLED(LOGIN_REFUSED, "S*", 18470),
-        SQL_SERVER_ACCOUNT_LOCKED(LOGIN_REFUSED, "S*", 18486),
-        SQL_SERVER_PASSWORD_EXPIRED(LOGIN_REFUSED, "S*", 18487),
-        SQL_SERVER_PASSWORD_MUST_CHANGE(LOGIN_REFUSED, "S*", 18488),
+        SQL_SERVER_UNTRUSTED_LOGIN(LOGIN_REFUSED, "S* 42000", 18452),
+        SQL_SERVER_LOGIN_FAILED(LOGIN_REFUSED, "S* 08001", 18456),
+        SQL_SERVER_ACCOUNT_DISABLED(LOGIN_REFUSED, "S* 42000", 18470),
+        SQL_SERVER_ACCOUNT_LOCKED(LOGIN_REFUSED, "S* 42000", 18486),
+        SQL_SERVER_PASSWORD_EXPIRED(LOGIN_REFUSED, "S* 42000", 18487),
+        SQL_SERVER_PASSWORD_MUST_CHANGE(LOGIN_REFUSED, "S* 42000", 18488),
         ORACLE_NULL_PASSWORD(LOGIN_REFUSED, "72000", 1005),
         ORACLE_INVALID_CREDENTIALS(LOGIN_REFUSED, "72000", 1017),
         ORACLE_NO_CREATE_SESSION(LOGIN_REFUSED, "72000", 1045),
@@ -205,9 +211,9 @@ public enum SqlFailure {
         DERBY_NO_ACCESS_TO_SCHEMA(DENIED, "42507"),
         H2_ADMIN_RIGHTS_REQUIRED(DENIED, "90040"),
         H2_NOT_ENOUGH_RIGHTS(DENIED, "90096"),
-        SQL_SERVER_OBJECT_DENIED(DENIED, "S*", 229),
-        SQL_SERVER_DATABASE_DENIED(DENIED, "S*", 262),
-        SQL_SERVER_SCHEMA_DENIED(DENIED, "S*", 2760),
+        SQL_SERVER_OBJECT_DENIED(DENIED, "S* 42000", 229),
+        SQL_SERVER_DATABASE_DENIED(DENIED, "S* 42000", 262),
+        SQL_SERVER_SCHEMA_DENIED(DENIED, "S* 42000", 2760),
         ORACLE_INSUFFICIENT_PRIVILEGES(DENIED, "42000", 1031),
         MYSQL_DATABASE_DENIED(DENIED, "42000", 1044),
         MYSQL_TABLE_DENIED(DENIED, "42000", 1142),
@@ -217,7 +223,7 @@ public enum SqlFailure {
         READ_ONLY_TRANSACTION(READ_ONLY, "25006"),
         DERBY_READ_ONLY_CONNECTION(READ_ONLY, "25502"),
         H2_DATABASE_IS_READ_ONLY(READ_ONLY, "90097"),
-        SQL_SERVER_DATABASE_IS_READ_ONLY(READ_ONLY, "S*", 3906),
+        SQL_SERVER_DATABASE_IS_READ_ONLY(READ_ONLY, "S* 42000", 3906),
         ORACLE_DATABASE_IS_READ_ONLY(READ_ONLY, "*", 16000),
         MYSQL_OPTION_PREVENTS_STATEMENT(READ_ONLY, "HY000", 1290),
 
@@ -231,6 +237,8 @@ public enum SqlFailure {
         INVALID_SCHEMA(UNUSABLE, "3F*"),
         ORACLE_NAME_IN_USE(UNUSABLE, "42000", 955),
         DB2_DUPLICATE_NAME(UNUSABLE, "42710"),
+        POSTGRES_DUPLICATE_TABLE(UNUSABLE, "42P07"),
+        TABLE_EXISTS(UNUSABLE, "42S01"),
         SYNTAX_OR_ACCESS_RULE_VIOLATION(UNUSABLE, "42*"),
         PROGRAM_LIMIT_EXCEEDED(UNUSABLE, "54*"),
         H2_RELATIVE_PATH_IN_URL(UNUSABLE, "90011"),

@@ -24,6 +24,11 @@ final class SqlFailureTest {
             S0002, 3960, CONFLICT
             S0001, 18487, LOGIN_REFUSED
             S0001, 2760, DENIED
+            42000, 2627, DUPLICATE_KEY
+            42000, 515, OTHER_CONSTRAINT
+            42000, 1205, CONFLICT
+            42000, 229, DENIED
+            08001, 18456, LOGIN_REFUSED
             23000, 1, DUPLICATE_KEY
             23000, 1400, OTHER_CONSTRAINT
             23000, 2290, OTHER_CONSTRAINT
