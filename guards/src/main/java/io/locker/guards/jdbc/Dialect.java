@@ -4,7 +4,6 @@ import io.locker.internal.sql.SqlProduct;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -62,12 +61,22 @@ record Dialect(SqlProduct product) {
         return product == SqlProduct.POSTGRESQL ? " for update" : "";
     }
 
-    /** The statements that create the table and its floor. */
-    List<String> schema(String table) {
+    /** The statement that creates the table, without its floor. */
+    String schema(String table) {
         String create = createTable() + " (resource $n" + (product == SqlProduct.DB2 ? " not null" : "")
                 + " primary key, token bigint not null, seen_at bigint not null)";
         // Room beside each row, so that a new version of it stays on its page and out of the index.
         String storage = product == SqlProduct.POSTGRESQL ? " with (fillfactor = 50)" : product.tableOptions();
+        return fill(create + storage, table);
+    }
+
+    /** Adds the floor, or fails by a violated constraint if it is there. */
+    String addFloor(String table) {
+        return fill("insert into $t (resource, token, seen_at) values ('" + FLOOR + "', 0, 0)", table);
+    }
+
+    /** Adds the floor unless a look finds it. */
+    String addMissingFloor(String table) {
         String oneRow = switch (product) {
             case MYSQL, ORACLE -> " from dual";
             case DERBY, DB2 -> " from sysibm.sysdummy1";
@@ -76,7 +85,7 @@ record Dialect(SqlProduct product) {
         };
         String floor = "insert into $t (resource, token, seen_at) select '" + FLOOR + "', 0, 0" + oneRow
                 + " where not exists (select 1 from $t where resource = '" + FLOOR + "')";
-        return List.of(fill(create + storage, table), fill(floor, table));
+        return fill(floor, table);
     }
 
     /** Derby has no conditional form, and Oracle and Db2 have one only in their latest versions. */
@@ -91,6 +100,13 @@ record Dialect(SqlProduct product) {
     /** Raises the token of a known resource; parameters are token, resource, token. */
     String raise(String table) {
         return fill("update $t set token = ?, seen_at = $s where resource = ? and token <= ?" + telling(), table);
+    }
+
+    /** As {@link #raise}. H2 compares a row with its snapshot by value, so there the time {@link #advance}s too. */
+    String raiseVisibly(String table) {
+        String onH2 = "update $t set token = ?1, seen_at = case when token = ?1 then greatest($s, seen_at + 1)"
+                + " else $s end where resource = ?2 and token <= ?3";
+        return product == SqlProduct.H2 ? fill(onH2, table) : raise(table);
     }
 
     /** Adds a resource, or does nothing (or fails by a violated constraint) if it is there; resource, token. */

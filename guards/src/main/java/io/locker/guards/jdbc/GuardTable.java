@@ -73,7 +73,7 @@ public final class GuardTable {
 
     /** {@return the statements that create the table} */
     public String script() {
-        return String.join(";\n", dialect.schema(table)) + ";\n";
+        return dialect.schema(table) + ";\n" + dialect.addMissingFloor(table) + ";\n";
     }
 
     /**
@@ -82,20 +82,7 @@ public final class GuardTable {
      * @throws SQLException if the database fails
      */
     public void create() throws SQLException {
-        for (String sql : dialect.schema(table)) {
-            create(statements, sql);
-        }
-    }
-
-    /** Runs a statement that creates a table, which may exist. */
-    static void create(Statements statements, String sql) throws SQLException {
-        try {
-            statements.execute(sql);
-        } catch (SQLException e) {
-            if (!SqlFailure.isExistingTable(e)) {
-                throw e;
-            }
-        }
+        new TableCreation(statements, dialect).createGuardTable(table);
     }
 
     /** Accepts an offer and records its token, or rejects it. */
@@ -104,7 +91,7 @@ public final class GuardTable {
             if (dialect.product() == SqlProduct.MYSQL) {
                 admitByAdding(offer);
             } else {
-                admitByRaising(offer);
+                admitByRaising(offer, dialect.raise(table));
             }
         } catch (SQLException e) {
             throw SqlFailure.isSnapshotConflict(e)
@@ -181,7 +168,7 @@ public final class GuardTable {
     void admitWithSnapshot(List<Offer> offers) throws SQLException {
         if (dialect.product() != SqlProduct.MYSQL) {
             // These databases refuse to update or add a row that has changed since the snapshot.
-            forEach(offers, this::admitByRaising);
+            forEach(offers, offer -> admitByRaising(offer, dialect.raiseVisibly(table)));
             return;
         }
         // The comparison may start the snapshot, so it follows the wait for all earlier transactions.
@@ -201,12 +188,27 @@ public final class GuardTable {
             try {
                 step.apply(offer);
             } catch (SQLException e) {
-                boolean snapshotConflict = dialect.product() == SqlProduct.POSTGRESQL
-                        ? "40001".equals(e.getSQLState())
-                        : SqlFailure.isSnapshotConflict(e);
-                throw snapshotConflict ? new StaleSnapshotException(offer.resource(), e) : e;
+                throw showsStaleSnapshot(e) ? new StaleSnapshotException(offer.resource(), e) : e;
             }
         }
+    }
+
+    /** Only PostgreSQL has another state than 40001 for a deadlock. */
+    private boolean showsStaleSnapshot(SQLException e) throws SQLException {
+        if (!SqlFailure.ROLLED_BACK_STATE.equals(e.getSQLState())) {
+            return SqlFailure.isSnapshotConflict(e)
+                    || String.valueOf(e.getMessage()).contains("[SQLITE_BUSY_SNAPSHOT]");
+        }
+        return switch (dialect.product()) {
+            case POSTGRESQL -> true;
+            case H2, HSQLDB -> isAboveReadCommitted();
+            // The guard's own error has no code. It arises if a row is there, but not in the snapshot.
+            default -> e.getErrorCode() == 0 && isAboveReadCommitted();
+        };
+    }
+
+    private boolean isAboveReadCommitted() throws SQLException {
+        return statements instanceof JdbcStatements jdbc && jdbc.isAboveReadCommitted();
     }
 
     /**
@@ -244,10 +246,10 @@ public final class GuardTable {
         return rows;
     }
 
-    private void admitByRaising(Offer offer) throws SQLException {
+    private void admitByRaising(Offer offer, String raise) throws SQLException {
         long token = offer.token().value();
         for (int tries = 0; tries < TRIES; tries++) {
-            if (change(dialect.raise(table), token, rowOf(offer), token)) {
+            if (change(raise, token, rowOf(offer), token)) {
                 return;
             }
             // A standby may have answered the earlier looks, which take no lock.

@@ -49,15 +49,18 @@ import javax.sql.DataSource;
  * detected from the connection. So are SQL Server, Oracle and Db2, whose SQL has not been run on those servers. Any
  * isolation level works. With {@code READ COMMITTED} a check waits for the previous one and then continues. With
  * {@code REPEATABLE READ} or {@code SERIALIZABLE} the check, like any update, may instead fail with SQLSTATE 40001 once
- * the other transaction has committed. Nothing was changed: the transaction is rolled back, and may be retried from the
- * start as long as the hold is valid. A check reports MariaDB's error 1020, SQL Server's 3960 and ORA-08177 with that
- * state too. On SQLite the check must be the first statement of its transaction.
+ * the other transaction has committed. The caller must roll back, and may retry the transaction from the start as long
+ * as the hold is valid. A check reports MariaDB's error 1020, SQL Server's 3960 and ORA-08177 with that state too. On
+ * SQLite the check must be the first statement of its transaction.
  *
  * <h2>Failures</h2>
  *
  * <p>A {@link StaleTokenException} means that nothing was changed by the check: the caller must roll back and stop. An
- * {@link SQLException} is propagated unchanged; the transaction cannot be committed, so nothing was changed, and it may
- * be retried. Instances are immutable, and may be used with any number of threads and connections.
+ * {@link SQLException} means that the token was not accepted: the caller must roll back, and may then retry. A check
+ * never ends the transaction, and a database may undo only the failed statement. Oracle does so even after ORA-08177,
+ * so a commit would keep the transaction's other changes, unguarded.
+ *
+ * <p>Instances are immutable, and may be used with any number of threads and connections.
  */
 public final class JdbcGuard {
     /** The default name of the table. */
@@ -101,12 +104,13 @@ public final class JdbcGuard {
     }
 
     /**
-     * Creates the table if it does not exist. If the program lacks the privilege, have an administrator run
-     * {@link #script}.
+     * Creates the table if it does not exist. Several instances may do so at once. If the program lacks the privilege,
+     * have an administrator run {@link #script}.
      *
      * @param connection a connection, in auto-commit mode or in a transaction that the caller commits. Some databases,
      *     such as Oracle, commit it at once
-     * @throws SQLException if the table cannot be created
+     * @throws SQLException if the table cannot be created. In a {@code SERIALIZABLE} transaction, the SQLSTATE may be
+     *     40001, as for any statement; the caller must then roll back, and may retry
      */
     public void createTable(Connection connection) throws SQLException {
         tableOn(connection).create();
@@ -178,6 +182,9 @@ public final class JdbcGuard {
      *
      * <p>On MariaDB and MySQL, it takes four statements per resource instead of two, and starts the transaction's
      * snapshot if there is none yet.
+     *
+     * <p>On H2, use {@code SNAPSHOT} or {@code SERIALIZABLE}. Its {@code REPEATABLE READ} takes the snapshot of each
+     * table at that table's first use, so the guard's table does not show whether another is out of date.
      *
      * @param connection a connection with auto-commit disabled
      * @param offers the resources and their tokens, in the order in which to check them

@@ -95,15 +95,15 @@ public final class JdbcMergeGuard {
     }
 
     /**
-     * Creates the tables if they do not exist, including that of the {@link JdbcGuard}. If the program lacks the
-     * privilege, have an administrator run {@link #script}.
+     * Creates the tables if they do not exist, including that of the {@link JdbcGuard}. Several instances may do so at
+     * once. If the program lacks the privilege, have an administrator run {@link #script}.
      *
      * @param connection a connection, in auto-commit mode or in a transaction that the caller commits
      * @throws SQLException if the tables cannot be created
      */
     public void createTables(Connection connection) throws SQLException {
         guard.createTable(connection);
-        GuardTable.create(Statements.of(connection), Dialect.of(connection).outcomesSchema(table));
+        new TableCreation(Statements.of(connection), Dialect.of(connection)).createOutcomesTable(table);
     }
 
     /**

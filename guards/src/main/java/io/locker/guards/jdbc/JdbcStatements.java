@@ -23,6 +23,15 @@ final class JdbcStatements implements Statements {
         this.timeoutSeconds = timeoutSeconds;
     }
 
+    boolean isInTransaction() throws SQLException {
+        return !connection.getAutoCommit();
+    }
+
+    /** The drivers' own levels for snapshots have greater numbers too. */
+    boolean isAboveReadCommitted() throws SQLException {
+        return connection.getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED;
+    }
+
     @Override
     public SqlProduct product() throws SQLException {
         if (product == null) {

@@ -50,8 +50,9 @@ public final class PostgresTrigger {
     private PostgresTrigger() {}
 
     /**
-     * Returns the statements that install the trigger on a table. They may be run again, even with another resource.
-     * The guard's table must be named {@value JdbcGuard#TABLE}, and must already exist in the same schema.
+     * Returns the statements that install the trigger on a table. They may be run again, even with another resource,
+     * and by several instances at once. The guard's table must be named {@value JdbcGuard#TABLE}, and must already
+     * exist in the same schema.
      *
      * <p>If the table has partitions, each is guarded, and cannot be truncated by itself. Partitions that are added
      * later are protected from truncation only if a superuser ran the statements; otherwise, run the statements again

@@ -1,5 +1,8 @@
 -- Refuses every change of $protected whose transaction has not shown a token, or one that is too old.
 -- To be run by the owner of $guard, with its schema first in the search path.
+-- It is one statement, so that its lock makes instances that start together take turns, also under psql.
+do $install$ begin
+perform pg_advisory_xact_lock(hashtextextended('locker trigger', 0));
 
 create or replace function $guard_admit(wanted text, offered bigint) returns void
 language plpgsql security definer as $body$
@@ -72,7 +75,9 @@ begin
     begin
       execute format('create trigger locker_guard_truncate before truncate on %s
         for each statement execute function $protected_locker_guard()', part);
-    exception when insufficient_privilege then
+    exception when duplicate_object then
+      null; -- It is newer than this transaction's snapshot.
+    when insufficient_privilege then
       raise warning 'This partition is owned by another role, and can be truncated without a token. table=%', part;
     end;
   end loop;
@@ -120,6 +125,10 @@ begin
     execute format('create event trigger %I on ddl_command_end when tag in (''CREATE TABLE'', ''ALTER TABLE'')
       execute function $protected_locker_guard_later()', name);
   end if;
-exception when insufficient_privilege then
+exception when duplicate_object then
+  null; -- It is newer than this transaction's snapshot.
+when insufficient_privilege then
   raise notice 'Run this again after a partition was added to $protected: until then it can be truncated without a token.';
 end $body$;
+
+end $install$;

@@ -10,6 +10,7 @@ import io.locker.guards.FrozenHolderScenario;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import io.locker.testkit.DetectsKnownFault;
+import io.locker.testsupport.Together;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -72,6 +73,15 @@ class FileGuardTest {
                     .filter(name -> !name.matches("\\.guard/(lock|tokens)-[0-9]+"))
                     .sorted()
                     .toList();
+        }
+    }
+
+    @Test
+    void instancesThatStartTogetherShareTheGuardsFiles() throws Exception {
+        Together.run(List.of("a", "b", "c"), file -> write(file, SIX));
+
+        for (String file : List.of("a", "b", "c")) {
+            assertThatThrownBy(() -> write(file, FIVE)).isInstanceOf(StaleTokenException.class);
         }
     }
 

@@ -14,6 +14,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
@@ -28,6 +29,8 @@ final class ScriptedDatabaseTest {
 
     private final JdbcGuard guard = new JdbcGuard();
     private final List<Object> parameters = new ArrayList<>();
+    private final Queue<Object> responses = new ArrayDeque<>();
+    private int isolation;
 
     private interface Methods {
         Object call(String name, Object[] arguments) throws SQLException;
@@ -42,16 +45,18 @@ final class ScriptedDatabaseTest {
 
     /** Each statement gets the next response: a count, a list of rows with one column, or an exception. */
     private Connection connection(String product, Object... script) {
-        Queue<Object> responses = new ArrayDeque<>(List.of(script));
+        responses.clear();
+        responses.addAll(List.of(script));
         PreparedStatement statement = fake(PreparedStatement.class, (name, arguments) -> switch (name) {
-            case "executeUpdate", "executeQuery" -> respond(responses.remove());
+            case "execute", "executeUpdate", "executeQuery" -> respond(responses.remove());
             case "setNString" -> parameters.add("N" + arguments[1]);
             case "setObject", "setString" -> parameters.add(arguments[1]);
             default -> false;
         });
         return fake(Connection.class, (name, arguments) -> switch (name) {
             case "getMetaData" -> fake(DatabaseMetaData.class, (getter, none) -> product);
-            case "prepareStatement" -> statement;
+            case "getTransactionIsolation" -> isolation;
+            case "createStatement", "prepareStatement" -> statement;
             default -> false;
         });
     }
@@ -70,7 +75,7 @@ final class ScriptedDatabaseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({SQL_SERVER + ", S0002, 3960", "Oracle, 72000, 8177"})
+    @CsvSource({SQL_SERVER + ", S0002, 3960", SQL_SERVER + ", 42000, 3960", "Oracle, 72000, 8177"})
     void aSnapshotConflictIsASerializationFailure(String product, String state, int code) {
         SQLException conflict = new SQLException("", state, code);
 
@@ -80,13 +85,44 @@ final class ScriptedDatabaseTest {
                 .isInstanceOf(StaleSnapshotException.class);
     }
 
-    @Test
-    void aCheckContinuesAfterADuplicateKeyUnlessItWasRolledBack() throws SQLException {
-        SQLException duplicate = new SQLException("", "23000", 2627);
+    @ParameterizedTest
+    @CsvSource({"23000, 2627", "42000, 2627", "42000, 2601"})
+    void aCheckContinuesAfterADuplicateKeyUnlessItWasRolledBack(String state, int code) throws SQLException {
+        SQLException duplicate = new SQLException("", state, code);
         guard.check(connection(SQL_SERVER, 0, List.of(), duplicate, List.of(1L), 1), OFFER);
 
         assertThatThrownBy(() -> guard.check(connection(SQL_SERVER, 0, List.of(), duplicate, List.of(0L), 1), OFFER))
                 .hasFieldOrPropertyWithValue("SQLState", "40001");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"S0001, 2714", "42S01, 2714"})
+    void sqlServersTableMayAppearAfterTheLookForIt(String state, int code) throws SQLException {
+        guard.createTable(connection(SQL_SERVER, new SQLException("", state, code), false));
+
+        assertThat(responses).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40001, 1205", "23000, 2627"})
+    void aCreationDoesNotHideThatItsTransactionMayBeRolledBack(String state, int code) {
+        SQLException failure = new SQLException("", state, code);
+
+        assertThatThrownBy(() -> guard.createTable(connection(SQL_SERVER, false, failure, false)))
+                .isSameAs(failure);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, false", "4096, true"})
+    void aDuplicateThatNoReadShowsIsNewerThanTheSnapshot(int level, boolean isStale) {
+        isolation = level;
+        List<Object> attempt = List.of(0, List.of(), new SQLException("", "23000", 2627), List.of(1L));
+        Object[] script =
+                Collections.nCopies(10, attempt).stream().flatMap(List::stream).toArray();
+
+        assertThatThrownBy(() -> guard.checkWithSnapshot(connection(SQL_SERVER, script), List.of(OFFER)))
+                .hasFieldOrPropertyWithValue("SQLState", "40001")
+                .matches(e -> (e instanceof StaleSnapshotException) == isStale);
     }
 
     @Test
@@ -107,6 +143,8 @@ final class ScriptedDatabaseTest {
     void errorsWithAVendorsOwnStateAreRecognized() {
         assertThat(SqlFailure.isConflict(new SQLException("", "57033", -913))).isTrue();
         assertThat(SqlFailure.isTimeout(new SQLException("", "S0045", 1222))).isTrue();
+        assertThat(SqlFailure.isConflict(new SQLException("", "42000", 1205))).isTrue();
+        assertThat(SqlFailure.isTimeout(new SQLException("", "42000", 1222))).isTrue();
         assertThat(SqlFailure.isExistingTable(new SQLException("", "S0001", 2714)))
                 .isTrue();
     }

@@ -1,7 +1,9 @@
 package io.locker.guards.jdbc;
 
 import io.locker.testsupport.server.MariaDbLaunchConfig;
+import io.locker.testsupport.server.MysqlLaunchConfig;
 import io.locker.testsupport.server.PostgresLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
 import io.locker.testsupport.server.TestDataSources;
 import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
@@ -98,19 +100,13 @@ enum TestDatabase {
     MARIADB {
         @Override
         DataSource fresh() throws SQLException {
-            URI server =
-                    URI.create(TestServers.shared(new MariaDbLaunchConfig()).url());
-            String database = "guard" + NUMBERS.incrementAndGet();
-            execute(mariaDb(server, server.getPath().substring(1)), "create database " + database);
-            return mariaDb(server, database);
+            return freshOn(new MariaDbLaunchConfig());
         }
-
-        private DataSource mariaDb(URI server, String database) throws SQLException {
-            MariaDbDataSource source = new MariaDbDataSource(
-                    "jdbc:mariadb://" + server.getHost() + ":" + server.getPort() + "/" + database);
-            source.setUser(user(server));
-            source.setPassword(password(server));
-            return source;
+    },
+    MYSQL {
+        @Override
+        DataSource fresh() throws SQLException {
+            return freshOn(new MysqlLaunchConfig());
         }
     };
 
@@ -132,6 +128,21 @@ enum TestDatabase {
                         Connection.TRANSACTION_READ_COMMITTED,
                         Connection.TRANSACTION_REPEATABLE_READ,
                         Connection.TRANSACTION_SERIALIZABLE);
+    }
+
+    private static DataSource freshOn(ServerLaunchConfig mysql) throws SQLException {
+        URI server = URI.create(TestServers.shared(mysql).url());
+        String database = "guard" + NUMBERS.incrementAndGet();
+        execute(mariaDb(server, server.getPath().substring(1)), "create database " + database);
+        return mariaDb(server, database);
+    }
+
+    private static DataSource mariaDb(URI server, String database) throws SQLException {
+        MariaDbDataSource source =
+                new MariaDbDataSource("jdbc:mariadb://" + server.getHost() + ":" + server.getPort() + "/" + database);
+        source.setUser(user(server));
+        source.setPassword(password(server));
+        return source;
     }
 
     private static String user(URI server) {

@@ -11,6 +11,7 @@ import io.locker.api.FencingToken;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import io.locker.mongodb.MongoTestStore;
+import io.locker.testsupport.Together;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -60,6 +61,20 @@ final class MongoTransactionGuardTest {
                         StaleTokenException.class,
                         e -> assertThat(e.seen().value()).isEqualTo(earlier + 1));
         assertThat(writers()).containsExactly(earlier, earlier, earlier + 1);
+    }
+
+    @Test
+    void instancesThatStartTogetherShareTheNewCollection() throws Exception {
+        Together.run(List.of("a", "b", "c"), resource -> {
+            try (ClientSession session = client.startSession()) {
+                session.withTransaction(() -> {
+                    guard.check(session, new Offer(resource, new FencingToken(2_000)));
+                    return orders.insertOne(session, new Document("writer", 2_000L));
+                });
+            }
+        });
+
+        assertThat(writers()).hasSize(3);
     }
 
     @Test

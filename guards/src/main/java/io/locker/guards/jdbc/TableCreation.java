@@ -1,0 +1,86 @@
+package io.locker.guards.jdbc;
+
+import io.locker.internal.sql.SqlFailure;
+import io.locker.internal.sql.SqlProduct;
+import java.sql.SQLException;
+
+/**
+ * Creates the guards' tables while other instances may be doing the same. Neither {@code if not exists} nor
+ * {@code where not exists} is atomic, so the loser of a race gets an error although what it wanted is there.
+ */
+record TableCreation(Statements statements, Dialect dialect) {
+    private static final int TRIES = 10;
+
+    void createGuardTable(String table) throws SQLException {
+        String schema = dialect.schema(table);
+        // After a lost race, a SERIALIZABLE transaction on PostgreSQL would fail if it looked for the floor.
+        boolean lostRace = !create(schema, schema) && dialect.product() == SqlProduct.POSTGRESQL;
+        try {
+            // Without the look, InnoDB locks no gap, so the second attempts do not deadlock with each other.
+            create(lostRace ? dialect.addFloor(table) : dialect.addMissingFloor(table), dialect.addFloor(table));
+        } catch (SQLException e) {
+            // A transaction that has read does not wait for SQLite's other writers.
+            boolean isThere = dialect.product() == SqlProduct.SQLITE
+                    && SqlFailure.isTimeout(e)
+                    && !statements.query(1, dialect.floor(table)).isEmpty();
+            if (!isThere) {
+                throw e;
+            }
+        }
+    }
+
+    void createOutcomesTable(String table) throws SQLException {
+        create(dialect.outcomesSchema(table), dialect.outcomesSchema(table));
+    }
+
+    /** Returns false if the database has refused the statement because its table or row exists. */
+    private boolean create(String sql, String afterConflict) throws SQLException {
+        for (int tries = 1; ; tries++) {
+            try {
+                execute(tries == 1 ? sql : afterConflict);
+                return true;
+            } catch (SQLException e) {
+                boolean isDuplicate = SqlFailure.of(e) == SqlFailure.DUPLICATE_KEY;
+                if (SqlFailure.isExistingTable(e) || (isDuplicate && mayIgnoreLostRace())) {
+                    return false;
+                }
+                if (tries == TRIES || !SqlFailure.isConflict(e) || !mayIgnoreLostRace()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Returns false where an error may have undone the caller's earlier work, or cannot come from a race. */
+    private boolean mayIgnoreLostRace() throws SQLException {
+        return switch (dialect.product()) {
+            case SQLITE -> false; // It has one writer at a time.
+            case DERBY, DB2, SQLSERVER -> !isInTransaction();
+            default -> true; // The definition of the table has committed that work, or a savepoint protects it.
+        };
+    }
+
+    /** On PostgreSQL, any error aborts the transaction. The savepoint is set in SQL, because XA forbids JDBC's. */
+    private void execute(String sql) throws SQLException {
+        if (dialect.product() != SqlProduct.POSTGRESQL || !isInTransaction()) {
+            statements.execute(sql);
+            return;
+        }
+        statements.execute("savepoint locker_guard");
+        try {
+            statements.execute(sql);
+        } catch (SQLException e) {
+            try {
+                statements.execute("rollback to savepoint locker_guard");
+            } catch (SQLException gone) { // as with pgjdbc's cleanupSavepoints, which has rolled back by itself
+                e.addSuppressed(gone);
+            }
+            throw e;
+        }
+    }
+
+    /** With R2DBC, tables are created only in auto-commit mode. */
+    private boolean isInTransaction() throws SQLException {
+        return statements instanceof JdbcStatements jdbc && jdbc.isInTransaction();
+    }
+}
