@@ -42,6 +42,8 @@ final class TlsWarningsTest {
             postgresql://HOST/db?sslmode=prefer&sslpassword=secret&sslkey=k | sslkey, sslpassword
             postgresql://HOST/db?ssl=require&sslmode=disable                | ssl
             postgresql://HOST/db?sslnegotiation=direct&store=portable       | sslnegotiation
+            postgresql://HOST/db?service=prod                               | service
+            postgres://HOST/db?service=prod&store=portable                  | service
             mysql://HOST/db?sslMode=PREFERRED&trustStore=t                  | trustStore
             mysql://HOST/db?keyStore=k&keyPassword=secret                   | keyPassword, keyStore
             mariadb://HOST/db?useSSL=false&requireSSL=true                  | requireSSL
@@ -59,6 +61,7 @@ final class TlsWarningsTest {
             kafka://HOST?security.protocoll=SASL_SSL                        | security.protocoll
             kafka://HOST?security.protocol=PLAINTEXT&ssl.protocol=TLSv1.3   | ssl.protocol
             jdbc:wrapper:postgresql://HOST/db?ssl=require                   | ssl
+            jdbc:wrapper:postgresql://HOST/db?sslMode=require               | sslMode
             jdbc:sqlserver://HOST;encrypt=false;trustStore=t                | trustStore
             jdbc:db2://HOST/db:sslCertLocation=ca.pem;                      | sslCertLocation
             """)
@@ -77,6 +80,10 @@ final class TlsWarningsTest {
                 "postgresql://HOST/db?sslmode=disable&ssl=0",
                 "postgresql://HOST/db?ssl=require&sslrootcert=missing.pem",
                 "postgresql://HOST/db?sslmode=REQUIRE&sslcert=c",
+                "postgresql://HOST/db?service=prod&sslmode=require",
+                "postgresql://HOST/db?service=prod&sslmode=disable",
+                "jdbc:wrapper:postgresql://HOST/db?service=prod",
+                "jdbc:wrapper:postgresql://HOST/db?sslmode=REQUIRE",
                 "mysql://HOST/db?useSSL=false&allowPublicKeyRetrieval=true",
                 "mysql://HOST/db?ssl-mode=PREFERRED",
                 "mysql://HOST/db?trustStore=t",

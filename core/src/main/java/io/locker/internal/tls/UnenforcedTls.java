@@ -56,7 +56,7 @@ public final class UnenforcedTls {
                 name -> String.valueOf(settings.get(name)).strip();
         boolean declined = settings.keySet().stream().anyMatch(name -> declinesTls(name, value.apply(name)));
         List<String> names = settings.keySet().stream()
-                .filter(name -> suggestsTls(name, value.apply(name)))
+                .filter(name -> suggestsTls(name, value.apply(name)) || isUnreadService(uri, name))
                 .filter(name -> !(declined
                         && WAIVER.matcher(name + "=" + value.apply(name)).matches()))
                 .sorted()
@@ -68,6 +68,14 @@ public final class UnenforcedTls {
                             "The client may connect without TLS, although it has settings for TLS; use " + enforcement
                                     + " in the address, or remove them. settings=" + names + " address=" + uri);
         }
+    }
+
+    /** Unless the address has a mode, libpq takes the service's from pg_service.conf, which Locker ignores. */
+    private static boolean isUnreadService(BackendUri uri, String name) {
+        return name.equals("service")
+                && uri.scheme().startsWith("postgres")
+                && !uri.parameters().getOrDefault(name, "").isEmpty()
+                && !uri.parameters().containsKey("sslmode");
     }
 
     private static boolean declinesTls(String name, String value) {

@@ -46,7 +46,7 @@ final class JdbcAddress implements ConnectionOpener {
     /** The URLs with which SQL Server's driver, Db2's and a wrapped pgjdbc are known not to insist on TLS. */
     private static final Pattern UNENFORCED_TLS = Pattern.compile("(?i)sqlserver:.*;encrypt=(false|no|optional)\\b.*"
             + "|db2://(?!.*sslConnection=true).*"
-            + "|[\\w:-]+:postgresql:(?!.*[?&](sslmode=(require|verify)|ssl(=true|=?&|=?$))).*");
+            + "|[\\w:-]+:postgresql:(?!.*[?&]((?-i:sslmode)=(require|verify)|(?-i:ssl)(=true|=?&|=?$))).*");
 
     private final OpenRequest request;
     private final BackendUri uri;

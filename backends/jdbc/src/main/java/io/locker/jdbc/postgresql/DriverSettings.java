@@ -78,7 +78,8 @@ final class DriverSettings {
                     "The address has a parameter that neither this backend nor pgjdbc supports. "
                             + uri.describeUnknown(name, handled));
         }
-        settings.put(driverName, value);
+        // The driver takes a mode in any letter case, so the rules below must too.
+        settings.put(driverName, driverName.equals(SSL_MODE) ? value.toLowerCase(Locale.ROOT) : value);
     }
 
     private void selectServer(String attributes) {

@@ -43,6 +43,9 @@ final class MysqlAddressTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             mysql://h/d?ssl-mode=REQUIRED                                      | trust
+            mysql://h/d?SSL_MODE=Require                                       | trust
+            mysql://h/d?sslmode=Verify_Ca                                      | verify-ca
+            mysql://h/d?USESSL=TRUE                                            | trust
             mysql://h/d?ssl-mode=DISABLED&reconnect=true                       | disable
             mysql://h/d?sslaccept=strict&connection_limit=5                    | verify-full
             mysql://h/d?ssl={"rejectUnauthorized":true}                        | verify-full

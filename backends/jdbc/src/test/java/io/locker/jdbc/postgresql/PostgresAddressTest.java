@@ -176,6 +176,19 @@ final class PostgresAddressTest {
                 .isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            sslmode=REQUIRE&sslrootcert=pom.xml                | VERIFY_CA
+            sslmode=Require&sslrootcert=pom.xml&store=portable | VERIFY_CA
+            sslmode=REQUIRE&sslrootcert=missing.pem            | REQUIRE
+            sslmode=REQUIRE&ca=ca.pem                          | VERIFY_CA
+            sslmode=Verify-CA&ca=ca.pem                        | VERIFY_CA
+            sslmode=VERIFY-FULL&sslrootcert=system             | VERIFY_FULL
+            """)
+    void aModeMeansTheSameInAnyLetterCase(String parameters, SslMode expected) throws SQLException {
+        theDriverEnforcesWhatTheValueOfSslMeans(parameters, expected);
+    }
+
     @Test
     void anUnknownParameterIsRefused() {
         assertRefused("postgresql://db/app?shcema=secret", "The address has a parameter that neither");
