@@ -257,7 +257,7 @@ final class DynamoDbRequestsTest {
         for (int i = 0; i < 200; i++) {
             assertThatThrownBy(() -> store.put(PUT, SOON))
                     .hasMessageContaining("refused the credentials")
-                    .hasMessageNotContaining("said")
+                    .hasMessageEndingWith("detail=said")
                     .is(REFUSED_LOGIN)
                     .isInstanceOfSatisfying(
                             BackendUnavailableException.class,

@@ -64,12 +64,16 @@ final class ScriptedServer implements AutoCloseable {
 
     /** Describes a suitable table with further fields. To any other operation, this is a success without a result. */
     static HttpHandler table(String fields) {
-        return respond(200, """
+        return respond(200, description(fields));
+    }
+
+    static String description(String fields) {
+        return """
                 {"Table": {%s "TableName": "locks",
                  "KeySchema": [{"AttributeName": "pk", "KeyType": "HASH"}, {"AttributeName": "sk", "KeyType": "RANGE"}],
                  "AttributeDefinitions": [
                    {"AttributeName": "pk", "AttributeType": "S"}, {"AttributeName": "sk", "AttributeType": "S"}]}}
-                """.formatted(fields));
+                """.formatted(fields);
     }
 
     static HttpHandler error(int status, String code) {

@@ -42,15 +42,12 @@ public final class DynamoDbErrors {
         return failure instanceof AwsServiceException response && code(response).equals(EXPIRED);
     }
 
-    /** The SDK corrects its clock after a signature that was refused for its time, so that refusal passes. */
     static boolean isRefusedLogin(RuntimeException failure) {
-        return failure instanceof AwsServiceException response
-                && REFUSED_LOGINS.contains(code(response))
-                && !response.isClockSkewException();
+        return failure instanceof AwsServiceException response && REFUSED_LOGINS.contains(code(response));
     }
 
     /** Translates a failure, and tells the attempt if it is routine or a refused login. */
-    static LockException translate(RuntimeException failure, Attempt attempt, String place) {
+    static LockException translate(RuntimeException failure, SentRequest sent, Attempt attempt, String place) {
         if (failure instanceof BackendUnavailableException ours) {
             return ours.getCause() instanceof NotPermittedException ? attempt.loginRefused(ours) : ours;
         }
@@ -58,7 +55,7 @@ public final class DynamoDbErrors {
         if (failure instanceof AwsServiceException response) {
             // A write may have been applied despite a status of 500 or more.
             return response.statusCode() / 100 == 4
-                    ? rejected(response, attempt, place + " code=" + code(response))
+                    ? rejected(response, sent, attempt, place + " code=" + code(response))
                     : attempt.retry(
                             new OutcomeUnknownException("DynamoDB failed during a request. " + fields, failure));
         }
@@ -75,10 +72,15 @@ public final class DynamoDbErrors {
                 : new OutcomeUnknownException("DynamoDB did not respond to a request. " + fields, failure);
     }
 
-    private static LockException rejected(AwsServiceException response, Attempt attempt, String fields) {
-        if (isRefusedLogin(response)) {
-            // The server's message is left out, because it can quote a session token.
-            String message = "DynamoDB refused the credentials. " + fields;
+    private static LockException rejected(
+            AwsServiceException response, SentRequest sent, Attempt attempt, String place) {
+        String fields = place + " detail=" + sent.reason(response);
+        boolean wrongClock = sent.isRefusedForItsTime(response);
+        if (wrongClock || isRefusedLogin(response)) {
+            // The response is not the cause, because its message can quote a session token.
+            String message = wrongClock
+                    ? "DynamoDB refused the time of the signature; set this machine's clock. " + fields
+                    : "DynamoDB refused the credentials. " + fields;
             return attempt.loginRefused(
                     BackendUnavailableException.lasting(message, NotPermittedException.refusedLogin(message, null)));
         }
@@ -86,7 +88,7 @@ public final class DynamoDbErrors {
             return attempt.retry(new BackendUnavailableException(
                     "DynamoDB throttled the request; raise the table's capacity. " + fields, response));
         }
-        String detailed = fields + " detail=" + response.getMessage();
+        String detailed = place + " detail=" + response.getMessage();
         return switch (code(response)) {
             case "AccessDeniedException" ->
                 new NotPermittedException("The IAM policy does not allow the request. " + detailed, response);

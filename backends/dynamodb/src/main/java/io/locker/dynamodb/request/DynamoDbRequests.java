@@ -25,6 +25,7 @@ import software.amazon.awssdk.core.exception.NonRetryableException;
 import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
+import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.dynamodb.model.ConditionalCheckFailedException;
 
@@ -93,7 +94,10 @@ public final class DynamoDbRequests {
     public <T> T send(Attempt attempt, String table, Call<T> call) {
         attempt.notSent();
         attempt.loggingIn(null);
-        for (boolean renewed = false; ; renewed = true) {
+        boolean renewed = false;
+        boolean corrected = false;
+        while (true) {
+            Transmission transmission = null;
             try {
                 attempt.notSent();
                 attempt.describeTimeout(credentials::late);
@@ -101,14 +105,21 @@ public final class DynamoDbRequests {
                 if (signer != null) {
                     attempt.describeTimeout(this::silent);
                 }
-                return call.apply(new Transmission(attempt, signer)::configure);
+                transmission = new Transmission(attempt, signer);
+                return call.apply(transmission::configure);
             } catch (ConditionalCheckFailedException e) {
                 throw e;
             } catch (RuntimeException e) {
+                SentRequest sent = new SentRequest(transmission == null ? null : transmission.signed);
+                if (!corrected && sent.isRefusedForItsTime(e)) {
+                    corrected = true; // The SDK has set its clock by the response.
+                    continue;
+                }
                 boolean wasDue = DynamoDbErrors.isRefusedLogin(e) && credentials.forget();
                 if (renewed || !(wasDue || DynamoDbErrors.isExpiredLogin(e))) {
-                    throw DynamoDbErrors.translate(e, attempt, "table=" + table + proxyField.get());
+                    throw DynamoDbErrors.translate(e, sent, attempt, "table=" + table + proxyField.get());
                 }
+                renewed = true;
             }
         }
     }
@@ -122,6 +133,7 @@ public final class DynamoDbRequests {
     private final class Transmission implements ExecutionInterceptor {
         private final Attempt attempt;
         private final @Nullable AwsCredentials signer;
+        private @Nullable SdkHttpRequest signed;
         private long sentAt;
 
         Transmission(Attempt attempt, @Nullable AwsCredentials signer) {
@@ -149,6 +161,7 @@ public final class DynamoDbRequests {
             }
             attempt.describeTimeout(DynamoDbRequests.this::silent);
             attempt.sending();
+            signed = context.httpRequest();
             sentAt = clock.nanos();
         }
 
