@@ -24,8 +24,11 @@ final class RabbitStreamSetup {
     private static final String TYPE = "x-queue-type";
     private static final String MAX_BYTES = "x-max-length-bytes";
     private static final String SEGMENT = "x-stream-max-segment-size-bytes";
+    private static final String CLUSTER_SIZE = "x-initial-cluster-size";
+    private static final String FILTER_SIZE = "x-stream-filter-size-bytes";
+    private static final String LOCATOR = "x-queue-leader-locator";
     private static final Pattern INEQUIVALENT =
-            Pattern.compile("inequivalent arg '([^']*)' .*but current is (?:the value )?(none|'([^']*)')");
+            Pattern.compile("inequivalent arg '([^']*)' (?:.*but current is (?:the value )?(none|'([^']*)'))?");
 
     /** The segment size of a stream that does not set one. */
     private static final long USUAL_SEGMENT = 500_000_000L;
@@ -69,7 +72,11 @@ final class RabbitStreamSetup {
             } catch (IOException e) {
                 requireRoom(e);
                 switch (RabbitErrors.codeOf(e)) {
-                    case AMQP.PRECONDITION_FAILED -> adopt(RabbitErrors.why(e), e);
+                    case AMQP.PRECONDITION_FAILED -> {
+                        if (!adopt(RabbitErrors.why(e), e)) {
+                            return checkedBytes();
+                        }
+                    }
                     case AMQP.ACCESS_REFUSED -> {
                         requireExisting(e);
                         return Long.MAX_VALUE;
@@ -110,7 +117,8 @@ final class RabbitStreamSetup {
 
     private void requireRoom(IOException refused) {
         String why = RabbitErrors.why(refused);
-        if (why.contains("queue limit in ")) {
+        // Only the limits on queues give this text, and a long name cuts off the rest.
+        if (why.contains("cannot declare queue '")) {
             throw BackendUnavailableException.lasting(
                     "RabbitMQ has no room for the stream; raise its limit on queues, or delete a queue. "
                             + location.shown() + " why=\"" + why + '"',
@@ -132,27 +140,56 @@ final class RabbitStreamSetup {
         }
     }
 
-    /** Adopts the queue's actual value of an argument, or refuses the queue if that is unsafe. */
-    private void adopt(String said, IOException cause) {
+    /**
+     * Adopts the queue's actual value of an argument, or refuses the queue if that is unsafe.
+     *
+     * @return false if all arguments that matter are known
+     */
+    private boolean adopt(String said, IOException cause) {
         Matcher matcher = INEQUIVALENT.matcher(said);
         if (!matcher.find()) {
             throw BackendUnavailableException.lasting(
                     "The stream cannot be used. " + location.shown() + " why=\"" + said + '"', cause);
         }
         String argument = matcher.group(1);
+        if (matcher.group(2) == null) {
+            return adoptUnknown(argument, cause);
+        }
         String current = matcher.group(3) == null ? "none" : matcher.group(3);
         boolean number = current.matches("[0-9]{1,18}");
         switch (argument) {
-            case MAX_BYTES, SEGMENT, "x-initial-cluster-size", "x-stream-filter-size-bytes" -> {
+            case MAX_BYTES, SEGMENT, CLUSTER_SIZE, FILTER_SIZE -> {
                 if (number) {
                     arguments.put(argument, Long.parseLong(current));
                 } else {
                     arguments.remove(argument);
                 }
             }
-            case "x-queue-leader-locator" -> arguments.put(argument, current);
+            case LOCATOR -> arguments.put(argument, current);
             default -> throw unsafe(argument, current, cause);
         }
+        return true;
+    }
+
+    /**
+     * Like {@link #adopt}, for a value that was cut off: RabbitMQ ends the text, which has the names, after 255 bytes.
+     * It compares the arguments in a fixed order, and the harmless ones last.
+     */
+    private boolean adoptUnknown(String argument, IOException cause) {
+        return switch (argument) {
+            case CLUSTER_SIZE, FILTER_SIZE, LOCATOR -> false;
+            case MAX_BYTES, SEGMENT -> {
+                if (arguments.remove(argument) == null) {
+                    throw BackendUnavailableException.lasting(
+                            "The stream has other sizes than this client's, and long names of the stream and the"
+                                    + " virtual host keep RabbitMQ from reporting them; set maxBytes to its size limit,"
+                                    + " or shorten the names. argument=" + argument + ' ' + location.shown(),
+                            cause);
+                }
+                yield true;
+            }
+            default -> throw unsafe(argument, "unknown", cause);
+        };
     }
 
     private LockException unsafe(String argument, String current, @Nullable Throwable cause) {

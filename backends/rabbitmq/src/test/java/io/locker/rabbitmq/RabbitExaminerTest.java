@@ -16,6 +16,7 @@ import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,10 +69,11 @@ final class RabbitExaminerTest extends HealthContract {
             RabbitTestStream.open(only.uri(), Await.SOON).close();
 
             assertThat(examine(only.uri()).findings()).isEmpty();
-            assertThatThrownBy(() -> examine(unused.uri())).hasMessageContaining("raise its limit on queues");
-            assertThatThrownBy(() ->
-                            RabbitTestStream.open(unused.uri(), Await.SOON).close())
-                    .hasMessageContaining("raise its limit on queues");
+            for (String uri : List.of(unused.uri(), unused.withLongName().uri())) {
+                assertThatThrownBy(() -> examine(uri)).hasMessageContaining("raise its limit on queues");
+                assertThatThrownBy(() -> RabbitTestStream.open(uri, Await.SOON).close())
+                        .hasMessageContaining("raise its limit on queues");
+            }
         }
     }
 

@@ -29,6 +29,11 @@ record RabbitTestStream(TestServer server, String stream) implements AutoCloseab
         return new RabbitTestStream(server, "test-" + UUID.randomUUID());
     }
 
+    /** Returns a stream with a name of the greatest length, after which RabbitMQ cuts the text of its errors. */
+    RabbitTestStream withLongName() {
+        return new RabbitTestStream(server, stream + "x".repeat(200 - stream.length()));
+    }
+
     String uri() {
         return server.url() + "?stream=" + stream;
     }
