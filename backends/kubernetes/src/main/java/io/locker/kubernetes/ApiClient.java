@@ -28,6 +28,8 @@ final class ApiClient implements AutoCloseable {
     /** A connection gets this long even if its caller gives up earlier, so that short timeouts do not break it. */
     private static final long MIN_PATIENCE = TimeUnit.SECONDS.toNanos(1);
 
+    private static final ApiRequest READINESS = new ApiRequest("get", "/readyz", "");
+
     private record Dated(Login login, long readAt) {}
 
     private final LoginSource logins;
@@ -64,6 +66,16 @@ final class ApiClient implements AutoCloseable {
         }
         long sentAt = clock.nanos();
         ApiResponse response = send(request, login, token, attempt);
+        if (errors.isFirstDenial(request, response)) {
+            attempt.notSent();
+            ApiResponse readiness = readiness(login, attempt.remaining());
+            if (readiness.isUnready()) {
+                throw errors.of(request, response, true);
+            }
+            if (readiness.isSuccess()) {
+                response = send(request, login, token, attempt); // The server may have become ready only just now.
+            }
+        }
         if (response.status() == 401) {
             attempt.notSent(); // The server has changed nothing, however long the new credentials take.
             attempt.describeTimeout(logins::describeDelay);
@@ -144,6 +156,20 @@ final class ApiClient implements AutoCloseable {
     /** Starts a watch on the route that has worked last. */
     ApiResponse watch(Exchange exchange) throws IOException {
         return transport(routes.preferred()).send(exchange);
+    }
+
+    /** Asks whether the server is ready, on the route that has worked last. No response counts as a 503. */
+    ApiResponse readiness(Login login, Duration timeout) {
+        Exchange exchange = new Exchange(READINESS, login, login.token(), () -> {});
+        TimeSource.Timer timer = time.at(time.nanos() + timeout.toNanos(), exchange::close);
+        try (exchange) {
+            return transport(routes.preferred()).send(exchange);
+        } catch (IOException e) {
+            return new ApiResponse(503, new Node(null), "", "");
+        } finally {
+            timer.cancel();
+            closeIfRetired(login);
+        }
     }
 
     /** Closes the idle connections now, and the others after their requests. */

@@ -19,8 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class ApiErrors {
     /**
-     * An API server that starts denies everything until it has loaded the Roles. So the denial of a verb that has
-     * worked before counts as an outage for this long.
+     * An API server that starts denies everything until it has loaded the Roles. So a denial counts as an outage for
+     * this long, if the verb has worked before or the server is not ready.
      */
     static final Duration STARTUP = Duration.ofMinutes(2);
 
@@ -47,7 +47,16 @@ final class ApiErrors {
         deniedSince.remove(request.verb());
     }
 
+    /** Whether the server denies a verb that has never worked, so that only its readiness tells the cause. */
+    boolean isFirstDenial(ApiRequest request, ApiResponse response) {
+        return response.denies(request.verb()) && !permitted.contains(request.verb());
+    }
+
     LockException of(ApiRequest request, ApiResponse response) {
+        return of(request, response, false);
+    }
+
+    LockException of(ApiRequest request, ApiResponse response, boolean isUnready) {
         int status = response.status();
         String detail = response.body().text("message");
         String fields = fields(request) + " status=" + status
@@ -56,8 +65,11 @@ final class ApiErrors {
             return NotPermittedException.refusedLogin(
                     "The API server does not accept the token or the client certificate." + fields, null);
         }
-        if (status == 403 && detail.contains(" cannot " + request.verb() + " ")) {
-            return denied(request.verb(), fields);
+        if (response.denies(request.verb())) {
+            return denied(request.verb(), isUnready, fields);
+        }
+        if (status == 403 && detail.contains("not yet ready to handle request")) {
+            return starting(fields);
         }
         if (status == 404 && response.body().text("details", "kind").equals("namespaces")) {
             return BackendUnavailableException.lasting("The namespace does not exist; create it." + fields, null);
@@ -83,12 +95,16 @@ final class ApiErrors {
                 null);
     }
 
-    private LockException denied(String verb, String fields) {
-        if (mayBeStarting(verb)) {
-            return new BackendUnavailableException(
-                    "The API server may be starting, because it denies a verb that has worked before; if this lasts,"
-                            + " check the Role and its binding." + fields,
-                    null);
+    static LockException starting(String fields) {
+        return new BackendUnavailableException(
+                "The API server may be starting, and denies requests until it is ready; if this lasts, check its"
+                        + " /readyz, and then the Role and its binding." + fields,
+                null);
+    }
+
+    private LockException denied(String verb, boolean isUnready, String fields) {
+        if ((isUnready || permitted.contains(verb)) && isRecentDenial(verb)) {
+            return starting(fields);
         }
         return new NotPermittedException(
                 "The user lacks a verb on Leases; check that the namespace exists, and apply Locker's"
@@ -96,9 +112,9 @@ final class ApiErrors {
                 null);
     }
 
-    private boolean mayBeStarting(String verb) {
+    private boolean isRecentDenial(String verb) {
         long now = time.nanos();
-        return permitted.contains(verb) && now - deniedSince.computeIfAbsent(verb, first -> now) < STARTUP.toNanos();
+        return now - deniedSince.computeIfAbsent(verb, first -> now) < STARTUP.toNanos();
     }
 
     LockException timedOut(ApiRequest request, String details) {

@@ -28,6 +28,15 @@ record ApiResponse(int status, Node body, String date, String retryAfter) {
         return status == 410 && !body.text("metadata", "continue").isEmpty();
     }
 
+    boolean denies(String verb) {
+        return status == 403 && body.text("message").contains(" cannot " + verb + " ");
+    }
+
+    /** For a response of {@code /readyz}. A default Role lets everybody read it, once the server has loaded that. */
+    boolean isUnready() {
+        return status >= 500 || denies("get path");
+    }
+
     /** Whether the same request may well succeed a moment later. */
     boolean isRoutineError() {
         return status == 408 || status == 429 || status >= 500 || (status == 409 && !isConditionFailure());

@@ -37,6 +37,9 @@ final class KubernetesExaminer {
         try (LeaseStore store = LeaseStore.of(request)) {
             examineCertificates(store.cluster(), request, checkup);
             List<String> missing = missingVerbs(store, timeout, checkup);
+            if (!missing.isEmpty() && store.readiness(timeout).status() >= 500) {
+                throw ApiErrors.starting(" verbs=" + missing + " " + store.cluster());
+            }
             checkup.sound(Check.CONNECTION, "The API server accepts the login. " + store.cluster());
             examineVersion(store, timeout, checkup);
             for (Check check : List.of(Check.DURABILITY, Check.REPLICATION)) {

@@ -128,7 +128,9 @@ final class LeaseFeed implements ChangeFeed {
         }
 
         private Duration pauseAfter(ApiResponse response) {
-            LockException failure = errors.of(request, response);
+            boolean isUnready = errors.isFirstDenial(request, response)
+                    && api.readiness(api.login(), PATIENCE).isUnready();
+            LockException failure = errors.of(request, response, isUnready);
             boolean isRefusal = failure instanceof NotPermittedException
                     || (failure instanceof BackendUnavailableException unavailable && !unavailable.mayPass());
             // After a 401, the next heartbeat renews the credentials, or reports their refusal.

@@ -68,6 +68,10 @@ final class LeaseStore extends AbstractVersionedStore {
         return runner.run(StoreRunner.Kind.READ, timeout, attempt -> api.call(request, attempt));
     }
 
+    ApiResponse readiness(Duration timeout) {
+        return api.readiness(api.login(), timeout);
+    }
+
     @Override
     protected Optional<Item> get(String key, Attempt attempt) {
         ApiRequest request = layout.get(key);

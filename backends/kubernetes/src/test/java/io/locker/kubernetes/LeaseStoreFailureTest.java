@@ -109,7 +109,9 @@ final class LeaseStoreFailureTest {
         assertThat(RetryPolicy.mayPass(failure)).isEqualTo(passes);
         assertThat(((LockException) failure).isLoginRefused()).isEqualTo(status == 401);
         assertThat(failure).hasMessageContaining(text).hasMessageNotContaining("first");
-        assertThat(server.requests()).hasSize(1);
+        assertThat(server.requests())
+                .filteredOn(request -> !request.uri().equals("/readyz"))
+                .hasSize(1);
     }
 
     @ParameterizedTest

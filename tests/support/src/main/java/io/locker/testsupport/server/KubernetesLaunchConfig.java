@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
@@ -27,8 +28,8 @@ import javax.net.ssl.SSLSocketFactory;
  * once that file has been applied to the namespace {@value #NAMESPACE}, so a client has exactly the shipped Role.
  */
 public final class KubernetesLaunchConfig implements ServerLaunchConfig {
-    /** The only configuration. */
-    public static final KubernetesLaunchConfig PLAIN = new KubernetesLaunchConfig();
+    /** A server with data of its own. */
+    public static final KubernetesLaunchConfig PLAIN = new KubernetesLaunchConfig(() -> "/" + UUID.randomUUID());
 
     /** The namespace in the server's URL. */
     public static final String NAMESPACE = "locks";
@@ -41,7 +42,21 @@ public final class KubernetesLaunchConfig implements ServerLaunchConfig {
             "Role", "/apis/rbac.authorization.k8s.io/v1/namespaces/%s/roles",
             "RoleBinding", "/apis/rbac.authorization.k8s.io/v1/namespaces/%s/rolebindings");
 
-    private KubernetesLaunchConfig() {}
+    private final Supplier<String> storagePrefix;
+
+    private KubernetesLaunchConfig(Supplier<String> storagePrefix) {
+        this.storagePrefix = storagePrefix;
+    }
+
+    /**
+     * Returns a configuration whose servers share their data, as the API servers of one cluster do.
+     *
+     * @return the configuration of a new cluster
+     */
+    public static KubernetesLaunchConfig newCluster() {
+        String shared = "/" + UUID.randomUUID();
+        return new KubernetesLaunchConfig(() -> shared);
+    }
 
     /**
      * A response of the API server.
@@ -97,7 +112,7 @@ public final class KubernetesLaunchConfig implements ServerLaunchConfig {
     @Override
     public List<List<String>> prepare(ServerInstance instance) {
         Programs.need("etcd", EtcdLaunchConfig.PLAIN.programs().toArray(String[]::new));
-        write(instance.directory().resolve(STORAGE_PREFIX), "/" + UUID.randomUUID());
+        write(instance.directory().resolve(STORAGE_PREFIX), storagePrefix.get());
         return List.of();
     }
 
