@@ -28,7 +28,7 @@ record SentRequest(@Nullable SdkHttpRequest http) {
             return false;
         }
         AwsErrorDetails details = response.awsErrorDetails();
-        if (details == null || !"InvalidSignatureException".equals(details.errorCode())) {
+        if (details == null || http == null || !"InvalidSignatureException".equals(details.errorCode())) {
             return response.isClockSkewException();
         }
         Instant serverTime = ClockSkew.getServerTime(details.sdkHttpResponse()).orElse(null);
