@@ -97,16 +97,15 @@ record Dialect(SqlProduct product) {
         };
     }
 
-    /** Raises the token of a known resource; parameters are token, resource, token. */
+    /**
+     * Raises the token of a known resource; parameters are token, resource, token. H2 compares a row with its snapshot
+     * by value, so there the time {@link #advance}s too.
+     */
     String raise(String table) {
-        return fill("update $t set token = ?, seen_at = $s where resource = ? and token <= ?" + telling(), table);
-    }
-
-    /** As {@link #raise}. H2 compares a row with its snapshot by value, so there the time {@link #advance}s too. */
-    String raiseVisibly(String table) {
         String onH2 = "update $t set token = ?1, seen_at = case when token = ?1 then greatest($s, seen_at + 1)"
                 + " else $s end where resource = ?2 and token <= ?3";
-        return product == SqlProduct.H2 ? fill(onH2, table) : raise(table);
+        String elsewhere = "update $t set token = ?, seen_at = $s where resource = ? and token <= ?" + telling();
+        return fill(product == SqlProduct.H2 ? onH2 : elsewhere, table);
     }
 
     /** Adds a resource, or does nothing (or fails by a violated constraint) if it is there; resource, token. */
@@ -132,11 +131,12 @@ record Dialect(SqlProduct product) {
         return product == SqlProduct.POSTGRESQL;
     }
 
-    /** Adds a resource or raises its token, and locks its row in any case; resource, token, token. */
+    /** Adds a resource or raises its token, and {@link #advance}s its time; resource, and the token three times. */
     String addOrRaise(String table) {
         return fill(
                 "insert into $t (resource, token, seen_at) values (?, ?, $s)"
-                        + " on duplicate key update token = greatest(token, ?), seen_at = $s",
+                        + " on duplicate key update seen_at = case when token = ? then greatest($s, seen_at + 1)"
+                        + " else $s end, token = greatest(token, ?)",
                 table);
     }
 

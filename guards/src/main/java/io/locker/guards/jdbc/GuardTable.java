@@ -91,7 +91,7 @@ public final class GuardTable {
             if (dialect.product() == SqlProduct.MYSQL) {
                 admitByAdding(offer);
             } else {
-                admitByRaising(offer, dialect.raise(table));
+                admitByRaising(offer);
             }
         } catch (SQLException e) {
             throw SqlFailure.isSnapshotConflict(e)
@@ -168,7 +168,7 @@ public final class GuardTable {
     void admitWithSnapshot(List<Offer> offers) throws SQLException {
         if (dialect.product() != SqlProduct.MYSQL) {
             // These databases refuse to update or add a row that has changed since the snapshot.
-            forEach(offers, offer -> admitByRaising(offer, dialect.raiseVisibly(table)));
+            forEach(offers, this::admitByRaising);
             return;
         }
         // The comparison may start the snapshot, so it follows the wait for all earlier transactions.
@@ -246,10 +246,10 @@ public final class GuardTable {
         return rows;
     }
 
-    private void admitByRaising(Offer offer, String raise) throws SQLException {
+    private void admitByRaising(Offer offer) throws SQLException {
         long token = offer.token().value();
         for (int tries = 0; tries < TRIES; tries++) {
-            if (change(raise, token, rowOf(offer), token)) {
+            if (change(dialect.raise(table), token, rowOf(offer), token)) {
                 return;
             }
             // A standby may have answered the earlier looks, which take no lock.
@@ -306,7 +306,7 @@ public final class GuardTable {
      */
     private void admitByAdding(Offer offer) throws SQLException {
         long token = offer.token().value();
-        statements.update(dialect.addOrRaise(table), rowOf(offer), token, token);
+        statements.update(dialect.addOrRaise(table), rowOf(offer), token, token, token);
         List<Long> seen = all(dialect.read(table), rowOf(offer));
         if (seen.size() < 2) {
             throw incomplete();

@@ -1,10 +1,12 @@
 package io.locker.guards.jdbc;
 
+import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +56,33 @@ final class JdbcStatements implements Statements {
     public void execute(String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(sql);
+        }
+    }
+
+    /** Runs a statement whose failure leaves the transaction usable. */
+    void executeAfterSavepoint(String sql) throws SQLException {
+        Savepoint savepoint = null;
+        try {
+            execute("savepoint locker_guard"); // XA forbids JDBC's savepoints.
+        } catch (SQLException e) {
+            if (SqlFailure.of(e) != SqlFailure.FIREWALL) {
+                throw e;
+            }
+            savepoint = connection.setSavepoint();
+        }
+        try {
+            execute(sql);
+        } catch (SQLException e) {
+            try {
+                if (savepoint == null) {
+                    execute("rollback to savepoint locker_guard");
+                } else {
+                    connection.rollback(savepoint);
+                }
+            } catch (SQLException gone) { // as with pgjdbc's cleanupSavepoints, which has rolled back by itself
+                e.addSuppressed(gone);
+            }
+            throw e;
         }
     }
 

@@ -60,22 +60,12 @@ record TableCreation(Statements statements, Dialect dialect) {
         };
     }
 
-    /** On PostgreSQL, any error aborts the transaction. The savepoint is set in SQL, because XA forbids JDBC's. */
+    /** On PostgreSQL, any error aborts the transaction. */
     private void execute(String sql) throws SQLException {
-        if (dialect.product() != SqlProduct.POSTGRESQL || !isInTransaction()) {
+        if (dialect.product() == SqlProduct.POSTGRESQL && isInTransaction()) {
+            ((JdbcStatements) statements).executeAfterSavepoint(sql);
+        } else {
             statements.execute(sql);
-            return;
-        }
-        statements.execute("savepoint locker_guard");
-        try {
-            statements.execute(sql);
-        } catch (SQLException e) {
-            try {
-                statements.execute("rollback to savepoint locker_guard");
-            } catch (SQLException gone) { // as with pgjdbc's cleanupSavepoints, which has rolled back by itself
-                e.addSuppressed(gone);
-            }
-            throw e;
         }
     }
 

@@ -2,7 +2,7 @@
 -- To be run by the owner of $guard, with its schema first in the search path.
 -- It is one statement, so that its lock makes instances that start together take turns, also under psql.
 do $install$ begin
-perform pg_advisory_xact_lock(hashtextextended('locker trigger', 0));
+perform pg_advisory_xact_lock(hashtextextended('locker trigger ' || current_schema(), 0));
 
 create or replace function $guard_admit(wanted text, offered bigint) returns void
 language plpgsql security definer as $body$

@@ -3,6 +3,7 @@ package io.locker.guards.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.alibaba.druid.pool.DruidDataSource;
 import io.locker.api.FencingToken;
 import io.locker.guards.Offer;
 import io.locker.testsupport.Together;
@@ -82,7 +83,22 @@ final class FirstStartTest {
 
     @Test
     void aLostRaceKeepsTheTransactionsEarlierWork() throws Exception {
-        DataSource source = TestDatabase.POSTGRESQL.fresh();
+        startInTransactions(TestDatabase.POSTGRESQL.fresh());
+    }
+
+    @Test
+    void instancesStartBehindDruidsFirewall() throws Exception {
+        try (DruidDataSource pool = new DruidDataSource();
+                Connection direct = TestDatabase.POSTGRESQL.fresh().getConnection()) {
+            pool.setUrl(direct.getMetaData().getURL());
+            pool.setUsername(direct.getMetaData().getUserName());
+            pool.setFilters("wall");
+            startInTransactions(pool);
+            disconnect();
+        }
+    }
+
+    private void startInTransactions(DataSource source) throws Exception {
         TestDatabase.execute(source, "create table starts (id int)");
         connect(source);
 
@@ -121,6 +137,22 @@ final class FirstStartTest {
                         .hasFieldOrPropertyWithValue("SQLState", PostgresTrigger.MISSING);
             }
         }
+    }
+
+    @Test
+    void aTriggerDoesNotWaitForOneInAnotherSchema() throws Exception {
+        connect(TestDatabase.POSTGRESQL.fresh());
+        for (Connection instance : instances) {
+            instance.setAutoCommit(false);
+            String schema = "tenant" + ++tables;
+            execute(instance, "set lock_timeout = '10s'; create schema " + schema + "; set search_path = " + schema);
+            execute(instance, "create table orders (id int)");
+            new JdbcGuard().createTable(instance);
+            execute(instance, PostgresTrigger.script("orders", "'orders'"));
+        }
+
+        assertThatThrownBy(() -> execute(instances.get(2), "insert into orders values (1)"))
+                .hasFieldOrPropertyWithValue("SQLState", PostgresTrigger.MISSING);
     }
 
     @ParameterizedTest
