@@ -27,8 +27,9 @@ final class LockWriter {
      *
      * @param next the new document and inbox, with the revision and the time of the old document
      * @param revises whether the document is new
+     * @param flush false if the write need not be durable, provided that it frees a lock that no other client writes
      */
-    record Edit(String key, LockValue next, boolean revises, Set<String> wake) {}
+    record Edit(String key, LockValue next, boolean revises, Set<String> wake, boolean flush) {}
 
     LockWriter(StoreClient client, StoreTime time, RevisionFloor floor, VersionCache cache, FreeLocks freeLocks) {
         this.client = client;
@@ -98,7 +99,8 @@ final class LockWriter {
         LockValue value = prepare(edit, deadline);
         Optional<String> written;
         if (version != null && isQuiet && edit.wake.isEmpty() && client.acceptsBulkWrites()) {
-            Result result = client.writeShared(Write.replacement(edit.key, version, value.encode()), deadline);
+            Write write = Write.replacement(edit.key, version, value.encode());
+            Result result = client.writeShared(edit.flush || !value.isFree() ? write : write.unflushed(), deadline);
             written = result.outcome() == Outcome.WRITTEN ? Optional.of(result.version()) : Optional.empty();
         } else {
             written = client.put(new Put(edit.key, version, value.encode(), edit.wake), deadline);

@@ -46,6 +46,11 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
         public int size() {
             return write.put().value().length();
         }
+
+        @Override
+        public boolean flush() {
+            return write.flush();
+        }
     }
 
     private final BulkWriteStore store;
@@ -71,7 +76,7 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
         creations = store.sendsMixedBatchAtOnce() ? replacements : new GroupCommit<>(this, limits, time);
     }
 
-    /** Returns a result that is not unknown. Only a creation can be skipped. */
+    /** Returns a result that is not unknown. Only a creation or an unflushed write can be skipped. */
     Result write(Write write, Duration timeout) {
         Queued queued = new Queued(write, time.nanos() + timeout.toNanos(), new AtomicBoolean());
         boolean shares = timeout.toNanos() >= minTimeToShare;
@@ -129,7 +134,7 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
     @Override
     public Result sendAlone(Queued queued) {
         long sentAt = time.nanos();
-        Result result = queued.write.isCreation()
+        Result result = queued.write.isCreation() || !queued.flush()
                 ? store.writeAll(List.of(queued.write), timeLeft(queued)).get(0)
                 : store.put(queued.write.put(), timeLeft(queued))
                         .map(version -> new Result(Outcome.WRITTEN, version))

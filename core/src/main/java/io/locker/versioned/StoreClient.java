@@ -57,6 +57,10 @@ final class StoreClient {
         return bulkVerified && BulkWriteStore.isOfferedBy(store);
     }
 
+    boolean acceptsUnflushedWrites() {
+        return store instanceof BulkWriteStore bulk && bulk.acceptsUnflushedWrites() && acceptsBulkWrites();
+    }
+
     /** Returns how many keys one request can delete. */
     int maxDeletes() {
         return acceptsBulkWrites() ? BulkWriteStore.MAX_KEYS : 1;

@@ -27,16 +27,19 @@ final class VersionedSessions implements StoreSessions {
     private final StoreClient client;
     private final StoreTime time;
     private final LockRecords records;
+    private final ReleaseWatch releases;
     private final SessionWatch watch;
     private final SessionEnds ends;
     private final Sweeper sweeper;
     private final Map<String, Lease> own = new ConcurrentHashMap<>();
     private final Map<String, ChangeFeed.Subscription> subscriptions = new ConcurrentHashMap<>();
 
-    VersionedSessions(StoreClient client, StoreTime time, LockRecords records, FreeLocks freeLocks) {
+    VersionedSessions(
+            StoreClient client, StoreTime time, LockRecords records, FreeLocks freeLocks, ReleaseWatch releases) {
         this.client = client;
         this.time = time;
         this.records = records;
+        this.releases = releases;
         watch = new SessionWatch(client, time);
         ends = new SessionEnds(client);
         sweeper = new Sweeper(client, time, watch, freeLocks, () -> !own.isEmpty());
@@ -58,6 +61,7 @@ final class VersionedSessions implements StoreSessions {
         client.store()
                 .changeFeed()
                 .ifPresent(feed -> subscriptions.put(session.id(), feed.subscribe(session.id(), relay)));
+        releases.sessionOpened(session.id(), listener);
         sweeper.start();
     }
 
@@ -83,6 +87,7 @@ final class VersionedSessions implements StoreSessions {
             return false;
         }
         correctAfterJump(session, value, sentAt, deadline);
+        releases.checkSoon();
         return true;
     }
 
@@ -151,9 +156,10 @@ final class VersionedSessions implements StoreSessions {
             }
             version = client.get(key, deadline).map(Item::version).orElse(null);
             if (version == null) {
-                return;
+                break;
             }
         }
+        releases.check(deadline);
     }
 
     private @Nullable Lease forget(String session) {
@@ -161,6 +167,7 @@ final class VersionedSessions implements StoreSessions {
         if (subscription != null) {
             subscription.close();
         }
+        releases.sessionEnded(session);
         watch.forget(Keys.ofSession(session));
         return own.remove(session);
     }

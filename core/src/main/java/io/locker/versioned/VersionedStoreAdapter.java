@@ -12,6 +12,7 @@ import io.locker.spi.StoreProfile;
 import io.locker.spi.StoreSessions;
 import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
+import io.locker.spi.UncontendedRelease;
 import io.locker.spi.VersionedStore;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -33,6 +34,7 @@ final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
     private final FreeLocks freeLocks;
     private final LockRecords records;
     private final LockListing listing;
+    private final ReleaseWatch releases;
     private final VersionedSessions sessions;
     private final Capabilities capabilities;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -46,7 +48,8 @@ final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
         freeLocks = new FreeLocks(client, floor, cache);
         records = new LockRecords(client, time, floor, cache, freeLocks);
         listing = new LockListing(client, time, records);
-        sessions = new VersionedSessions(client, time, records, freeLocks);
+        releases = new ReleaseWatch(client, records);
+        sessions = new VersionedSessions(client, time, records, freeLocks, releases);
     }
 
     private static Capabilities capabilitiesOf(VersionedStore store) {
@@ -130,7 +133,12 @@ final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
 
     @Override
     public SwapResult compareAndSet(Swap swap) {
-        return records.compareAndSet(swap);
+        return records.compareAndSet(swap, true);
+    }
+
+    @Override
+    public SwapResult release(UncontendedRelease release) {
+        return releases.release(release);
     }
 
     @Override
@@ -158,6 +166,7 @@ final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
         if (closed.compareAndSet(false, true)) {
             try {
                 sessions.stop();
+                releases.close();
                 records.close();
                 freeLocks.close();
             } finally {

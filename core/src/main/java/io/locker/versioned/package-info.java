@@ -17,6 +17,7 @@
  *   <dt>Writing a lock
  *   <dd>{@code LockRecords} repeats a change until it is decided, and {@code LockWriter} makes one attempt.
  *       {@code VersionCache} guesses the {@code KnownLock} to replace, and {@code RevisionFloor} issues the revision.
+ *       {@code ReleaseWatch} repairs the releases that a failover has undone.
  *   <dt>Taking turns with other clients
  *   <dd>{@code Contentions} has the {@code Contention} of each lock, which decides when to write and when to
  *       {@code Knock}. {@code FeedRelay} turns a change feed into wake-ups.

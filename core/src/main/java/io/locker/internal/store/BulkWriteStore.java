@@ -32,6 +32,14 @@ public interface BulkWriteStore extends VersionedStore {
     }
 
     /**
+     * Returns whether {@link #writeAll} may get {@linkplain Write#unflushed unflushed} writes. Each read must then be
+     * fresh, and show only what is durable. The result can change with the servers. No I/O.
+     */
+    default boolean acceptsUnflushedWrites() {
+        return false;
+    }
+
+    /**
      * Performs writes to different keys.
      *
      * @param writes 1 to {@value #MAX_KEYS} writes, whose values together are at most twice as large as one may be
@@ -60,8 +68,13 @@ public interface BulkWriteStore extends VersionedStore {
      *
      * @param placeholder the value with which a creation begins; null for a replacement
      * @param revision the number that must exceed the revision floor; 0 for a replacement
+     * @param flush whether the write must be durable before the store confirms it
      */
-    record Write(Put put, @Nullable String placeholder, long revision) {
+    record Write(Put put, @Nullable String placeholder, long revision, boolean flush) {
+        public Write(Put put, @Nullable String placeholder, long revision) {
+            this(put, placeholder, revision, true);
+        }
+
         /**
          * Returns a write that gives an absent key its first document. The server takes three steps <b>in this
          * order</b>, and stops at the first that fails:
@@ -82,6 +95,11 @@ public interface BulkWriteStore extends VersionedStore {
         /** Returns a write that acts as a {@link VersionedStore#put} without subscribers. */
         public static Write replacement(String key, String expectedVersion, String value) {
             return new Write(new Put(key, expectedVersion, value, Set.of()), null, 0);
+        }
+
+        /** Returns this write as one that a failover may undo, until a read or a durable write has seen it. */
+        public Write unflushed() {
+            return new Write(put, placeholder, revision, false);
         }
 
         /** Returns whether this write creates its key. */
