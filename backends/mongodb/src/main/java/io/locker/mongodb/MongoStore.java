@@ -240,6 +240,11 @@ final class MongoStore extends AbstractVersionedStore implements BulkWriteStore 
     }
 
     @Override
+    public boolean acceptsUnflushedWrites() {
+        return writer.hasElectedPrimary();
+    }
+
+    @Override
     public List<Result> writeAll(List<Write> writes, Duration timeout) {
         return connection.runner().run(Kind.WRITE, timeout, attempt -> writer.writeAll(writes, attempt));
     }

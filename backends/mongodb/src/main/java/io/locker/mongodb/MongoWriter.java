@@ -14,8 +14,8 @@ import org.bson.BsonDocument;
 import org.bson.Document;
 
 /**
- * Sends the commands that write, and returns a response only once a majority has journaled them. This class is
- * thread-safe.
+ * Sends the commands that write, and returns a response only once a majority has journaled them. Only
+ * {@linkplain Write#unflushed unflushed} writes wait for nothing. This class is thread-safe.
  *
  * <p>For {@code w: "majority"}, a standalone server only starts a flush of its journal, and responds at once
  * ({@code write_concern.cpp}). So the writer uses {@code w: 1} and {@code j: true} there. If the response comes from a
@@ -25,6 +25,7 @@ import org.bson.Document;
 final class MongoWriter {
     private static final BsonDocument DURABLY = BsonDocument.parse("{w: 'majority', j: true}");
     private static final BsonDocument DURABLY_ALONE = BsonDocument.parse("{w: 1, j: true}");
+    private static final BsonDocument UNFLUSHED = BsonDocument.parse("{w: 1, j: false}");
 
     private final MongoConnection connection;
     private final boolean wasReplicated;
@@ -51,6 +52,11 @@ final class MongoWriter {
             }
         }
         return false;
+    }
+
+    /** Returns whether the primary names its election, unlike a standalone server, a router and most imitations. */
+    boolean hasElectedPrimary() {
+        return connection.servers().stream().anyMatch(server -> server.isPrimary() && server.getElectionId() != null);
     }
 
     /** Sends a command with the write concern, and returns its response. */
@@ -84,10 +90,13 @@ final class MongoWriter {
         MongoBatch batch = new MongoBatch(writes);
         Document command =
                 command("update").append("updates", batch.statements()).append("ordered", batch.isOrdered());
+        Function<Document, BsonDocument> sender = writes.size() == 1
+                ? whole -> connection.send(whole, attempt)
+                : whole -> connection.sendAbortable(writes, whole, attempt);
         try {
-            BsonDocument response = writes.size() == 1
-                    ? send(command, attempt)
-                    : sendDurably(command, durable -> connection.sendAbortable(writes, durable, attempt));
+            BsonDocument response = writes.stream().anyMatch(Write::flush)
+                    ? sendDurably(command, sender)
+                    : sender.apply(command.append("writeConcern", UNFLUSHED));
             return batch.results(response, error -> connection.errors().translate(error, attempt));
         } catch (BackendUnavailableException e) {
             if (writes.size() > 1 && attempt.isSent() && MongoErrors.code(e) != 0 && e.mayPass()) {
