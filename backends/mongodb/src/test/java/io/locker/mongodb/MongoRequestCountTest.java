@@ -59,9 +59,10 @@ final class MongoRequestCountTest {
 
             useNewNames(locker);
 
-            assertThat(frequency(commands, "update")).as("acquires").isEqualTo(CYCLES);
-            assertThat(frequency(commands, "findAndModify")).as("releases").isEqualTo(CYCLES);
-            assertThat(commands).doesNotContain("read of the floor");
+            assertThat(frequency(commands, "update"))
+                    .as("acquires and releases")
+                    .isEqualTo(2 * CYCLES);
+            assertThat(commands).doesNotContain("findAndModify", "read of the floor");
         }
     }
 

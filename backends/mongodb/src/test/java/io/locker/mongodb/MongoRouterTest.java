@@ -27,6 +27,7 @@ final class MongoRouterTest {
 
             try (VersionedStore store = MongoTestStore.connect(place.address())) {
                 assertThat(BulkWriteStore.isOfferedBy(store)).isFalse();
+                assertThat(((BulkWriteStore) store).acceptsUnflushedWrites()).isFalse();
             }
             MongoTestStore.takeTurns(place.address());
         }
