@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
+import io.locker.internal.sql.Publications;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.choice.FirstTable;
@@ -104,6 +105,10 @@ record ItemTable(SqlRequests requests, Database database, StoreName store, Durat
                 .run(StatementCache.none(connection), statement -> SqlStatement.rows(statement, ServerQueries::texts)));
     }
 
+    Publications publications() {
+        return Publications.ofTable(name(), definition(database.product(), store.prefix()));
+    }
+
     void requireSupportedServer() {
         database.safeguards().requireSupported(queries());
     }
@@ -187,6 +192,9 @@ record ItemTable(SqlRequests requests, Database database, StoreName store, Durat
         create();
         if (mayHaveNativeStore()) {
             survey().require(StoreKind.PORTABLE, Policy.INSTALL);
+        }
+        if (database.product() == SqlProduct.POSTGRESQL) {
+            publications().warn(queries()::rows);
         }
     }
 

@@ -68,8 +68,7 @@ final class JdbcExaminer {
         Database database = table.database();
         checkup.version(database.name(), database.version(), database.product() == SqlProduct.H2 ? "2.1" : "");
         if (database.safeguards() instanceof PortablePostgres) {
-            return examinePostgres(
-                    new PostgresServerChecks(table.queries(), "oid = to_regclass('" + table.name() + "')", checkup));
+            return examinePostgres(table, checkup);
         }
         if (database.safeguards() instanceof PortableMysql) {
             checkup.sound(Check.CONNECTION, "The server accepts the login.");
@@ -82,13 +81,15 @@ final class JdbcExaminer {
         return true;
     }
 
-    private static boolean examinePostgres(PostgresServerChecks server) {
+    private static boolean examinePostgres(ItemTable table, Checkup checkup) {
+        PostgresServerChecks server =
+                new PostgresServerChecks(table.queries(), "oid = to_regclass('" + table.name() + "')", checkup);
         boolean isWritable = server.examineWritable();
         server.examineDurability();
         server.examinePassword();
         server.examineConnections();
         if (isWritable) {
-            server.examineReplication();
+            server.examineReplication(table.publications());
             server.examineOldSnapshots();
         }
         return isWritable;

@@ -39,6 +39,7 @@ final class PostgresErrors implements RequestRunner.Errors {
 
     private static final String MISSING =
             "Locker's tables are missing from this schema; drop any that remain, and Locker will create them again.";
+    private static final String EMPTY = "Locker's tables are empty, as after a copy without rows; run locker setup.";
     private static final String REFUSED =
             "The PostgreSQL server denied access; check the user, the password and the server's pg_hba.conf.";
     private static final String ENDED = "The PostgreSQL server ended the connection.";
@@ -72,7 +73,7 @@ final class PostgresErrors implements RequestRunner.Errors {
             Map.entry("42883", MISSING),
             Map.entry("3F000", MISSING),
             Map.entry("42P10", MISSING), // a restore adds the primary keys last
-            Map.entry("23502", MISSING), // without an epoch, the revision is null
+            Map.entry("23502", EMPTY), // without an epoch, the revision is null
             Map.entry("53100", "The PostgreSQL server is out of disk space; free some space and try again."),
             Map.entry(
                     "55P03",
@@ -212,7 +213,7 @@ final class PostgresErrors implements RequestRunner.Errors {
     static boolean isSchemaLost(LockException e) {
         return e instanceof BackendUnavailableException
                 && e.getCause() instanceof SQLException cause
-                && MISSING.equals(SENTENCES.get(String.valueOf(cause.getSQLState())));
+                && Set.of(MISSING, EMPTY).contains(SENTENCES.getOrDefault(String.valueOf(cause.getSQLState()), ""));
     }
 
     /** Returns whether a request changed nothing because the server refused a call that determines the epoch. */

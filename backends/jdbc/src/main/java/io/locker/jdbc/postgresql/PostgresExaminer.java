@@ -147,7 +147,7 @@ final class PostgresExaminer {
         checkup.claim(Question.RESTART);
         boolean isReadOnly = !server.examineWritable();
         checkup.version("PostgreSQL", server.setting("server_version"), OLDEST);
-        examineRights(isReadOnly);
+        boolean mayUseTables = examineRights(isReadOnly);
         server.examineDurability();
         server.examinePassword();
         if (calls.arePooled()) {
@@ -158,14 +158,18 @@ final class PostgresExaminer {
         }
         checkup.clock(this::serverTime, Guarantee.LINEARIZABLE);
         if (!isReadOnly) {
-            server.examineReplication();
+            server.examineReplication(tables.publications());
+            if (mayUseTables && !checkup.isReplica()) {
+                examineCopy();
+            }
             examineSequence();
             server.examineOldSnapshots();
             examineWakeUps();
         }
     }
 
-    private void examineRights(boolean isReadOnly) {
+    /** Returns whether the tables exist, and this user has the privileges for them. */
+    private boolean examineRights(boolean isReadOnly) {
         String field = " schema=" + options.schema();
         if (texts(
                         "select 1 from pg_class where relnamespace = to_regnamespace(?) and relname = 'locker_schema'",
@@ -184,7 +188,7 @@ final class PostgresExaminer {
                         Guarantee.PROGRESS,
                         "Have an administrator run the script that locker schema prints, with its grants.");
             }
-            return;
+            return false;
         }
         List<String> missing = texts(MISSING_RIGHTS, schema, schema, schema);
         if (missing.isEmpty()) {
@@ -195,6 +199,24 @@ final class PostgresExaminer {
                     "This user lacks privileges that a client needs." + field + " missing=" + missing,
                     Guarantee.PROGRESS,
                     "Run the grants at the end of the script that locker schema prints.");
+        }
+        return missing.isEmpty();
+    }
+
+    /** A trial cannot use empty tables, and would hide an unused sequence from the first client. */
+    private void examineCopy() {
+        PostgresSchema.FixedRows rows = tables.fixedRows();
+        if (!rows.hasEpoch() || rows.lacksSequence()) {
+            checkup.reportNotSetUp();
+        }
+        if (!rows.hasEpoch()) {
+            checkup.finding(
+                    Check.VERSION,
+                    "Locker's tables are empty, as after a copy without rows, so an older client would start the"
+                            + " tokens again. schema=" + options.schema(),
+                    Guarantee.TOKENS_INCREASE,
+                    "Once this database has replaced its source, and before clients connect, run locker setup as the"
+                            + " owner of the tables.");
         }
     }
 

@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.setup.NotSetUp;
 import io.locker.internal.setup.UpgradableSchema;
+import io.locker.internal.sql.Publications;
 import io.locker.internal.text.ResourceText;
 import io.locker.jdbc.choice.FirstTable;
 import io.locker.jdbc.choice.StoreKind;
@@ -13,6 +14,7 @@ import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.SchemaRepair;
 import io.locker.jdbc.connection.SchemaRepair.Catalog;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
+import io.locker.jdbc.product.ServerQueries;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.util.List;
@@ -55,6 +57,8 @@ final class PostgresSchema implements UpgradableSchema {
               and proname in ('locker_read', 'locker_swap', 'locker_swap_uncontended', 'locker_splice')
               and 'enable_bitmapscan=off' = any (proconfig))""";
 
+    private static final String HAS_EPOCH = "exists (select from @schema@.locker_epoch)";
+
     /** Checks for the objects of signed.sql. */
     private static final String HAS_SIGNED_WAKE_UPS = """
             (to_regclass('@schema@.locker_wake_key') is not null
@@ -75,11 +79,27 @@ final class PostgresSchema implements UpgradableSchema {
             end if;
             end $locker$""";
 
-    /** Inserts the rows that schema.sql inserts, after the tables were emptied. */
-    private static final String REFILL = """
-            with version as (insert into @schema@.locker_schema (version) values (?) on conflict do nothing)
-            insert into @schema@.locker_epoch (base, timeline, system, started) values (0, 0, 0, '-infinity')
-              on conflict do nothing""";
+    /** Does for an administrator's script what {@link Publications#warn} does for a client. */
+    private static final String WARN_OF_PUBLICATIONS = """
+
+            -- Warns if the tables have joined a publication.
+            do $published$
+            declare
+              names text;
+            begin
+              select string_agg(pubname, ', ' order by pubname) into names from pg_catalog.pg_publication_tables
+                where '"' || schemaname || '"' = '@schema@' and tablename = 'locker_schema';
+              if names is not null then
+                raise warning $text$@advice@$text$, names;
+              end if;
+            exception when insufficient_privilege then null;
+            end $published$;
+            """;
+
+    /** Reads {@link FixedRows}. */
+    private static final String FIXED_ROWS = """
+            select (select version from @schema@.locker_schema), exists (select from @schema@.locker_epoch),
+              exists (select from @schema@.locker_epoch where timeline <> 0) and\s""" + PostgresNewEpoch.SEQUENCE_IS_UNUSED;
 
     private static final String QUIET_SECONDS = Long.toString(SchemaRepair.QUIET_PERIOD.toSeconds());
 
@@ -127,22 +147,48 @@ final class PostgresSchema implements UpgradableSchema {
     private final String schema;
     private final PostgresRequestSender calls;
 
+    /** Whether this client has created the tables, and so has warned of their publications. */
+    private volatile boolean hasCreatedTables;
+
     PostgresSchema(StoreName store, PostgresRequestSender calls) {
         this.store = store;
         schema = store.prefix();
         this.calls = calls;
     }
 
-    /** The contents of the two tables that should always have one row. */
-    private record FixedRows(@Nullable Integer version, boolean hasEpoch) {}
+    /**
+     * The contents of the two tables that should always have one row.
+     *
+     * @param lacksSequence whether the epoch was in use but the sequence never, as after a copy of only the rows
+     */
+    record FixedRows(@Nullable Integer version, boolean hasEpoch, boolean lacksSequence) {}
 
     /** What the database has before the installation. */
     private record ExistingSchema(boolean tables, String encoding, boolean empty, boolean restoring) {}
 
     /** The script for a schema, to be run by {@code psql}, as one transaction. */
     static String script(String schema) {
+        String warning = WARN_OF_PUBLICATIONS.replace("@advice@", Publications.advice("[%]", onSubscriber(schema)));
         return in(
-                schema, "begin;\n\ncreate schema if not exists @schema@;\n\n" + definitions() + GRANTS + "\ncommit;\n");
+                schema,
+                "begin;\n\ncreate schema if not exists @schema@;\n\n" + definitions() + warning + GRANTS
+                        + "\ncommit;\n");
+    }
+
+    /** Returns the command that creates the tables without rows. It empties none that already exist. */
+    private static String onSubscriber(String schema) {
+        return "locker schema --schema " + schema + " | psql SUBSCRIBER -v ON_ERROR_STOP=1 -f - -c "
+                + in(schema, "'truncate @schema@.locker_schema, @schema@.locker_epoch'");
+    }
+
+    Publications publications() {
+        return Publications.ofSchema(schema, onSubscriber(schema));
+    }
+
+    private void warnOfPublications() {
+        publications()
+                .warn(query ->
+                        calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.all(ServerQueries::texts, query)));
     }
 
     /** Returns the same script as one statement, which does nothing if another client has created either store. */
@@ -176,7 +222,7 @@ final class PostgresSchema implements UpgradableSchema {
         calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.all(row -> true, trial));
     }
 
-    private static String in(String schema, String sql) {
+    static String in(String schema, String sql) {
         return sql.replace("@schema@", quoted(schema));
     }
 
@@ -185,8 +231,8 @@ final class PostgresSchema implements UpgradableSchema {
     }
 
     private static String definitions() {
-        return resource("schema.sql") + "\n" + resource("optional.sql") + resource("planner.sql") + "\n"
-                + resource("signed.sql") + "\n" + resource("hosted.sql");
+        return resource("schema.sql") + PostgresNewEpoch.START_SEQUENCE + "\n" + resource("optional.sql")
+                + resource("planner.sql") + "\n" + resource("signed.sql") + "\n" + resource("hosted.sql");
     }
 
     /** Adapts installed functions to a server that does not reveal its timeline. Only their owner may do that. */
@@ -231,7 +277,7 @@ final class PostgresSchema implements UpgradableSchema {
             }
             throw NotSetUp.error("server=" + calls.errors().server() + " schema=" + schema);
         }
-        hasFixedRows();
+        fixedRows();
     }
 
     /** Creates the tables if there are none; of concurrent clients, only one does. */
@@ -260,6 +306,8 @@ final class PostgresSchema implements UpgradableSchema {
         if (!found.tables) {
             make();
             survey().require(StoreKind.NATIVE, Policy.INSTALL);
+            hasCreatedTables = true;
+            warnOfPublications();
         }
         if (found.empty && !schema.startsWith("locker")) {
             LOG.log(
@@ -268,14 +316,17 @@ final class PostgresSchema implements UpgradableSchema {
                             + " longer accept as empty; if the schema is the application's, drop Locker's tables and"
                             + " functions, and give Locker a schema of its own. schema=" + schema);
         }
-        if (!hasFixedRows()) {
-            calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.all(row -> true, in(schema, REFILL), VERSION));
+        FixedRows rows = fixedRows();
+        if (rows.version() == null || !rows.hasEpoch()) {
+            new PostgresNewEpoch(calls, schema).refill(VERSION);
+        } else if (rows.lacksSequence()) {
+            new PostgresNewEpoch(calls, schema).raiseForUnusedSequence();
         }
     }
 
     /** Returns the state of the catalog. The tables are complete once they have their keys and the epoch's row. */
     Catalog inspect() {
-        String hasEpoch = in(schema, "select exists (select from @schema@.locker_epoch)");
+        String hasEpoch = in(schema, "select " + HAS_EPOCH);
         return calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> {
             Catalog found = sql.one(
                     row -> new Catalog(row.getBoolean(1), row.getString(2), row.getBoolean(3)), in(schema, CATALOG));
@@ -300,6 +351,7 @@ final class PostgresSchema implements UpgradableSchema {
     @Override
     public List<String> outdatedParts() {
         return Stream.of(
+                        Map.entry("epoch", HAS_EPOCH),
                         Map.entry("optional functions", HAS_OPTIONAL),
                         Map.entry("planner settings", HAS_PLANNER_SETTINGS),
                         Map.entry("signed wake-ups", HAS_SIGNED_WAKE_UPS))
@@ -316,6 +368,9 @@ final class PostgresSchema implements UpgradableSchema {
                     null);
         }
         prepareOptionalFunctions();
+        if (!hasCreatedTables) {
+            warnOfPublications();
+        }
     }
 
     boolean hasOptionalFunctions() {
@@ -356,21 +411,20 @@ final class PostgresSchema implements UpgradableSchema {
         }
     }
 
-    /** Returns false if the tables were emptied, and refuses those of another version. */
-    private boolean hasFixedRows() {
-        String query = in(
-                schema,
-                "select (select version from @schema@.locker_schema), exists (select from @schema@.locker_epoch)");
+    /** Refuses the tables of another version. */
+    FixedRows fixedRows() {
+        String query = in(schema, FIXED_ROWS);
         FixedRows rows = calls.ask(
                 Purpose.REQUEST,
-                (sql, lockTimeoutMillis) ->
-                        sql.one(row -> new FixedRows(row.getObject(1, Integer.class), row.getBoolean(2)), query));
+                (sql, lockTimeoutMillis) -> sql.one(
+                        row -> new FixedRows(row.getObject(1, Integer.class), row.getBoolean(2), row.getBoolean(3)),
+                        query));
         int version = Objects.requireNonNullElse(rows.version(), VERSION);
         if (version != VERSION) {
             throw calls.errors()
                     .unavailable("The tables were created by another version of Locker; use that version, or another"
                             + " schema. schema=" + schema + " version=" + version + " supported=" + VERSION);
         }
-        return rows.version() != null && rows.hasEpoch();
+        return rows;
     }
 }

@@ -3,10 +3,12 @@ package io.locker.jdbc.product;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.hosts.ConnectionLimit;
+import io.locker.internal.sql.Publications;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
 import io.locker.spi.Question;
+import java.sql.SQLException;
 import java.util.List;
 
 /** The checks of {@code locker doctor} that concern a PostgreSQL server, whichever kind of store it has. */
@@ -158,7 +160,8 @@ public final class PostgresServerChecks {
         return flushes && repairsPages;
     }
 
-    public void examineReplication() {
+    /** A publication is no finding, because its readers may have the tables, or not need them. */
+    public void examineReplication(Publications publications) {
         if (isNeon()) {
             checkup.notChecked(
                     Check.REPLICATION, "Neon replicates in its storage service, which a client cannot examine.");
@@ -169,7 +172,8 @@ public final class PostgresServerChecks {
         try {
             examineSubscriptions();
             examineLogicalReaders();
-        } catch (NotPermittedException | BackendUnavailableException e) {
+            publications.advice(queries::rows).ifPresent(advice -> checkup.notChecked(Check.REPLICATION, advice));
+        } catch (SQLException | NotPermittedException | BackendUnavailableException e) {
             checkup.notChecked(
                     Check.REPLICATION, "The server did not report its logical replication. detail=" + e.getMessage());
         }

@@ -80,7 +80,7 @@ final class PostgresRecoveryTest {
             before = write(store, "a");
         }
 
-        testSchema.run(RESTORE, "update SCHEMA.locker_epoch set base = base + 10");
+        testSchema.run("select setval('SCHEMA.locker_revision', 1)", "update SCHEMA.locker_epoch set base = base + 10");
 
         try (StoreBackend store = testSchema.open()) {
             assertThat(write(store, "b")).isGreaterThan(before);
