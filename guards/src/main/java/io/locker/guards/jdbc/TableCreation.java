@@ -13,6 +13,7 @@ record TableCreation(Statements statements, Dialect dialect) {
 
     void createGuardTable(String table) throws SQLException {
         String schema = dialect.schema(table);
+        PublicationWarning.beforeCreating(statements, table, schema);
         // After a lost race, a SERIALIZABLE transaction on PostgreSQL would fail if it looked for the floor.
         boolean lostRace = !create(schema, schema) && dialect.product() == SqlProduct.POSTGRESQL;
         try {
@@ -30,7 +31,9 @@ record TableCreation(Statements statements, Dialect dialect) {
     }
 
     void createOutcomesTable(String table) throws SQLException {
-        create(dialect.outcomesSchema(table), dialect.outcomesSchema(table));
+        String schema = dialect.outcomesSchema(table);
+        PublicationWarning.beforeCreating(statements, table, schema);
+        create(schema, schema);
     }
 
     /** Returns false if the database has refused the statement because its table or row exists. */
