@@ -38,7 +38,8 @@ final class PostgresNewEpoch {
     private static final String REFILL = """
             with version as (insert into @schema@.locker_schema (version) values (?) on conflict do nothing),
               epoch as (insert into @schema@.locker_epoch (base, timeline, system, started)
-                values (least(256 + @clock@ / 604800000, 1536), 0, 0, '-infinity') on conflict do nothing returning base)
+                values (least(256 + @clock@ / 604800000, 1536), 0, 0, '-infinity')
+                on conflict do nothing returning base)
             select base, case when has_sequence_privilege('@schema@.locker_revision', 'update') then @advance@ end
             from epoch""".replace("@clock@", CLOCK).replace("@advance@", ADVANCE);
 

@@ -99,7 +99,8 @@ final class PostgresSchema implements UpgradableSchema {
     /** Reads {@link FixedRows}. */
     private static final String FIXED_ROWS = """
             select (select version from @schema@.locker_schema), exists (select from @schema@.locker_epoch),
-              exists (select from @schema@.locker_epoch where timeline <> 0) and\s""" + PostgresNewEpoch.SEQUENCE_IS_UNUSED;
+              exists (select from @schema@.locker_epoch where timeline <> 0) and
+            """ + PostgresNewEpoch.SEQUENCE_IS_UNUSED;
 
     private static final String QUIET_SECONDS = Long.toString(SchemaRepair.QUIET_PERIOD.toSeconds());
 
