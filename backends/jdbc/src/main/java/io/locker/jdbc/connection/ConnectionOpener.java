@@ -20,6 +20,9 @@ public interface ConnectionOpener {
     /** Makes later connections try the other hosts first. */
     default void reportSilent(String host) {}
 
+    /** Notes that the client has lost or closed its connections, so that it would not notice a server's restart. */
+    default void reportDisconnected() {}
+
     /** Returns whether the application has switched from this host to another one. */
     default boolean isAbandoned(String host) {
         return false;

@@ -241,6 +241,7 @@ public final class ConnectionPool implements ConnectionSource {
 
     /** A request notices a reset by itself, but not silence. The listener sends nothing, so it may notice neither. */
     private void discardWithOthers(OwnConnection failed, boolean includingRequests) {
+        opener.reportDisconnected();
         for (Loan loan : loans) {
             if (loan.own.host().equals(failed.host()) && (includingRequests || loan.role == Role.LISTENER)) {
                 loan.suspect = true;
@@ -295,6 +296,7 @@ public final class ConnectionPool implements ConnectionSource {
 
     @Override
     public void closeIdle() {
+        opener.reportDisconnected();
         for (IdleConnection next = takeIdle(); next != null; next = takeIdle()) {
             discard(next.own());
         }

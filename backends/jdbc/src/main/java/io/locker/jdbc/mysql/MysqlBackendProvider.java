@@ -7,6 +7,7 @@ import io.locker.jdbc.choice.SqlStoreProvider;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
+import io.locker.jdbc.product.LiveLockQueries;
 import io.locker.spi.Backend;
 import io.locker.spi.Checkup;
 import io.locker.spi.StoreBackend;
@@ -58,8 +59,10 @@ public final class MysqlBackendProvider implements SqlStoreProvider {
 
     private static Backend open(OpenRequest request, MysqlAddress address, Policy policy) {
         try {
-            SqlTarget target = MysqlConnector.target(address, request);
-            Backend backend = StoreKind.selectsPortable(request.uri())
+            boolean portable = StoreKind.selectsPortable(request.uri());
+            SqlTarget target = MysqlConnector.target(
+                    address, request, LiveLockQueries.ofMysql(address.options().prefix(), portable));
+            Backend backend = portable
                     ? SqlStoreProvider.of("jdbc").openStore(target, policy)
                     : MysqlBackend.open(
                             MysqlStores.pool(target),

@@ -2,13 +2,15 @@ package io.locker.jdbc.mysql;
 
 import io.locker.internal.hosts.AddressRotation;
 import io.locker.internal.hosts.HostAddress;
-import io.locker.internal.hosts.HostRotation;
 import io.locker.internal.hosts.HostRotation.Failure;
 import io.locker.internal.hosts.SeparateServers;
 import io.locker.internal.tls.UnenforcedTls;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.connection.ConnectionOpener;
 import io.locker.jdbc.connection.Connections;
+import io.locker.jdbc.connection.HostChoice;
+import io.locker.jdbc.connection.HostChoice.LockReader;
+import io.locker.jdbc.connection.HostChoice.Login;
 import io.locker.jdbc.connection.LoginHints;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.HostPort;
@@ -22,13 +24,14 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.mariadb.jdbc.Driver;
 
-/** Connects to the first writable host of an address, with MariaDB's driver. */
+/** Connects to the writable host of an address, with MariaDB's driver. */
 final class MysqlConnector implements ConnectionOpener {
     private final Driver driver = new Driver();
     private final MysqlAddress address;
-    private final AddressRotation hosts;
+    private final HostChoice hosts;
 
     /** The hosts without TLS, if the driver cannot use a {@link GreetedSocket}. A host that was down is asked again. */
     private final Set<String> withoutTls = ConcurrentHashMap.newKeySet();
@@ -36,8 +39,12 @@ final class MysqlConnector implements ConnectionOpener {
     private volatile boolean wasEncrypted;
 
     MysqlConnector(MysqlAddress address) {
+        this(address, null);
+    }
+
+    private MysqlConnector(MysqlAddress address, @Nullable LockReader reader) {
         this.address = address;
-        hosts = new AddressRotation(hostsOf(address), System::nanoTime);
+        hosts = new HostChoice(new AddressRotation(hostsOf(address), System::nanoTime), MysqlConnector::kind, reader);
     }
 
     static List<HostPort> hostsOf(MysqlAddress address) {
@@ -46,12 +53,13 @@ final class MysqlConnector implements ConnectionOpener {
                 .toList();
     }
 
-    static SqlTarget target(MysqlAddress address, OpenRequest request) {
+    /** Returns a target that compares the writable hosts, unless the reader is null. */
+    static SqlTarget target(MysqlAddress address, OpenRequest request, @Nullable LockReader reader) {
         if (!address.enforcesTls()) {
             UnenforcedTls.warn(request.uri(), request.uri().parameters(), "sslMode=VERIFY_IDENTITY");
         }
         return new SqlTarget(
-                new MysqlConnector(address),
+                new MysqlConnector(address, reader),
                 address.options().prefix(),
                 address.options().connections(),
                 request);
@@ -59,24 +67,29 @@ final class MysqlConnector implements ConnectionOpener {
 
     @Override
     public Opened open(long deadline) throws SQLException {
-        HostRotation.Round<HostAddress, SQLException> round = hosts.round(deadline);
-        while (round.next()) {
-            Connection connection = null;
-            try {
-                connection = connect(round.host(), round.deadline());
-                requireOnlyWriter(connection, round.deadline());
-                // The driver knows the effect of init_connect only after a statement.
-                connection.setAutoCommit(true);
-                round.succeeded();
-                return new Opened(connection, round.host().toString());
-            } catch (SQLException e) {
-                if (connection != null) {
-                    Connections.closeQuietly(connection);
-                }
-                round.failed(e, kind(e));
+        try {
+            return hosts.open(deadline, this::logInToWriter);
+        } catch (SQLException e) {
+            if (e.getErrorCode() == MysqlErrors.NO_SUCH_DATABASE
+                    && address.properties().containsKey("createDatabaseIfNotExist")) {
+                return hosts.openFirst(deadline, this::logInToWriter);
             }
+            throw LoginHints.addTo(e, address.passwordSource());
         }
-        throw LoginHints.addTo(round.error(), address.passwordSource());
+    }
+
+    private Login logInToWriter(HostAddress host, long deadline, boolean atAllHosts) throws SQLException {
+        Connection connection =
+                connect(host, (atAllHosts ? address.withoutCreatingDatabase() : address).properties(), deadline);
+        try {
+            requireOnlyWriter(connection, deadline);
+            // The driver knows the effect of init_connect only after a statement.
+            connection.setAutoCommit(true);
+            return new Login(connection, true);
+        } catch (SQLException e) {
+            Connections.closeQuietly(connection);
+            throw e;
+        }
     }
 
     private static Failure kind(SQLException e) {
@@ -88,9 +101,8 @@ final class MysqlConnector implements ConnectionOpener {
                 : Failure.UNREACHABLE;
     }
 
-    private Connection connect(HostAddress server, long deadline) throws SQLException {
+    private Connection connect(HostAddress server, Properties properties, long deadline) throws SQLException {
         String host = server.name().toString();
-        Properties properties = address.properties();
         if (!address.isTlsOptional() && (server.ip() == null || !GreetedSocket.isVisibleToDriver())) {
             return logIn(host, properties, deadline);
         }
@@ -148,6 +160,11 @@ final class MysqlConnector implements ConnectionOpener {
         hosts.reportSilent(host);
     }
 
+    @Override
+    public void reportDisconnected() {
+        hosts.reportDisconnected();
+    }
+
     /** Identifies each writable server by its own name, port, id and directory. */
     static SeparateServers<HostAddress> servers(MysqlAddress address, Duration timeout) {
         MysqlConnector connector = new MysqlConnector(address.withoutCreatingDatabase());
@@ -155,7 +172,7 @@ final class MysqlConnector implements ConnectionOpener {
                 MysqlStatement.of("select concat_ws(' ', @@hostname, @@port, @@server_id, @@datadir)");
         return SeparateServers.atEachAddress(hostsOf(address), host -> {
             long deadline = System.nanoTime() + timeout.toNanos();
-            try (Connection connection = connector.connect(host, deadline)) {
+            try (Connection connection = connector.connect(host, connector.address.properties(), deadline)) {
                 requireOnlyWriter(connection, deadline);
                 return identity.run(connection, Connections.millisUntil(deadline), row -> row.getString(1)).stream()
                         .findFirst();

@@ -51,7 +51,7 @@ final class MysqlExaminer {
         if (address.properties().getProperty("sslMode", "").startsWith("verify-")) {
             new CertificateExaminer(request, checkup).examine(servers, MysqlExaminer::requestTls);
         }
-        SqlTarget target = MysqlConnector.target(address.withoutCreatingDatabase(), request);
+        SqlTarget target = MysqlConnector.target(address.withoutCreatingDatabase(), request, null);
         try {
             if (StoreKind.selectsPortable(request.uri())) {
                 SqlStoreProvider.of("jdbc").examineStore(target, checkup);

@@ -6,6 +6,7 @@ import io.locker.jdbc.choice.SqlStoreProvider;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
+import io.locker.jdbc.product.LiveLockQueries;
 import io.locker.spi.Backend;
 import io.locker.spi.Checkup;
 import io.locker.spi.StoreBackend;
@@ -54,8 +55,10 @@ public final class PostgresBackendProvider implements SqlStoreProvider {
     private static Backend open(OpenRequest request, Policy policy) {
         try {
             PostgresAddress address = PostgresAddress.of(request.uri(), PasswordSource.of(request));
-            SqlTarget target = PostgresConnector.target(address, request);
-            Backend backend = StoreKind.selectsPortable(request.uri())
+            boolean portable = StoreKind.selectsPortable(request.uri());
+            SqlTarget target = PostgresConnector.target(
+                    address, request, LiveLockQueries.ofPostgres(address.options().schema(), portable));
+            Backend backend = portable
                     ? SqlStoreProvider.of("jdbc").openStore(target, policy)
                     : PostgresStores.open(target, address.options(), policy);
             PostgresConnector.servers(address, request.requestTimeout()).warnInBackground();

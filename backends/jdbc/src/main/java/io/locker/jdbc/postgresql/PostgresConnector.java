@@ -2,13 +2,15 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.internal.hosts.AddressRotation;
 import io.locker.internal.hosts.HostAddress;
-import io.locker.internal.hosts.HostRotation;
 import io.locker.internal.hosts.HostRotation.Failure;
 import io.locker.internal.hosts.SeparateServers;
 import io.locker.internal.tls.UnenforcedTls;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.connection.ConnectionOpener;
 import io.locker.jdbc.connection.Connections;
+import io.locker.jdbc.connection.HostChoice;
+import io.locker.jdbc.connection.HostChoice.LockReader;
+import io.locker.jdbc.connection.HostChoice.Login;
 import io.locker.jdbc.connection.LoginHints;
 import io.locker.spi.BackendProvider.OpenRequest;
 import java.sql.Connection;
@@ -16,8 +18,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,19 +38,25 @@ import org.postgresql.PGProperty;
 final class PostgresConnector implements ConnectionOpener {
     private final PostgresAddress address;
     private final Driver driver;
-    private final AddressRotation hosts;
+    private final HostChoice hosts;
     private volatile @Nullable HostAddress lastLogin;
 
     PostgresConnector(PostgresAddress address, Driver driver) {
-        this.address = address;
-        this.driver = driver;
-        hosts = newRotation();
+        this(address, driver, null);
     }
 
-    private AddressRotation newRotation() {
-        return choosesSockets()
+    private PostgresConnector(PostgresAddress address, Driver driver, @Nullable LockReader reader) {
+        this.address = address;
+        this.driver = driver;
+        hosts = newChoice(reader);
+    }
+
+    private HostChoice newChoice(@Nullable LockReader reader) {
+        AddressRotation rotation = choosesSockets()
                 ? new AddressRotation(address.hosts(), System::nanoTime)
                 : new AddressRotation(address.hosts(), System::nanoTime, host -> List.of(HostAddress.of(host)));
+        return new HostChoice(
+                rotation, e -> PostgresErrors.isBroken(e) ? Failure.UNREACHABLE : Failure.REFUSED, reader);
     }
 
     /** The user's own socket factory decides where it connects. */
@@ -60,6 +66,11 @@ final class PostgresConnector implements ConnectionOpener {
     }
 
     static SqlTarget target(PostgresAddress address, OpenRequest request) {
+        return target(address, request, null);
+    }
+
+    /** Returns a target that compares the writable hosts, unless the reader is null. */
+    static SqlTarget target(PostgresAddress address, OpenRequest request, @Nullable LockReader reader) {
         if (UnenforcedTls.allowsPlainText(address.sslMode())) {
             Map<String, String> settings = new HashMap<>(request.uri().parameters());
             // The driver ignores this variable, which libpq applies unless the address has a mode.
@@ -69,7 +80,7 @@ final class PostgresConnector implements ConnectionOpener {
             UnenforcedTls.warn(request.uri(), settings, "sslmode=verify-full");
         }
         return new SqlTarget(
-                new PostgresConnector(address, new Driver()),
+                new PostgresConnector(address, new Driver(), reader),
                 address.options().schema(),
                 address.connections(),
                 request);
@@ -90,37 +101,26 @@ final class PostgresConnector implements ConnectionOpener {
         hosts.reportSilent(host);
     }
 
+    @Override
+    public void reportDisconnected() {
+        hosts.reportDisconnected();
+    }
+
     /** Unless the address asks for a kind of server, a standby is the last resort among the addresses of a name. */
     private Opened connect(long deadline, boolean listens) throws SQLException {
         String wanted = address.settings().get(PGProperty.TARGET_SERVER_TYPE.getName());
         boolean prefersPrimary = wanted == null || wanted.equals("preferPrimary");
         // If the address lets a standby accept the connection, that host must not stay in front.
-        AddressRotation order = prefersPrimary || PostgresAddress.PRIMARY.equals(wanted) ? hosts : newRotation();
-        HostRotation.Round<HostAddress, SQLException> round = order.round(deadline);
-        Deque<Opened> standbys = new ArrayDeque<>();
+        HostChoice choice = prefersPrimary || PostgresAddress.PRIMARY.equals(wanted) || "master".equals(wanted)
+                ? hosts
+                : newChoice(null);
         try {
-            while (round.next()) {
-                try {
-                    Opened opened = new Opened(
-                            logIn(round.host(), round.deadline(), listens),
-                            round.host().toString());
-                    if (!prefersPrimary
-                            || round.host().ip() == null
-                            || isWritable(opened.connection(), round.deadline())) {
-                        round.succeeded();
-                        return opened;
-                    }
-                    standbys.add(opened);
-                } catch (SQLException e) {
-                    round.failed(e, PostgresErrors.isBroken(e) ? Failure.UNREACHABLE : Failure.REFUSED);
-                }
-            }
-            if (standbys.isEmpty()) {
-                throw LoginHints.addTo(round.error(), address.password());
-            }
-            return standbys.remove();
-        } finally {
-            standbys.forEach(standby -> Connections.closeQuietly(standby.connection()));
+            return choice.open(deadline, (host, end, atAllHosts) -> {
+                Connection connection = logIn(host, end, listens);
+                return new Login(connection, !prefersPrimary || host.ip() == null || isWritable(connection, end));
+            });
+        } catch (SQLException e) {
+            throw LoginHints.addTo(e, address.password());
         }
     }
 

@@ -14,7 +14,11 @@ public final class MysqlServerChecks {
     private static final String VARIABLES = """
             show global variables where variable_name in ('version', 'innodb_flush_log_at_trx_commit', 'log_bin',
               'sync_binlog', 'binlog_format', 'group_replication_group_name', 'group_replication_consistency',
-              'innodb_doublewrite')""";
+              'innodb_doublewrite', 'rpl_semi_sync_master_enabled', 'rpl_semi_sync_master_wait_point',
+              'rpl_semi_sync_source_enabled', 'rpl_semi_sync_source_wait_point')""";
+
+    private static final String GROUP_LEASE =
+            " An election after a crash can take over 20 s, so give holds a lease of 60 s.";
 
     private final ServerQueries queries;
     private final Checkup checkup;
@@ -96,8 +100,7 @@ public final class MysqlServerChecks {
                     "The server cannot log Locker's writes as statements. binlog_format=STATEMENT",
                     Guarantee.PROGRESS,
                     "Set binlog_format=ROW.");
-        } else if (!variable("group_replication_group_name").isEmpty()
-                && variable("group_replication_consistency").equals("EVENTUAL")) {
+        } else if (isInGroup() && variable("group_replication_consistency").equals("EVENTUAL")) {
             checkup.finding(
                     Check.REPLICATION,
                     "A new primary serves requests before it has applied all grants."
@@ -115,10 +118,14 @@ public final class MysqlServerChecks {
             replicas = queries.rows(listReplicas).size();
         } catch (NotPermittedException | BackendUnavailableException e) {
             checkup.notChecked(
-                    Check.REPLICATION, "The server does not list its replicas for this user. query=" + listReplicas);
+                    Check.REPLICATION,
+                    "The server does not list its replicas for this user." + (isInGroup() ? GROUP_LEASE : "")
+                            + waitPointAdvice() + " query=" + listReplicas);
             return;
         }
-        if (replicas == 0) {
+        if (replicas == 0 && isInGroup()) {
+            examineGroup();
+        } else if (replicas == 0) {
             checkup.sound(Check.REPLICATION, "The server lists no connected replica.");
         } else {
             checkup.finding(
@@ -126,8 +133,44 @@ public final class MysqlServerChecks {
                     "A replica can miss the latest grants, so a failover can give a lock two holders. replicas="
                             + replicas,
                     Guarantee.LINEARIZABLE,
-                    "Protect the resource with a guard. Semi-synchronous replication helps only until it times out.");
+                    "Protect the resource with a guard. Semi-synchronous replication helps only until it times out."
+                            + waitPointAdvice());
         }
+    }
+
+    /** The members of a group are not among the replicas that a server lists. */
+    private void examineGroup() {
+        List<String> states;
+        try {
+            states = queries.column("select member_state from performance_schema.replication_group_members");
+        } catch (NotPermittedException | BackendUnavailableException e) {
+            checkup.notChecked(Check.REPLICATION, "The server does not list its group for this user." + GROUP_LEASE);
+            return;
+        }
+        long online = states.stream().filter("ONLINE"::equals).count();
+        if (online == 0) {
+            checkup.notChecked(
+                    Check.REPLICATION,
+                    "The server is writable outside its replication group; if the group has a primary, set"
+                            + " super_read_only on this server, also in its configuration file.");
+        } else {
+            checkup.sound(
+                    Check.REPLICATION,
+                    "The server is the primary of a replication group." + GROUP_LEASE + " members=" + states.size()
+                            + " online=" + online);
+        }
+    }
+
+    private boolean isInGroup() {
+        return !variable("group_replication_group_name").isEmpty();
+    }
+
+    private String waitPointAdvice() {
+        String side = variable("rpl_semi_sync_source_enabled").isEmpty() ? "master" : "source";
+        return variable("rpl_semi_sync_" + side + "_enabled").equals("ON")
+                        && variable("rpl_semi_sync_" + side + "_wait_point").equals("AFTER_COMMIT")
+                ? " Set rpl_semi_sync_" + side + "_wait_point=AFTER_SYNC, or waiters see grants that no replica has."
+                : "";
     }
 
     private boolean hasBinaryLog() {

@@ -26,6 +26,7 @@ import io.locker.spi.TimeSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the server that may change the locks: a standalone server, the primary, or the node that has the slot. */
@@ -41,6 +42,7 @@ public final class RedisPrimaryFinder {
     private final RedisConnector network;
     private final TimeSource time;
     private final Confirmation confirmation;
+    private final PrimaryComparison comparison;
 
     public RedisPrimaryFinder(
             RedisAddress location, RedisKeys keys, RedisConnector network, Confirmation confirmation, TimeSource time) {
@@ -51,6 +53,7 @@ public final class RedisPrimaryFinder {
         this.time = time;
         hosts = new HostRotation<>(location.nodes(), time::nanos);
         known = new KnownNodes(time);
+        comparison = new PrimaryComparison(keys, time);
         throttle = new SearchThrottle(location.login(), time);
     }
 
@@ -106,10 +109,26 @@ public final class RedisPrimaryFinder {
                 new PrimarySearch(candidates, candidate -> visit(candidate, purpose, deadline), time, deadline);
         FoundPrimary found = search.run();
         search.unhelpful(found.server().node()).forEach(hosts::reportSilent);
+        // Sentinels and the nodes of a cluster agree on the primary among themselves.
+        if (location.primary() == null && !found.server().isCluster() && location.nodes().size() > 1) {
+            found = compare(found, purpose, deadline);
+        }
         if (purpose == Purpose.REQUESTS) {
             known.remember(found, deadline);
         }
         return found;
+    }
+
+    private FoundPrimary compare(FoundPrimary found, Purpose purpose, long deadline) {
+        FoundPrimary fit = comparison.choose(
+                found,
+                hosts.order(),
+                node -> visit(new Candidate(node, Role.SERVER), purpose, deadline) instanceof Found other
+                        ? Optional.of(other.primary())
+                        : Optional.empty(),
+                deadline);
+        hosts.order().stream().filter(node -> !node.equals(fit.server().node())).forEach(hosts::reportSilent);
+        return fit;
     }
 
     private Answer visit(Candidate candidate, Purpose purpose, long deadline) {

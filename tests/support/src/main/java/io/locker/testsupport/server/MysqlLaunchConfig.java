@@ -9,8 +9,19 @@ import java.util.stream.Stream;
 /**
  * The launch configuration of MySQL, which requires {@code mysqld} on the PATH. The user {@code root} has no password.
  * Commits do not wait for the disk.
+ *
+ * @param options further options for the server, which override the usual ones
  */
-public record MysqlLaunchConfig() implements ServerLaunchConfig {
+public record MysqlLaunchConfig(List<String> options) implements ServerLaunchConfig {
+    /**
+     * Creates a configuration with the given options.
+     *
+     * @param options further options for the server, such as {@code --read-only}
+     */
+    public MysqlLaunchConfig(String... options) {
+        this(List.of(options));
+    }
+
     @Override
     public String name() {
         return "mysql";
@@ -41,7 +52,7 @@ public record MysqlLaunchConfig() implements ServerLaunchConfig {
 
     @Override
     public List<String> command(ServerInstance instance) {
-        return mysqld(
+        List<String> usual = mysqld(
                 instance,
                 "--bind-address=127.0.0.1",
                 "--port=" + instance.port(),
@@ -51,6 +62,7 @@ public record MysqlLaunchConfig() implements ServerLaunchConfig {
                 "--performance-schema=OFF",
                 "--sync-binlog=0",
                 "--innodb-flush-log-at-trx-commit=2");
+        return Stream.concat(usual.stream(), options.stream()).toList();
     }
 
     private static List<String> mysqld(ServerInstance instance, String... options) {

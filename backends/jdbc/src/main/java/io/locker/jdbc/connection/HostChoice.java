@@ -1,0 +1,204 @@
+package io.locker.jdbc.connection;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.internal.hosts.AddressRotation;
+import io.locker.internal.hosts.HostAddress;
+import io.locker.internal.hosts.HostRotation;
+import io.locker.internal.hosts.HostRotation.Failure;
+import io.locker.internal.hosts.LiveLocks;
+import io.locker.internal.hosts.WritableHosts;
+import io.locker.jdbc.connection.ConnectionOpener.Opened;
+import io.locker.spi.TimeSource;
+import java.net.SocketTimeoutException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the host of each new connection. It {@linkplain WritableHosts compares} several hosts for the first one, and
+ * again after connections were lost, because a server may have restarted meanwhile. Thread-safe.
+ */
+public final class HostChoice {
+    private final AddressRotation hosts;
+    private final Function<SQLException, Failure> kinds;
+    private final @Nullable LockReader reader;
+    private volatile @Nullable HostAddress chosen;
+
+    /** A new connection. One that is not writable is the last resort. */
+    public record Login(Connection connection, boolean writable) {}
+
+    /** Logs in at one host. If the client logs in at all hosts at once, the login must create nothing. */
+    public interface Logins {
+        Login at(HostAddress host, long deadline, boolean atAllHosts) throws SQLException;
+    }
+
+    /** Reads the locks of a server. It returns nothing if the server does not show them. */
+    public interface LockReader {
+        Optional<LiveLocks> read(Connection connection) throws SQLException;
+    }
+
+    /** Creates a choice, which compares no hosts if the reader is null. */
+    public HostChoice(AddressRotation hosts, Function<SQLException, Failure> kinds, @Nullable LockReader reader) {
+        this.hosts = hosts;
+        this.kinds = kinds;
+        this.reader = reader;
+    }
+
+    /** Connects to the host that may grant locks. */
+    public Opened open(long deadline, Logins logins) throws SQLException {
+        HostRotation.Round<HostAddress, SQLException> round = hosts.round(deadline);
+        List<HostAddress> all = hosts.known().order();
+        if (reader == null || isOneServer(all)) {
+            return first(round, logins);
+        }
+        HostAddress last = chosen;
+        if (last != null && all.contains(last)) {
+            Attempt again = new Attempt(last, logins, deadline - (deadline - System.nanoTime()) / 2);
+            if (again.isWritable()) {
+                return new Opened(again.take().connection(), last.toString());
+            }
+            again.close();
+        }
+        chosen = null;
+        return compare(all, logins, reader, deadline);
+    }
+
+    /** Connects to the first writable host, without a comparison. */
+    public Opened openFirst(long deadline, Logins logins) throws SQLException {
+        return first(hosts.round(deadline), logins);
+    }
+
+    /** A name with one address of IPv4 and one of IPv6 is not a list. */
+    private static boolean isOneServer(List<HostAddress> all) {
+        HostAddress one = all.get(0);
+        HostAddress other = all.get(all.size() - 1);
+        return all.size() == 1
+                || (all.size() == 2
+                        && one.name().equals(other.name())
+                        && one.ip() != null
+                        && !one.ip().getClass().isInstance(other.ip()));
+    }
+
+    private Opened compare(List<HostAddress> all, Logins logins, LockReader locks, long deadline) throws SQLException {
+        WritableHosts comparison = new WritableHosts(TimeSource.system(), deadline);
+        Map<HostAddress, Attempt> attempts =
+                comparison.visit(all, host -> new Attempt(host, logins, deadline), Attempt::isWritable, Attempt::close);
+        try {
+            List<Attempt> writable =
+                    attempts.values().stream().filter(Attempt::isWritable).toList();
+            if (writable.isEmpty()) {
+                // This round only ranks the outcomes, so it must not end at the deadline.
+                return first(hosts.known().round(System.nanoTime() + Long.MAX_VALUE / 2), (host, end, atAllHosts) -> {
+                    Attempt attempt = attempts.get(host);
+                    if (attempt == null) {
+                        throw new SQLException("The login timed out.", "08001", new SocketTimeoutException());
+                    }
+                    return attempt.take();
+                });
+            }
+            Attempt fit = comparison.choose(writable, attempt -> attempt.read(locks, comparison.after(Long.MAX_VALUE)));
+            Opened opened = new Opened(fit.take().connection(), fit.toString());
+            all.stream().filter(host -> !host.equals(fit.host)).forEach(hosts.known()::reportSilent);
+            chosen = fit.host;
+            return opened;
+        } catch (BackendUnavailableException separate) {
+            throw new SQLException(separate.getMessage(), "08004");
+        } finally {
+            attempts.values().forEach(Attempt::close);
+        }
+    }
+
+    private Opened first(HostRotation.Round<HostAddress, SQLException> round, Logins logins) throws SQLException {
+        Deque<Opened> readOnly = new ArrayDeque<>();
+        try {
+            while (round.next()) {
+                try {
+                    Login login = logins.at(round.host(), round.deadline(), false);
+                    Opened opened = new Opened(login.connection(), round.host().toString());
+                    if (login.writable()) {
+                        round.succeeded();
+                        return opened;
+                    }
+                    readOnly.add(opened);
+                } catch (SQLException e) {
+                    round.failed(e, kinds.apply(e));
+                }
+            }
+            if (readOnly.isEmpty()) {
+                throw round.error();
+            }
+            return readOnly.remove();
+        } finally {
+            readOnly.forEach(unused -> Connections.closeQuietly(unused.connection()));
+        }
+    }
+
+    /** See {@link ConnectionOpener#reportSilent}. */
+    public void reportSilent(String host) {
+        chosen = null;
+        hosts.reportSilent(host);
+    }
+
+    /** See {@link ConnectionOpener#reportDisconnected}. */
+    public void reportDisconnected() {
+        chosen = null;
+    }
+
+    /** The outcome of a login, which owns its connection until that is taken. For one thread at a time. */
+    private static final class Attempt {
+        private final HostAddress host;
+        private @Nullable Login login;
+        private @Nullable SQLException failure;
+
+        Attempt(HostAddress host, Logins logins, long deadline) {
+            this.host = host;
+            try {
+                login = logins.at(host, deadline, true);
+            } catch (SQLException e) {
+                failure = e;
+            }
+        }
+
+        boolean isWritable() {
+            return login != null && login.writable();
+        }
+
+        Optional<LiveLocks> read(LockReader reader, long deadline) {
+            try {
+                Connection connection = Objects.requireNonNull(login).connection();
+                Connections.setDeadline(connection, deadline);
+                return reader.read(connection);
+            } catch (SQLException e) {
+                failure = failure == null && Connections.isBroken(e) ? e : failure;
+                return Optional.empty();
+            }
+        }
+
+        Login take() throws SQLException {
+            if (failure != null) {
+                throw failure;
+            }
+            Login taken = Objects.requireNonNull(login);
+            login = null;
+            return taken;
+        }
+
+        void close() {
+            if (login != null) {
+                Connections.closeQuietly(login.connection());
+            }
+        }
+
+        @Override
+        public String toString() {
+            return host.toString();
+        }
+    }
+}
