@@ -57,7 +57,9 @@ public final class PostgresBackendProvider implements SqlStoreProvider {
             PostgresAddress address = PostgresAddress.of(request.uri(), PasswordSource.of(request));
             boolean portable = StoreKind.selectsPortable(request.uri());
             SqlTarget target = PostgresConnector.target(
-                    address, request, LiveLockQueries.ofPostgres(address.options().schema(), portable));
+                    address,
+                    request,
+                    LiveLockQueries.ofPostgres(address.options().schema(), portable));
             Backend backend = portable
                     ? SqlStoreProvider.of("jdbc").openStore(target, policy)
                     : PostgresStores.open(target, address.options(), policy);

@@ -6,6 +6,7 @@ import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
 import io.locker.spi.Question;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
@@ -16,6 +17,9 @@ public final class MysqlServerChecks {
               'sync_binlog', 'binlog_format', 'group_replication_group_name', 'group_replication_consistency',
               'innodb_doublewrite', 'rpl_semi_sync_master_enabled', 'rpl_semi_sync_master_wait_point',
               'rpl_semi_sync_source_enabled', 'rpl_semi_sync_source_wait_point')""";
+
+    private static final String MEMBERS =
+            "select member_id, member_state from performance_schema.replication_group_members";
 
     private static final String GROUP_LEASE =
             " An election after a crash can take over 20 s, so give holds a lease of 60 s.";
@@ -113,9 +117,14 @@ public final class MysqlServerChecks {
     }
 
     private void examineReplicas(String listReplicas) {
-        int replicas;
+        Map<String, String> members;
+        long replicas;
         try {
-            replicas = queries.rows(listReplicas).size();
+            members = isInGroup() ? queries.variables(MEMBERS) : Map.of();
+            // A member is listed as a replica only while it joins, and for a while afterwards.
+            replicas = queries.rows(listReplicas).stream()
+                    .filter(row -> !members.containsKey(row.get(row.size() - 1)))
+                    .count();
         } catch (NotPermittedException | BackendUnavailableException e) {
             checkup.notChecked(
                     Check.REPLICATION,
@@ -124,7 +133,7 @@ public final class MysqlServerChecks {
             return;
         }
         if (replicas == 0 && isInGroup()) {
-            examineGroup();
+            examineGroup(members.values());
         } else if (replicas == 0) {
             checkup.sound(Check.REPLICATION, "The server lists no connected replica.");
         } else {
@@ -138,15 +147,7 @@ public final class MysqlServerChecks {
         }
     }
 
-    /** The members of a group are not among the replicas that a server lists. */
-    private void examineGroup() {
-        List<String> states;
-        try {
-            states = queries.column("select member_state from performance_schema.replication_group_members");
-        } catch (NotPermittedException | BackendUnavailableException e) {
-            checkup.notChecked(Check.REPLICATION, "The server does not list its group for this user." + GROUP_LEASE);
-            return;
-        }
+    private void examineGroup(Collection<String> states) {
         long online = states.stream().filter("ONLINE"::equals).count();
         if (online == 0) {
             checkup.notChecked(

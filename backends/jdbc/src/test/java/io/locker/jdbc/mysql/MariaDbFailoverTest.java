@@ -48,22 +48,28 @@ final class MariaDbFailoverTest {
             servers.run(replica, "set global rpl_semi_sync_master_enabled = 0");
             servers.follow(replica, primary);
         }
-        Await.until(Await.EVENTUALLY, "the replicas confirm", () -> servers.run(
-                        primary, "show global status like 'Rpl_semi_sync_master_clients'")
-                .equals(List.of(Integer.toString(replicas.length))));
+        Await.until(
+                Await.EVENTUALLY,
+                "the replicas confirm",
+                () -> servers.run(primary, "show global status like 'Rpl_semi_sync_master_clients'")
+                        .equals(List.of(Integer.toString(replicas.length))));
         servers.run(primary, "set global read_only = 0");
     }
 
     /** Returns the number of a replica's last transaction, once it has applied all that it received. */
     private long drain(int replica) {
-        Await.until(Await.EVENTUALLY, "the replica has applied its relay log", () -> servers.run(
-                        replica,
-                        "select state from information_schema.processlist where state like 'Slave has read all%'"
-                                + " or state like 'Waiting for master to send%'")
-                .stream()
-                .map(state -> state.startsWith("Slave"))
-                .toList()
-                .equals(List.of(true)));
+        Await.until(
+                Await.EVENTUALLY,
+                "the replica has applied its relay log",
+                () -> servers
+                        .run(
+                                replica,
+                                "select state from information_schema.processlist where state like 'Slave has read all%'"
+                                        + " or state like 'Waiting for master to send%'")
+                        .stream()
+                        .map(state -> state.startsWith("Slave"))
+                        .toList()
+                        .equals(List.of(true)));
         return Long.parseLong(servers.run(replica, "select substring_index(@@gtid_binlog_pos, '-', -1)")
                 .get(0));
     }
@@ -75,7 +81,8 @@ final class MariaDbFailoverTest {
         takeOnce(all);
         try (Locker holder = Locker.open(all, PATIENT);
                 Hold hold = holder.lock("job").acquire();
-                CounterWorkload load = new CounterWorkload(all, LockerOptions.defaults().withLease(Duration.ofSeconds(10)))) {
+                CounterWorkload load =
+                        new CounterWorkload(all, LockerOptions.defaults().withLease(Duration.ofSeconds(10)))) {
             load.awaitProgress();
 
             servers.run(0, "set global read_only = 1");
@@ -93,10 +100,12 @@ final class MariaDbFailoverTest {
             load.awaitProgress();
             servers.run(1, "set global read_only = 0");
             // Until then, the sessions that ended after the crash look alive on the former primary.
-            Await.until(Await.EVENTUALLY, "only the holder's session is left there", () -> servers.run(
-                                    1, "select id from locker.locker_session where expires_at > " + MysqlSchema.NOW)
-                            .size()
-                    == 1);
+            Await.until(
+                    Await.EVENTUALLY,
+                    "only the holder's session is left there",
+                    () -> servers.run(1, "select id from locker.locker_session where expires_at > " + MysqlSchema.NOW)
+                                    .size()
+                            == 1);
             load.awaitProgress();
             assertExcludes(hold, all);
             load.assertExact();
@@ -106,12 +115,33 @@ final class MariaDbFailoverTest {
     @Test
     void theDoctorAsksForTheWaitPointAfterSync() {
         startSemiSynchronous();
-        assertThat(servers.examineReplication(0, "root").fix()).contains("guard").doesNotContain("AFTER_SYNC");
+        assertThat(servers.examineReplication(0, "root").fix())
+                .contains("guard")
+                .doesNotContain("AFTER_SYNC");
 
         servers.run(0, "set global rpl_semi_sync_master_wait_point = AFTER_COMMIT");
 
         assertThat(servers.examineReplication(0, "root").fix()).contains("master_wait_point=AFTER_SYNC");
         assertThat(servers.examineReplication(0, "app").detail()).contains("master_wait_point=AFTER_SYNC");
+    }
+
+    @Test
+    void aReplicaWhoseFilterNamesLockersDatabaseGoesOn() {
+        servers.start(
+                2,
+                i -> new MariaDbLaunchConfig(
+                        "--server-id=" + (i + 1),
+                        "--log-bin=log",
+                        "--replicate-wild-do-table=shop.%",
+                        "--replicate-wild-do-table=locker.%"));
+        servers.follow(1, 0);
+        servers.createDatabase(0);
+
+        takeOnce(servers.address(0));
+        servers.run(0, "create database shop", "create table shop.orders as select 7 as id");
+
+        servers.awaitCaughtUp(1, 0);
+        assertThat(servers.run(1, "select id from shop.orders")).containsExactly("7");
     }
 
     @Test

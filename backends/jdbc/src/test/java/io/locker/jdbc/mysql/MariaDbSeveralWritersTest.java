@@ -14,6 +14,8 @@ final class MariaDbSeveralWritersTest extends SeveralWritersContract {
 
     @Override
     protected List<String> addresses() {
-        return List.of("jdbc:mariadb://HOSTS/NAME?user=root&createDatabaseIfNotExist=true", "mysql://root@HOSTS/mysql?store=portable&prefix=NAME");
+        return List.of(
+                "jdbc:mariadb://HOSTS/NAME?user=root&createDatabaseIfNotExist=true",
+                "mysql://root@HOSTS/mysql?store=portable&prefix=NAME");
     }
 }

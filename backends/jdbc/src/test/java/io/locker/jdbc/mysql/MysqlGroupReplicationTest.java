@@ -35,8 +35,9 @@ final class MysqlGroupReplicationTest {
     }
 
     private void startGroup() {
-        List<String> peers =
-                Stream.generate(() -> "127.0.0.1:" + TestServers.freePort()).limit(3).toList();
+        List<String> peers = Stream.generate(() -> "127.0.0.1:" + TestServers.freePort())
+                .limit(3)
+                .toList();
         servers.start(
                 3,
                 i -> new MysqlLaunchConfig(
@@ -62,9 +63,11 @@ final class MysqlGroupReplicationTest {
         servers.createDatabase(0);
         servers.run(1, "start group_replication user='root'");
         servers.run(2, "start group_replication user='root'");
-        Await.until(ELECTION, "all members are online", () -> servers.run(
-                        0, "select member_state from performance_schema.replication_group_members")
-                .equals(List.of("ONLINE", "ONLINE", "ONLINE")));
+        Await.until(
+                ELECTION,
+                "all members are online",
+                () -> servers.run(0, "select member_state from performance_schema.replication_group_members")
+                        .equals(List.of("ONLINE", "ONLINE", "ONLINE")));
     }
 
     private boolean isWritable(int member) {

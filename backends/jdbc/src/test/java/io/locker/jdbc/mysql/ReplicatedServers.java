@@ -71,7 +71,8 @@ final class ReplicatedServers implements AutoCloseable {
     void awaitCaughtUp(int replica, int source) {
         Await.until(Await.EVENTUALLY, "the replica has caught up", () -> {
             String position = run(source, "select @@gtid_binlog_pos").get(0);
-            return run(replica, "select master_gtid_wait('" + position + "', 1)").equals(List.of("0"));
+            return run(replica, "select master_gtid_wait('" + position + "', 1)")
+                    .equals(List.of("0"));
         });
     }
 
@@ -79,7 +80,8 @@ final class ReplicatedServers implements AutoCloseable {
     static void assertExcludes(Hold hold, String address) {
         try (Locker client = Locker.open(address, MysqlTestSchema.PATIENT)) {
             assertThat(client.lock(hold.name().value()).tryAcquire()).isEmpty();
-            assertThat(MysqlTestSchema.takeOnce(client, "free")).isGreaterThan(hold.token().value());
+            assertThat(MysqlTestSchema.takeOnce(client, "free"))
+                    .isGreaterThan(hold.token().value());
         }
         hold.check();
     }

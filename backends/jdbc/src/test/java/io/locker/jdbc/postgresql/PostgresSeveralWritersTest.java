@@ -14,6 +14,8 @@ final class PostgresSeveralWritersTest extends SeveralWritersContract {
 
     @Override
     protected List<String> addresses() {
-        return List.of("postgresql://postgres@HOSTS/postgres?schema=NAME", "postgresql://postgres@HOSTS/postgres?store=portable&schema=NAME_portable");
+        return List.of(
+                "postgresql://postgres@HOSTS/postgres?schema=NAME",
+                "postgresql://postgres@HOSTS/postgres?store=portable&schema=NAME_portable");
     }
 }

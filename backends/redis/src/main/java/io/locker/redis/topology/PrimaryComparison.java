@@ -48,7 +48,9 @@ final class PrimaryComparison {
         Map<HostPort, FoundPrimary> primaries = new LinkedHashMap<>();
         comparison
                 .visit(
-                        Stream.concat(Stream.of(first), hosts.stream()).distinct().toList(),
+                        Stream.concat(Stream.of(first), hosts.stream())
+                                .distinct()
+                                .toList(),
                         host -> host.equals(first) ? Optional.of(found) : visit.apply(host),
                         Optional::isPresent,
                         late -> late.filter(other -> !other.equals(found))
@@ -80,7 +82,8 @@ final class PrimaryComparison {
             for (int i = 1; i < reply.list().size(); i++) {
                 claims.put(reply.at(i).text(), 0L);
             }
-            return Optional.of(new LiveLocks(claims, Map.of("revision", reply.at(0).number()), Replicates.NO));
+            return Optional.of(
+                    new LiveLocks(claims, Map.of("revision", reply.at(0).number()), Replicates.NO));
         } catch (BrokenConnectionException e) {
             primary.wire().close();
             return Optional.empty();

@@ -110,7 +110,9 @@ public final class RedisPrimaryFinder {
         FoundPrimary found = search.run();
         search.unhelpful(found.server().node()).forEach(hosts::reportSilent);
         // Sentinels and the nodes of a cluster agree on the primary among themselves.
-        if (location.primary() == null && !found.server().isCluster() && location.nodes().size() > 1) {
+        if (location.primary() == null
+                && !found.server().isCluster()
+                && location.nodes().size() > 1) {
             found = compare(found, purpose, deadline);
         }
         if (purpose == Purpose.REQUESTS) {
