@@ -144,6 +144,8 @@ record MongoAddress(
                         .filter(MongoAddress::isInstalled)
                         .toList())
                 .timeout(millis, MILLISECONDS)
+                // A timeout during the driver's own pause after an overload would leave the outcome unknown.
+                .retryWrites(false)
                 .applyToSocketSettings(socket -> socket.connectTimeout(millis, MILLISECONDS))
                 .applyToConnectionPoolSettings(pool -> pool.maxSize(MongoConnection.THREADS + MongoChangeFeed.STREAMS)
                         .maxConnectionIdleTime(1, MINUTES))

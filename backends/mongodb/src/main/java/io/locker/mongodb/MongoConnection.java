@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends commands to the primary. The driver passes a command on as it is: it adds none of the client's concerns, and
- * does not retry it. This class is thread-safe.
+ * repeats at most one that the server {@linkplain MongoErrors#wasNotAdmitted has not run}. This class is thread-safe.
  *
  * <p>A client that knows no primary first sends a {@code ping}. The driver reports a timeout alike before and after it
  * has sent a command. Without the {@code ping}, each write during an outage would have an unknown outcome.
@@ -166,6 +166,10 @@ final class MongoConnection implements AutoCloseable {
             attempt.sending();
             return command.apply(client);
         } catch (RuntimeException e) {
+            if (MongoErrors.wasNotAdmitted(e)) {
+                // No statement has run, so even a batch may be sent again.
+                attempt.notSent();
+            }
             LockException failure = errors().translate(e, attempt);
             if (MongoErrors.needsNewConnection(e)) {
                 loggedIn = false;

@@ -2,6 +2,7 @@ package io.locker.mongodb;
 
 import com.mongodb.MongoCommandException;
 import com.mongodb.MongoConnectionPoolClearedException;
+import com.mongodb.MongoException;
 import com.mongodb.MongoIncompatibleDriverException;
 import com.mongodb.MongoNamespace;
 import com.mongodb.MongoNodeIsRecoveringException;
@@ -54,6 +55,9 @@ record MongoErrors(MongoNamespace namespace, List<ServerDescription> servers, Mo
     /** The code with which Azure Cosmos DB throttles a request. */
     static final int THROTTLED = 16_500;
 
+    /** The label of each error with which MongoDB sheds load, such as the code 462 of its rate limiter. */
+    private static final String OVERLOADED = "SystemOverloadedError";
+
     private static final Pattern RETRY_AFTER = Pattern.compile("RetryAfterMs=([0-9]{1,9})");
 
     /** Returns whether a failure lasts until somebody corrects its cause. */
@@ -84,9 +88,23 @@ record MongoErrors(MongoNamespace namespace, List<ServerDescription> servers, Mo
                 || failure instanceof MongoNodeIsRecoveringException;
     }
 
+    /**
+     * Returns whether an overloaded server has refused a whole command before running it. By the drivers' specification
+     * "Client Backpressure", that takes both labels. Neither the code nor the first label promises it, because an
+     * overload can also end a command that has begun.
+     */
+    static boolean wasNotAdmitted(Throwable failure) {
+        return hasLabel(failure, OVERLOADED) && hasLabel(failure, "RetryableError");
+    }
+
+    private static boolean hasLabel(Throwable failure, String label) {
+        return failure instanceof MongoException error && error.hasErrorLabel(label);
+    }
+
     /** Returns whether a write has certainly failed before it changed a document. */
     private static boolean changedNothing(Throwable failure) {
         return Set.of(THROTTLED, NAMESPACE_NOT_FOUND, DUPLICATE_KEY).contains(code(failure))
+                || wasNotAdmitted(failure)
                 || failure instanceof MongoSocketOpenException
                 || failure instanceof MongoSecurityException
                 || failure instanceof MongoConnectionPoolClearedException
@@ -102,7 +120,7 @@ record MongoErrors(MongoNamespace namespace, List<ServerDescription> servers, Mo
                     ? new OutcomeUnknownException(String.valueOf(silence.getMessage()), silence.getCause())
                     : silence;
         }
-        if (code(failure) != THROTTLED) {
+        if (code(failure) != THROTTLED && !hasLabel(failure, OVERLOADED)) {
             return translate(failure);
         }
         Matcher pause = RETRY_AFTER.matcher(String.valueOf(failure.getMessage()));

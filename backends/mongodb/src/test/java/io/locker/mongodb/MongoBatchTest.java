@@ -66,6 +66,17 @@ final class MongoBatchTest {
                 .containsExactly(PLACEHOLDER);
     }
 
+    /** The labels of a response say nothing about a statement, and the command must not run again. */
+    @Test
+    void anOverloadInTheMiddleOfABatchSparesTheWritesBeforeIt() {
+        String response = "{n: 2, upserted: [{index: 0}], writeErrors: [{index: 3, code: 462, errmsg: 'Overloaded'}],"
+                + " errorLabels: ['SystemOverloadedError', 'RetryableError']}";
+
+        assertThat(results(response, creation("l0", 1), ONE, TWO))
+                .extracting(Result::outcome)
+                .containsExactly(WRITTEN, UNKNOWN, SKIPPED);
+    }
+
     private List<Result> results(String response, Write... writes) {
         MongoBatch batch = new MongoBatch(List.of(writes));
         return runner.run(

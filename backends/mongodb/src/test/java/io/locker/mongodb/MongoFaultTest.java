@@ -38,6 +38,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class MongoFaultTest {
     private static final Duration TIMEOUT = MongoTestStore.TIMEOUT;
     private static final Put CREATE = new Put("l1", null, "first", Set.of());
+    private static final Map<String, ?> RATE_LIMIT =
+            Map.of("errorCode", 462, "errorLabels", List.of("SystemOverloadedError", "RetryableError"));
+
+    /** More refusals than a driver's own retries would overcome. */
+    private static final int REFUSALS = 3;
 
     @AutoClose
     private final MongoTestStore place = MongoTestStore.shared();
@@ -157,6 +162,47 @@ final class MongoFaultTest {
         place.failNext(place.name(), "findAndModify", Map.of("errorCode", 16_500));
 
         assertThat(store.put(CREATE, TIMEOUT)).isPresent();
+    }
+
+    @Test
+    void aWriteThatTheRateLimiterRefusesIsRepeated() {
+        place.failNext(REFUSALS, place.name(), "findAndModify", RATE_LIMIT);
+
+        assertThat(store.put(CREATE, TIMEOUT)).isPresent();
+    }
+
+    @Test
+    void aBatchThatTheRateLimiterRefusesIsRepeated() {
+        List<Write> writes = List.of(MongoBulkWriteTest.creation("l1", 1), MongoBulkWriteTest.creation("l2", 1));
+        place.failNext(REFUSALS, place.name(), "update", RATE_LIMIT);
+
+        assertThat(((BulkWriteStore) store).writeAll(writes, TIMEOUT))
+                .extracting(Result::outcome)
+                .containsExactly(Outcome.WRITTEN, Outcome.WRITTEN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SystemOverloadedError", "RetryableError", "RetryableWriteError"})
+    void anOverloadWithoutBothLabelsLeavesAWriteUnknown(String label) {
+        place.failNext(place.name(), "findAndModify", Map.of("errorCode", 462, "errorLabels", List.of(label)));
+
+        assertThatThrownBy(() -> store.put(CREATE, TIMEOUT)).isInstanceOf(OutcomeUnknownException.class);
+    }
+
+    @Test
+    void aReadIsRepeatedAfterAnyOverload() {
+        Map<String, ?> overload = Map.of("errorCode", 433, "errorLabels", List.of("SystemOverloadedError"));
+        place.failNext(REFUSALS, place.name(), "find", overload);
+
+        assertThat(store.list("l", "", 1, TIMEOUT)).isEmpty();
+    }
+
+    /** Its caller could otherwise give up while the driver pauses, and would not know that nothing was written. */
+    @Test
+    void lockersOwnClientLeavesTheRetriesToLocker() {
+        MongoAddress address = MongoAddress.of(MongoTestStore.request(place.address() + "&retryWrites=true", TIMEOUT));
+
+        assertThat(address.settings(null, null, TIMEOUT).getRetryWrites()).isFalse();
     }
 
     @ParameterizedTest

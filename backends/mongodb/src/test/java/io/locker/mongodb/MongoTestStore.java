@@ -147,10 +147,14 @@ public final class MongoTestStore implements VersionedStoreSubject {
 
     /** Makes the server treat the next commands of this kind as the fail point {@code failCommand} describes. */
     void failNext(String application, String command, Map<String, ?> how) {
+        failNext(1, application, command, how);
+    }
+
+    void failNext(int times, String application, String command, Map<String, ?> how) {
         Document data =
                 new Document(how).append("failCommands", List.of(command)).append("appName", application);
         administer(new Document("configureFailPoint", "failCommand")
-                .append("mode", Map.of("times", 1))
+                .append("mode", Map.of("times", times))
                 .append("data", data));
     }
 
