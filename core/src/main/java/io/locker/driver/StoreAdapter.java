@@ -105,7 +105,9 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
                                 Math.min(limits.lock().claims(), Math.max(2, room)),
                                 store.capabilities().maxDocument())))
                 .with(store.profile());
-        return store.capabilities().has(Capability.PUSH) ? woken : woken.withoutWakeUps();
+        boolean prompt =
+                store.capabilities().has(Capability.PUSH) && !woken.profile().hasLateWakeUps();
+        return prompt ? woken : woken.withoutWakeUps();
     }
 
     ClientContext client() {

@@ -21,6 +21,16 @@ public interface ChangeFeed {
      */
     Subscription subscribe(String subscriber, Listener listener);
 
+    /**
+     * Returns whether notifications usually take longer than a poll. Waiters then poll as often as without a feed. The
+     * result never changes. No I/O.
+     *
+     * @return false unless overridden
+     */
+    default boolean isLate() {
+        return false;
+    }
+
     /** Receives notifications on a thread of the store. Its methods return at once and do not throw. */
     interface Listener {
 

@@ -1,8 +1,10 @@
 package io.locker.spi;
 
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -10,21 +12,26 @@ import org.jspecify.annotations.Nullable;
 public final class StoreProfile {
     /** A store with an exact clock or none, with cheap requests, and without a limit on the size of a record. */
     public static final StoreProfile DEFAULT =
-            new StoreProfile(Duration.ZERO, Duration.ZERO, Integer.MAX_VALUE, null, false);
+            new StoreProfile(Duration.ZERO, Duration.ZERO, Integer.MAX_VALUE, null, EnumSet.noneOf(Trait.class));
+
+    private enum Trait {
+        CONFLICTING_POSTS,
+        LATE_WAKE_UPS
+    }
 
     private final Duration clockUncertainty;
     private final Duration quietPollInterval;
     private final int maxRecordBytes;
     private final @Nullable LongSupplier latestTime;
-    private final boolean conflictingPosts;
+    private final Set<Trait> traits;
 
     private StoreProfile(
             Duration clockUncertainty,
             Duration quietPollInterval,
             int maxRecordBytes,
             @Nullable LongSupplier latestTime,
-            boolean conflictingPosts) {
-        this.conflictingPosts = conflictingPosts;
+            Set<Trait> traits) {
+        this.traits = traits;
         this.latestTime = latestTime;
         this.clockUncertainty = Objects.requireNonNull(clockUncertainty, "clockUncertainty");
         this.quietPollInterval = Objects.requireNonNull(quietPollInterval, "quietPollInterval");
@@ -74,7 +81,7 @@ public final class StoreProfile {
      * @return the copy
      */
     public StoreProfile withClockUncertainty(Duration uncertainty) {
-        return new StoreProfile(uncertainty, quietPollInterval, maxRecordBytes, latestTime, conflictingPosts);
+        return new StoreProfile(uncertainty, quietPollInterval, maxRecordBytes, latestTime, traits);
     }
 
     /**
@@ -84,7 +91,7 @@ public final class StoreProfile {
      * @return the copy
      */
     public StoreProfile withQuietPollInterval(Duration interval) {
-        return new StoreProfile(clockUncertainty, interval, maxRecordBytes, latestTime, conflictingPosts);
+        return new StoreProfile(clockUncertainty, interval, maxRecordBytes, latestTime, traits);
     }
 
     /**
@@ -94,7 +101,7 @@ public final class StoreProfile {
      * @return the copy
      */
     public StoreProfile withMaxRecordBytes(int bytes) {
-        return new StoreProfile(clockUncertainty, quietPollInterval, bytes, latestTime, conflictingPosts);
+        return new StoreProfile(clockUncertainty, quietPollInterval, bytes, latestTime, traits);
     }
 
     /**
@@ -115,11 +122,7 @@ public final class StoreProfile {
      */
     public StoreProfile withLatestTime(LongSupplier micros) {
         return new StoreProfile(
-                clockUncertainty,
-                quietPollInterval,
-                maxRecordBytes,
-                Objects.requireNonNull(micros, "micros"),
-                conflictingPosts);
+                clockUncertainty, quietPollInterval, maxRecordBytes, Objects.requireNonNull(micros, "micros"), traits);
     }
 
     /**
@@ -130,7 +133,7 @@ public final class StoreProfile {
      * @return false for a store that appends to an inbox without a condition
      */
     public boolean hasConflictingPosts() {
-        return conflictingPosts;
+        return traits.contains(Trait.CONFLICTING_POSTS);
     }
 
     /**
@@ -139,7 +142,32 @@ public final class StoreProfile {
      * @return the copy
      */
     public StoreProfile withConflictingPosts() {
-        return new StoreProfile(clockUncertainty, quietPollInterval, maxRecordBytes, latestTime, true);
+        return with(Trait.CONFLICTING_POSTS);
+    }
+
+    /**
+     * Returns whether wake-ups usually take longer than a poll. The client then polls as it does without
+     * {@link Capability#PUSH}.
+     *
+     * @return false for a store whose wake-ups are prompt, or that has none
+     */
+    public boolean hasLateWakeUps() {
+        return traits.contains(Trait.LATE_WAKE_UPS);
+    }
+
+    /**
+     * Returns a copy that {@linkplain #hasLateWakeUps has late wake-ups}.
+     *
+     * @return the copy
+     */
+    public StoreProfile withLateWakeUps() {
+        return with(Trait.LATE_WAKE_UPS);
+    }
+
+    private StoreProfile with(Trait trait) {
+        Set<Trait> more = EnumSet.of(trait);
+        more.addAll(traits);
+        return new StoreProfile(clockUncertainty, quietPollInterval, maxRecordBytes, latestTime, more);
     }
 
     @Override

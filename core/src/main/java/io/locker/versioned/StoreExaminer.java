@@ -123,6 +123,10 @@ final class StoreExaminer {
     }
 
     private void checkFeed(ChangeFeed feed) {
+        if (feed.isLate()) {
+            checkup.notChecked(Check.WAKE_UPS, "The change feed can be seconds late, so waiters poll.");
+            return;
+        }
         String subscriber = ValueHeader.nonce();
         Notified notified = new Notified(new CompletableFuture<>());
         ChangeFeed.Subscription subscription = feed.subscribe(subscriber, notified);

@@ -5,6 +5,7 @@ import io.locker.internal.store.MeasuredClock;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
+import io.locker.spi.ChangeFeed;
 import io.locker.spi.LockRecord;
 import io.locker.spi.RecordListing;
 import io.locker.spi.StoreBackend;
@@ -63,9 +64,13 @@ final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
         if (store.isDurable()) {
             can.add(Capability.DURABLE);
         }
+        Duration poll = can.contains(Capability.PUSH) && !hasLateFeed(store) ? POLL_WITH_FEED : POLL_WITHOUT_FEED;
         // A character takes up to three bytes, and claims may fill half of a value.
-        return new Capabilities(
-                can, can.contains(Capability.PUSH) ? POLL_WITH_FEED : POLL_WITHOUT_FEED, store.maxValueBytes() / 6);
+        return new Capabilities(can, poll, store.maxValueBytes() / 6);
+    }
+
+    private static boolean hasLateFeed(VersionedStore store) {
+        return store.changeFeed().filter(ChangeFeed::isLate).isPresent();
     }
 
     /** Tests the server, and creates the floor if it is missing. */
@@ -104,6 +109,7 @@ final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
                 .withConflictingPosts()
                 .withQuietPollInterval(QUIET_POLL)
                 .withMaxRecordBytes(client.store().maxValueBytes());
+        profile = hasLateFeed(client.store()) ? profile.withLateWakeUps() : profile;
         return time.exists() ? profile.withLatestTime(time::latest) : profile;
     }
 
