@@ -4,11 +4,14 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.mongodb.ReadConcern;
+import com.mongodb.ServerAddress;
 import com.mongodb.client.MongoCursor;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Aggregates;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Projections;
+import com.mongodb.connection.ServerDescription;
+import com.mongodb.connection.ServerType;
 import io.locker.api.LockException;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.ChangeFeed;
@@ -18,6 +21,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,6 +40,9 @@ import org.bson.BsonValue;
  * <p>A write replaces the whole document, because the event of an update omits a list of subscribers that has not
  * changed. A client has one change stream for all its sessions: each stream holds a connection, and makes the server
  * scan the oplog.
+ *
+ * <p>A router holds each event back until all shards have passed its time, which takes a quiet one many seconds. Such a
+ * feed reports only keys, because a holder whose grant came as a value would wait for the next event.
  */
 final class MongoChangeFeed implements ChangeFeed, AutoCloseable {
     /** The maximum number of open streams: the current one, and one that is ending. */
@@ -46,12 +53,14 @@ final class MongoChangeFeed implements ChangeFeed, AutoCloseable {
 
     private static final long MIN_PAUSE = MILLISECONDS.toNanos(100);
     private static final long MAX_PAUSE = MILLISECONDS.toNanos(4_000);
+    private static final long PRIMARY_CHECK_INTERVAL = MILLISECONDS.toNanos(500);
     private static final String SUBSCRIBERS = "fullDocument." + MongoStore.SUBSCRIBERS;
 
     private final MongoConnection connection;
     private final Function<BsonDocument, Item> items;
     private final Duration timeout;
     private final TimeSource time;
+    private final boolean behindRouter;
     private final Map<String, Listener> listeners = new ConcurrentHashMap<>();
     private final AtomicBoolean warned = new AtomicBoolean();
 
@@ -70,6 +79,12 @@ final class MongoChangeFeed implements ChangeFeed, AutoCloseable {
         this.items = items;
         this.timeout = timeout;
         this.time = time;
+        behindRouter = connection.servers().stream().noneMatch(ServerDescription::isReplicaSetMember);
+    }
+
+    @Override
+    public boolean isLate() {
+        return behindRouter;
     }
 
     @Override
@@ -102,6 +117,7 @@ final class MongoChangeFeed implements ChangeFeed, AutoCloseable {
         if (needsReader && readers < STREAMS && !listeners.isEmpty()) {
             Set<String> subscribers = Set.copyOf(listeners.keySet());
             CompletableFuture<Void> end = obsolete;
+            followPrimary(primary(), end);
             DaemonThreads.start("locker-mongodb-feed", () -> {
                 try {
                     readUntil(end, subscribers);
@@ -112,6 +128,32 @@ final class MongoChangeFeed implements ChangeFeed, AutoCloseable {
             needsReader = false;
             readers++;
         }
+    }
+
+    /**
+     * Replaces the stream once another member is the primary. A cursor survives a step-down without an error, so the
+     * driver would stay on a secondary, however far that lags. An application's client accepts no further listener, so
+     * a timer looks at what the driver knows.
+     */
+    private void followPrimary(Optional<ServerAddress> atStart, CompletableFuture<Void> end) {
+        time.at(time.nanos() + PRIMARY_CHECK_INTERVAL, () -> {
+            if (end.isDone()) {
+                return;
+            }
+            Optional<ServerAddress> now = primary();
+            if (now.isEmpty() || now.equals(atStart)) {
+                followPrimary(atStart, end);
+            } else {
+                replaceStream();
+            }
+        });
+    }
+
+    private Optional<ServerAddress> primary() {
+        return connection.servers().stream()
+                .filter(server -> server.getType() == ServerType.REPLICA_SET_PRIMARY)
+                .map(ServerDescription::getAddress)
+                .findAny();
     }
 
     private synchronized void readerEnded() {
@@ -158,7 +200,9 @@ final class MongoChangeFeed implements ChangeFeed, AutoCloseable {
         Item item = items.apply(document);
         for (BsonValue subscriber : document.getArray(MongoStore.SUBSCRIBERS)) {
             Listener listener = listeners.get(subscriber.asString().getValue());
-            if (listener != null) {
+            if (listener != null && behindRouter) {
+                listener.changed(item.key());
+            } else if (listener != null) {
                 listener.written(item);
             }
         }

@@ -20,6 +20,7 @@ import io.locker.testsupport.server.TestServer;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.Future;
+import org.bson.Document;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,27 @@ final class MongoReplicaSetTest {
             assertThat(Await.get(second).token()).isGreaterThan(first.token());
             store.put(new Put("lx", null, "after", Set.of("observer")), MongoTestStore.TIMEOUT);
             feed.awaitChange("lx");
+        }
+    }
+
+    /** The old primary stays up and keeps its cursors, but applies no more writes. */
+    @Test
+    void theFeedLeavesAFormerPrimaryThatIsLockedForABackUp() {
+        TestServer former = cluster.leader();
+        try (VersionedStore store = MongoTestStore.connect(cluster.url());
+                MongoTestStore console = new MongoTestStore(former.url())) {
+            store.put(new Put("l1", null, "before", Set.of()), MongoTestStore.TIMEOUT);
+            FeedRecorder feed = FeedRecorder.subscribe(store, "observer");
+            int gaps = feed.gaps();
+
+            console.administer(new Document("replSetStepDown", 600).append("secondaryCatchUpPeriodSecs", 60));
+            assertThat(cluster.leader()).isNotSameAs(former);
+            console.administer(new Document("fsync", 1).append("lock", true));
+
+            Await.until("the feed reports a gap", () -> feed.gaps() > gaps);
+            store.put(new Put("l2", null, "after", Set.of("observer")), Await.EVENTUALLY);
+            feed.awaitChange("l2");
+            Await.always(Duration.ofSeconds(1), "the new stream stays", () -> feed.gaps() == gaps + 1);
         }
     }
 
