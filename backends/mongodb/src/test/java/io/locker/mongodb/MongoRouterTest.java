@@ -7,7 +7,7 @@ import io.locker.spi.VersionedStore;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.MongoLaunchConfig;
 import io.locker.testsupport.server.MongoLaunchConfig.Topology;
-import io.locker.testsupport.server.ServerLaunchConfig;
+import io.locker.testsupport.server.MongoRouterLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
 import java.util.List;
@@ -21,7 +21,7 @@ final class MongoRouterTest {
     @Test
     void aClientBehindARouterSendsSeparateRequests() throws Exception {
         try (TestServer shard = startShard();
-                TestServer router = TestServers.own(new Router(shard.port()));
+                TestServer router = TestServers.own(new MongoRouterLaunchConfig("locks/127.0.0.1:" + shard.port()));
                 MongoTestStore place = new MongoTestStore(router.url())) {
             place.administer(new Document("transitionFromDedicatedConfigServer", 1));
 
@@ -46,35 +46,6 @@ final class MongoRouterTest {
         } catch (RuntimeException | Error e) {
             server.close();
             throw e;
-        }
-    }
-
-    /** Runs the {@code mongos} beside the installed {@code mongod}. */
-    private record Router(int shardPort) implements ServerLaunchConfig {
-        @Override
-        public String name() {
-            return "mongodb";
-        }
-
-        @Override
-        public List<String> programs() {
-            return MongoLaunchConfig.PLAIN.programs();
-        }
-
-        @Override
-        public List<String> command(ServerInstance instance) {
-            return List.of(
-                    instance.program().resolveSibling("mongos").toString(),
-                    "--configdb=locks/127.0.0.1:" + shardPort,
-                    "--bind_ip=127.0.0.1",
-                    "--port=" + instance.port(),
-                    "--nounixsocket",
-                    "--quiet");
-        }
-
-        @Override
-        public String url(int port) {
-            return "mongodb://127.0.0.1:" + port;
         }
     }
 }

@@ -27,7 +27,7 @@ public record MongoLaunchConfig(Topology topology, List<String> flags) implement
     /** MongoDB's default for the time after which the members replace a silent primary. */
     public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final String REPLICA_SET = "locks";
+    private static final String REPLICA_SET = "--replSet=";
 
     /** A server's place in a deployment. */
     public enum Topology {
@@ -49,8 +49,20 @@ public record MongoLaunchConfig(Topology topology, List<String> flags) implement
      * @return the members, which the caller closes
      */
     public static TestCluster startCluster(int size, Duration electionTimeout) {
+        return new MongoLaunchConfig(Topology.MEMBER, List.of()).startReplicaSet(size, electionTimeout);
+    }
+
+    /**
+     * Starts a replica set as {@link #startCluster} does, whose members have this configuration. The flag
+     * {@code --replSet=NAME} gives it another name than {@code locks}, as each part of a sharded cluster needs.
+     *
+     * @param size the number of members
+     * @param electionTimeout the time after which the members replace a silent primary
+     * @return the members, which the caller closes
+     */
+    public TestCluster startReplicaSet(int size, Duration electionTimeout) {
         Set<Integer> ports = new LinkedHashSet<>();
-        List<ServerLaunchConfig> members = Collections.nCopies(size, new MongoLaunchConfig(Topology.MEMBER, List.of()));
+        List<ServerLaunchConfig> members = Collections.nCopies(size, this);
         TestCluster cluster = new TestCluster(members, port -> {
             // The ports are known only when the cluster first looks for its leader.
             if (ports.add(port) && ports.size() == size) {
@@ -99,10 +111,18 @@ public record MongoLaunchConfig(Topology topology, List<String> flags) implement
                 "--setParameter=enableTestCommands=1",
                 "--setParameter=diagnosticDataCollectionEnabled=false"));
         if (topology != Topology.STANDALONE) {
-            command.addAll(List.of("--replSet=" + REPLICA_SET, "--oplogSize=200"));
+            command.addAll(List.of(REPLICA_SET + replicaSet(), "--oplogSize=200"));
         }
-        command.addAll(flags);
+        flags.stream().filter(flag -> !flag.startsWith(REPLICA_SET)).forEach(command::add);
         return command;
+    }
+
+    private String replicaSet() {
+        return flags.stream()
+                .filter(flag -> flag.startsWith(REPLICA_SET))
+                .map(flag -> flag.substring(REPLICA_SET.length()))
+                .findAny()
+                .orElse("locks");
     }
 
     @Override
@@ -134,7 +154,7 @@ public record MongoLaunchConfig(Topology topology, List<String> flags) implement
         return MongoWire.run(port, "hello", 1, Duration.ofSeconds(1));
     }
 
-    private static void initiate(List<Integer> ports, Duration electionTimeout) {
+    private void initiate(List<Integer> ports, Duration electionTimeout) {
         List<?> members = IntStream.range(0, ports.size())
                 .mapToObj(i -> Map.of("_id", i, "host", "127.0.0.1:" + ports.get(i)))
                 .toList();
@@ -149,7 +169,7 @@ public record MongoLaunchConfig(Topology topology, List<String> flags) implement
         MongoWire.run(
                 ports.get(0),
                 "replSetInitiate",
-                Map.of("_id", REPLICA_SET, "members", members, "settings", settings),
+                Map.of("_id", replicaSet(), "members", members, "settings", settings),
                 Duration.ofMinutes(1));
     }
 }
