@@ -79,7 +79,7 @@ final class MongoChangeFeed implements ChangeFeed, AutoCloseable {
         this.items = items;
         this.timeout = timeout;
         this.time = time;
-        behindRouter = connection.servers().stream().noneMatch(ServerDescription::isReplicaSetMember);
+        behindRouter = connection.isBehindRouter();
     }
 
     @Override

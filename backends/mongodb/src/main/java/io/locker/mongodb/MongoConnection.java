@@ -10,6 +10,7 @@ import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.connection.ServerDescription;
+import com.mongodb.connection.ServerType;
 import io.locker.api.LockException;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.TimeSource;
@@ -97,6 +98,12 @@ final class MongoConnection implements AutoCloseable {
         return client == null
                 ? List.of()
                 : client.driver.getClusterDescription().getServerDescriptions();
+    }
+
+    /** Returns whether the servers are known to be routers. A load balancer has only routers behind it. No I/O. */
+    boolean isBehindRouter() {
+        return servers().stream()
+                .anyMatch(server -> server.isShardRouter() || server.getType() == ServerType.LOAD_BALANCER);
     }
 
     /** Returns the database with the given timeout, without logging in; empty until a command has done so. */

@@ -164,7 +164,21 @@ final class MongoStore extends AbstractVersionedStore implements BulkWriteStore 
                 }
             }
         }
-        return find(key, 1, LINEARIZABLE, attempt).stream().findFirst();
+        Optional<Item> marked =
+                mayWrite && connection.isBehindRouter() ? markIfPresent(key, attempt) : Optional.empty();
+        return marked.or(() -> find(key, 1, LINEARIZABLE, attempt).stream().findFirst());
+    }
+
+    /**
+     * Reads with a write, because a router does not show whether a shard's majority needs its primary. An empty result
+     * proves nothing, and the stand-in cannot help, since it may be on another shard.
+     */
+    private Optional<Item> markIfPresent(String key, Attempt attempt) {
+        Document command = findAndModify(new Document(ID, key).append(VERSION, OWN_VERSION), ITEM)
+                .append(
+                        "update",
+                        Map.of("$set", Map.of("read", UUID.randomUUID().toString())));
+        return modify(command, attempt).map(this::item);
     }
 
     /**

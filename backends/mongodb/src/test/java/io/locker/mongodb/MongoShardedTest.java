@@ -10,6 +10,7 @@ import io.locker.spi.Check;
 import io.locker.spi.Checkup.Status;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.VersionedStore;
+import io.locker.spi.VersionedStore.Item;
 import io.locker.spi.VersionedStore.Put;
 import io.locker.testkit.Await;
 import io.locker.testkit.Examination;
@@ -93,6 +94,22 @@ final class MongoShardedTest {
             store.put(new Put("l1", null, "first", Set.of("observer")), MongoTestStore.TIMEOUT);
 
             Await.until(Await.EVENTUALLY, "the feed reports the write", () -> feed.hasHeard("l1"));
+        }
+    }
+
+    /** On a shard with one member, a linearizable read would wait for the periodic flush of the journal. */
+    @Test
+    void aReadMarksItsDocumentAndKeepsTheVersion() {
+        try (VersionedStore store = MongoTestStore.connect(place.address())) {
+            String version = store.put(new Put("l1", null, "first", Set.of()), MongoTestStore.TIMEOUT)
+                    .orElseThrow();
+
+            assertThat(store.get("l1", MongoTestStore.TIMEOUT)).contains(new Item("l1", "first", version));
+            assertThat(store.get("labsent", MongoTestStore.TIMEOUT)).isEmpty();
+
+            assertThat(place.collection().find())
+                    .singleElement()
+                    .satisfies(found -> assertThat(found).containsKey("read").containsEntry("version", version));
         }
     }
 
