@@ -183,7 +183,8 @@ final class RabbitStreamSetup {
                     throw BackendUnavailableException.lasting(
                             "The stream has other sizes than this client's, and long names of the stream and the"
                                     + " virtual host keep RabbitMQ from reporting them; set maxBytes to its size limit"
-                                    + " if its segments are a twentieth of that, or shorten the names. argument=" + argument + ' ' + location.shown(),
+                                    + " if its segments are a twentieth of that, or shorten the names. argument="
+                                    + argument + ' ' + location.shown(),
                             cause);
                 }
                 yield true;

@@ -64,7 +64,8 @@ final class MariaDbFailoverTest {
                 () -> servers
                         .run(
                                 replica,
-                                "select state from information_schema.processlist where state like 'Slave has read all%'"
+                                "select state from information_schema.processlist"
+                                        + " where state like 'Slave has read all%'"
                                         + " or state like 'Waiting for master to send%'")
                         .stream()
                         .map(state -> state.startsWith("Slave"))
