@@ -555,7 +555,7 @@ public final class Locker implements AutoCloseable {
     /**
      * Ends the sessions of an idle client, and {@linkplain Backend#suspend closes its connections}. The client of a
      * store also does this by itself after a few idle minutes. The client remains usable, and its next call connects
-     * again. Holds and waiters are not affected. Blocks for up to half a second, and for one request per session.
+     * again. Holds and waiters are not affected. Blocks for up to half a second, and for ending each session.
      *
      * @return false if the client still holds, awaits or reads a lock
      */

@@ -66,7 +66,7 @@ final class BatchWatch {
             throw new OutcomeUnknownException("The store responds to other requests, but not to a batch.", null);
         }
         List<Result> results = Futures.join(response);
-        writeAnswered(sentAt);
+        writesAnswered(writes, sentAt);
         return results;
     }
 
@@ -115,10 +115,12 @@ final class BatchWatch {
         }
     }
 
-    /** Notes that a write, which was sent at the given time, has just had its response. */
-    void writeAnswered(long sentAt) {
-        latest = time.nanos() - sentAt;
-        answered(sentAt);
+    /** Notes the response to writes of the given time. A store answers unflushed ones while its replication pauses. */
+    void writesAnswered(List<Write> writes, long sentAt) {
+        if (writes.stream().anyMatch(Write::flush)) {
+            latest = time.nanos() - sentAt;
+            answered(sentAt);
+        }
     }
 
     private void answered(long sentAt) {

@@ -139,7 +139,7 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
                 : store.put(queued.write.put(), timeLeft(queued))
                         .map(version -> new Result(Outcome.WRITTEN, version))
                         .orElseGet(() -> Result.of(Outcome.REFUSED));
-        watch.writeAnswered(sentAt);
+        watch.writesAnswered(List.of(queued.write), sentAt);
         fastest.accumulateAndGet(time.nanos() - sentAt, (old, took) -> old == 0 ? took : Math.min(old, took));
         return result;
     }

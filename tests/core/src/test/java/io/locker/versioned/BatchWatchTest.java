@@ -64,6 +64,19 @@ final class BatchWatchTest {
     }
 
     @Test
+    void aResponseWithoutAFlushDoesNotEndAPause() throws Exception {
+        CompletableFuture<List<Result>> batch =
+                CompletableFuture.supplyAsync(() -> write("l1"), task -> DaemonThreads.start("l1", task));
+        Await.until("the store is probed", () -> reads.get() > 0);
+
+        watch.writeAll(List.of(Write.replacement("l2", "1", "free").unflushed()), TIMEOUT);
+        Await.always(TIMEOUT.dividedBy(2), "the batch waits", () -> !batch.isDone());
+
+        writesResume.complete(true);
+        assertThat(Await.get(batch)).extracting(Result::outcome).containsExactly(Outcome.WRITTEN);
+    }
+
+    @Test
     void aBatchIsGivenUpIfALaterReadHasAResponse() {
         readsResume.complete(true);
 
@@ -112,7 +125,9 @@ final class BatchWatchTest {
         @Override
         public List<Result> writeAll(List<Write> writes, Duration timeout) {
             timeouts.add(timeout);
-            writesResume.join();
+            if (writes.get(0).flush()) {
+                writesResume.join();
+            }
             return super.writeAll(writes, Await.EVENTUALLY);
         }
 
