@@ -123,19 +123,17 @@ final class StoreExaminer {
     }
 
     private void checkFeed(ChangeFeed feed) {
-        if (feed.isLate()) {
-            checkup.notChecked(Check.WAKE_UPS, "The change feed can be seconds late, so waiters poll.");
-            return;
-        }
         String subscriber = ValueHeader.nonce();
-        Notified notified = new Notified(new CompletableFuture<>());
+        Notified notified = new Notified(new CompletableFuture<>(), feed.isLate());
         ChangeFeed.Subscription subscription = feed.subscribe(subscriber, notified);
         try {
             writeUntilNotified(subscriber, notified.future);
         } finally {
             subscription.close();
         }
-        if (notified.future.isDone()) {
+        if (notified.future.isDone() && feed.isLate()) {
+            checkup.notChecked(Check.WAKE_UPS, "The change feed can be seconds late, so waiters poll.");
+        } else if (notified.future.isDone()) {
             checkup.sound(Check.WAKE_UPS, "The change feed reported a write.");
         } else {
             checkup.finding(
@@ -161,7 +159,7 @@ final class StoreExaminer {
         }
     }
 
-    private record Notified(CompletableFuture<String> future) implements ChangeFeed.Listener {
+    private record Notified(CompletableFuture<String> future, boolean isLate) implements ChangeFeed.Listener {
         @Override
         public void changed(String key) {
             future.complete(key);
@@ -169,7 +167,10 @@ final class StoreExaminer {
 
         @Override
         public void gap() {
-            // Only a notification proves that the feed works.
+            // Only a notification proves that the feed works, but a late one need only connect.
+            if (isLate) {
+                future.complete("");
+            }
         }
     }
 }

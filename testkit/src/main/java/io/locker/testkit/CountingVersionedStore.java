@@ -118,8 +118,17 @@ final class CountingVersionedStore extends ForwardingVersionedStore {
     /** A gap would add reads at a moment that the manual clock does not control. */
     @Override
     public Optional<ChangeFeed> changeFeed() {
-        return target.changeFeed()
-                .map(feed -> (subscriber, listener) -> feed.subscribe(subscriber, new WithoutGaps(listener)));
+        return target.changeFeed().map(feed -> new ChangeFeed() {
+            @Override
+            public Subscription subscribe(String subscriber, Listener listener) {
+                return feed.subscribe(subscriber, new WithoutGaps(listener));
+            }
+
+            @Override
+            public boolean isLate() {
+                return feed.isLate();
+            }
+        });
     }
 
     private <T> T count(String operation, String key, Supplier<T> call) {

@@ -90,11 +90,12 @@ record MongoErrors(MongoNamespace namespace, List<ServerDescription> servers, Mo
 
     /**
      * Returns whether an overloaded server has refused a whole command before running it. By the drivers' specification
-     * "Client Backpressure", that takes both labels. Neither the code nor the first label promises it, because an
+     * "Client Backpressure", that takes two labels. Neither the code nor the first label promises it, because an
      * overload can also end a command that has begun.
      */
     static boolean wasNotAdmitted(Throwable failure) {
-        return hasLabel(failure, OVERLOADED) && hasLabel(failure, "RetryableError");
+        return hasLabel(failure, OVERLOADED)
+                && (hasLabel(failure, "RetryableError") || hasLabel(failure, "NoWritesPerformed"));
     }
 
     private static boolean hasLabel(Throwable failure, String label) {

@@ -56,8 +56,9 @@ public final class MongoOptions {
     /**
      * Opens a backend for {@link io.locker.Locker#using}. Blocks for at most the request timeout for each request.
      *
-     * <p>The backend neither changes nor closes the client. The client's concerns, read preference, retries and
-     * timeouts do not apply to the backend's requests, and these join no transaction.
+     * <p>The backend neither changes nor closes the client. The client's concerns, read preference and timeouts do not
+     * apply to the backend's requests, and these join no transaction. The driver repeats only those that an overloaded
+     * server has not run.
      *
      * @param client the client, from whose pool the backend takes up to ten connections at a time, and more only for
      *     the pings that follow a heartbeat's timeout

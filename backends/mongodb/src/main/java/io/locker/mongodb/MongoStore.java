@@ -2,6 +2,7 @@ package io.locker.mongodb;
 
 import com.mongodb.connection.ServerDescription;
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
 import io.locker.internal.store.BulkWriteStore;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.ChangeFeed;
@@ -178,7 +179,15 @@ final class MongoStore extends AbstractVersionedStore implements BulkWriteStore 
                 .append(
                         "update",
                         Map.of("$set", Map.of("read", UUID.randomUUID().toString())));
-        return modify(command, attempt).map(this::item);
+        try {
+            return modify(command, attempt).map(this::item);
+        } catch (LockException e) {
+            // A server that refuses writes, as during a migration, still serves the slower read.
+            if (MongoErrors.code(e) == 0) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     /**

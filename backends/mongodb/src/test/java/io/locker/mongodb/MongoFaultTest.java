@@ -172,6 +172,14 @@ final class MongoFaultTest {
     }
 
     @Test
+    void anOverloadThatPerformedNoWriteIsRepeated() {
+        List<String> labels = List.of("SystemOverloadedError", "NoWritesPerformed");
+        place.failNext(place.name(), "findAndModify", Map.of("errorCode", 462, "errorLabels", labels));
+
+        assertThat(store.put(CREATE, TIMEOUT)).isPresent();
+    }
+
+    @Test
     void aBatchThatTheRateLimiterRefusesIsRepeated() {
         List<Write> writes = List.of(MongoBulkWriteTest.creation("l1", 1), MongoBulkWriteTest.creation("l2", 1));
         place.failNext(REFUSALS, place.name(), "update", RATE_LIMIT);

@@ -114,6 +114,19 @@ final class MongoShardedTest {
     }
 
     @Test
+    void aReadSucceedsWhileWritesAreRefused() {
+        try (VersionedStore store = MongoTestStore.connect(place.address())) {
+            store.put(new Put("l1", null, "first", Set.of()), MongoTestStore.TIMEOUT);
+            place.database()
+                    .runCommand(new Document(
+                                    "collMod", place.collection().getNamespace().getCollectionName())
+                            .append("validator", Document.parse("{read: {$exists: false}}")));
+
+            assertThat(store.get("l1", MongoTestStore.TIMEOUT)).map(Item::value).contains("first");
+        }
+    }
+
+    @Test
     void theDoctorNeitherTrustsNorBlamesTheWakeUps() {
         place.open().close();
 

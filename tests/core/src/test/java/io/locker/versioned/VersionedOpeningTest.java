@@ -150,6 +150,35 @@ final class VersionedOpeningTest {
         assertThat(silent.list("s", "", 1, Duration.ofSeconds(1))).isEmpty();
     }
 
+    @Test
+    void aLateFeedIsAFindingOnlyIfItDoesNotConnect() {
+        assertThat(findings(withLateFeed(false))).containsExactly(Check.WAKE_UPS);
+        assertThat(findings(withLateFeed(true))).isEmpty();
+    }
+
+    private static VersionedStore withLateFeed(boolean connects) {
+        ChangeFeed late = new ChangeFeed() {
+            @Override
+            public Subscription subscribe(String subscriber, Listener listener) {
+                if (connects) {
+                    listener.gap();
+                }
+                return () -> {};
+            }
+
+            @Override
+            public boolean isLate() {
+                return true;
+            }
+        };
+        return new ForwardingVersionedStore(new VersionedScene().connect()) {
+            @Override
+            public Optional<ChangeFeed> changeFeed() {
+                return Optional.of(late);
+            }
+        };
+    }
+
     private List<Check> findings(VersionedStore store) {
         return examine(store).stream()
                 .filter(result -> result.status() == Status.FINDING)
