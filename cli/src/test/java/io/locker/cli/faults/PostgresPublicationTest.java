@@ -32,6 +32,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Execution(ExecutionMode.SAME_THREAD)
 final class PostgresPublicationTest {
     private static final String NAMED = "publications=[feed] create=";
+    private static final String COLUMNS = "select (table_name, column_name, data_type, collation_name, is_nullable)"
+            + " from information_schema.columns where table_schema = 'public' order by table_name, column_name";
     private static final Logger LOG = Logger.getLogger(Publications.class.getName());
 
     private final TestServer server = TestServers.own(PostgresLaunchConfig.PLAIN.with(
@@ -135,6 +137,42 @@ final class PostgresPublicationTest {
             shop.assertRefreshWorks();
             assertThat(shop.subscriber.run("select resource from locker_guard")).containsExactly(" floor");
             assertThat(warningsOfGuards(shop.publisher)).isEmpty();
+        }
+    }
+
+    @Test
+    void doctorsRemediesCoverTheGuardsAndALaterMove() throws SQLException {
+        PostgresDatabase subscriber;
+        long before;
+        try (Shop shop = shop("all tables")) {
+            subscriber = shop.subscriber;
+            commands.run(shop.publisher.address(), "doctor")
+                    .output()
+                    .lines()
+                    .filter(line -> line.matches("not checked +replication .* create=.*"))
+                    .forEach(line -> applyRemedy(line, shop.subscriber));
+
+            PostgresDatabase.token(shop.publisher.address());
+            try (Connection connection = shop.publisher.connect()) {
+                new JdbcMergeGuard().createTables(connection);
+            }
+
+            assertThat(subscriber.run(COLUMNS)).isEqualTo(shop.publisher.run(COLUMNS));
+            shop.assertRefreshWorks();
+            before = PostgresDatabase.token(shop.publisher.address());
+            shop.assertOrdersArrive();
+        }
+
+        assertThat(PostgresDatabase.token(subscriber.address())).isGreaterThan(before);
+    }
+
+    @Test
+    void theRemedyLeavesTheSequenceUnused() {
+        try (Shop shop = shop("all tables")) {
+            applyRemedy(commands.run(shop.publisher.address(), "doctor").output(), shop.subscriber);
+
+            assertThat(shop.subscriber.run("select is_called from locker.locker_revision"))
+                    .containsExactly("f");
         }
     }
 

@@ -36,6 +36,12 @@ public final class Publications {
             "select nspname::text from pg_catalog.pg_class t join pg_catalog.pg_namespace n on n.oid = relnamespace"
                     + " where relname = ";
 
+    /** The tables that the module of the guards creates by default. */
+    private static final String GUARD_TABLES = "create table if not exists locker_guard (resource text primary key,"
+            + " token bigint not null, seen_at bigint not null) with (fillfactor = 50); create table if not exists"
+            + " locker_merged (resource text not null, client varchar(64) not null, answered bigint not null,"
+            + " outcomes text not null, seen_at bigint not null, primary key (resource, client))";
+
     /** Runs queries on PostgreSQL. */
     public interface Queries {
         /** Returns the rows of a query with two columns. */
@@ -59,6 +65,11 @@ public final class Publications {
     public static Publications ofTable(String table, String definition) {
         String visible = TABLES_NAMED + literal(table) + " and pg_table_is_visible(t.oid)";
         return of(table, "coalesce((" + visible + "), current_schema()::text)", "true", definition);
+    }
+
+    /** Returns those of the guards' tables with their default names, which need not exist yet. */
+    public static Publications ofGuards() {
+        return ofTable("locker_guard", GUARD_TABLES);
     }
 
     /** Returns those of the table that {@code create table if not exists} would create; none if it exists. */

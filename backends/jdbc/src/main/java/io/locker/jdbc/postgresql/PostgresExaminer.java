@@ -208,6 +208,9 @@ final class PostgresExaminer {
         PostgresSchema.FixedRows rows = tables.fixedRows();
         if (!rows.hasEpoch() || rows.lacksSequence()) {
             checkup.reportNotSetUp();
+            for (Check trial : List.of(Check.RIGHTS, Check.ACQUIRE, Check.HAND_OVER)) {
+                checkup.notChecked(trial, "This store is a copy; run locker setup once it has replaced its source.");
+            }
         }
         if (!rows.hasEpoch()) {
             checkup.finding(

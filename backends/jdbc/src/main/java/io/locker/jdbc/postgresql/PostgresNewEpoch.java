@@ -2,12 +2,11 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import java.lang.System.Logger.Level;
-import java.util.List;
 
 /**
- * Keeps revisions rising in a copy of the store that lacks its rows or the value of its sequence. Logical replication
- * copies no sequence, and a schema-only dump no row either. Only the epoch's row and the sequence change, so clients of
- * every release issue the greater revisions.
+ * Keeps revisions rising in a copy of the store that lacks its schema, its rows or the value of its sequence. Logical
+ * replication copies no sequence, and a schema-only dump no row either. Only the epoch's row and the sequence change,
+ * so clients of every release issue the greater revisions.
  */
 final class PostgresNewEpoch {
     private static final System.Logger LOG = System.getLogger(PostgresNewEpoch.class.getName());
@@ -17,31 +16,34 @@ final class PostgresNewEpoch {
             least(greatest(extract(epoch from clock_timestamp() - timestamptz '2026-01-01 UTC') * 1000, 1),
               1::bigint << 41)::bigint""";
 
-    private static final String ADVANCE =
-            "setval('@schema@.locker_revision', greatest(nextval('@schema@.locker_revision'), " + CLOCK + "))";
-
-    /** The part of the installation that sets the sequence. */
-    static final String START_SEQUENCE = "\n-- Starts above the numbers of a store that this one may replace.\n"
-            + "do $start$ begin\n  perform " + ADVANCE + ";\nend $start$;\n";
-
-    /** A condition, which is not true for a user who may not use the sequence and therefore sees no value. */
-    static final String SEQUENCE_IS_UNUSED = """
-            has_sequence_privilege(to_regclass('@schema@.locker_revision')::oid, 'usage')
-              and (select last_value is null from pg_catalog.pg_sequences
-                where sequencename = 'locker_revision' and '"' || schemaname || '"' = '@schema@')""";
-
     /**
-     * The base exceeds 255 failovers of a store that was never copied, and grows by one a week, for the failovers
-     * between two copies. It leaves a quarter of the epochs. Nobody can draw a number until the row is committed, so
-     * setting the sequence, which only its owner may do, undoes no draw.
+     * Gives a store without an epoch, whether new or emptied, its first one. The base exceeds 255 failovers of a store
+     * that began at 0, grows by one a week, and leaves a quarter of the epochs. Within a week, the sequence orders the
+     * stores. Nobody can draw a number until the row is committed, so setting the sequence undoes no draw. Only a plain
+     * table is read as a guard, because anything else could run another user's code with an administrator's rights.
      */
-    private static final String REFILL = """
-            with version as (insert into @schema@.locker_schema (version) values (?) on conflict do nothing),
-              epoch as (insert into @schema@.locker_epoch (base, timeline, system, started)
-                values (least(256 + @clock@ / 604800000, 1536), 0, 0, '-infinity')
-                on conflict do nothing returning base)
-            select base, case when has_sequence_privilege('@schema@.locker_revision', 'update') then @advance@ end
-            from epoch""".replace("@clock@", CLOCK).replace("@advance@", ADVANCE);
+    static final String START = """
+            -- Starts above the numbers of a store that this one may replace.
+            do $start$
+            declare
+              guard regclass := to_regclass('locker_guard');
+              clock bigint := @clock@;
+              guarded bigint;
+            begin
+              if exists (select from pg_catalog.pg_class t join pg_catalog.pg_attribute on attrelid = t.oid
+                  where t.oid = guard and relkind = 'r' and not relrowsecurity and has_table_privilege(guard, 'select')
+                    and attname = 'token' and atttypid = 'bigint'::regtype) then
+                execute format('select max(token >> 52) from only %s where token >> 52 <= 1536', guard) into guarded;
+              end if;
+              insert into @schema@.locker_epoch (base, timeline, system, started)
+                values (greatest(least(256 + clock / 604800000, 1536), guarded), 0, 0, '-infinity')
+                on conflict do nothing;
+              if found and has_sequence_privilege('@schema@.locker_revision', 'update') then
+                perform setval('@schema@.locker_revision', greatest(nextval('@schema@.locker_revision'), clock));
+              end if;
+            end $start$""".replace("@clock@", CLOCK);
+
+    static final String SEQUENCE_IS_UNUSED = isUnused("locker_revision");
 
     private static final String RAISE = "update @schema@.locker_epoch set base = base + 1 where " + SEQUENCE_IS_UNUSED;
 
@@ -53,14 +55,25 @@ final class PostgresNewEpoch {
         this.schema = schema;
     }
 
-    /** Inserts the rows of emptied tables. The old epoch is unknown, so this takes one from the clock, and warns. */
-    void refill(int version) {
-        for (int base : run(REFILL, version)) {
+    /** Returns the condition that a sequence has no value. It is false for a user who may not use the sequence. */
+    static String isUnused(String sequence) {
+        return """
+                case when has_sequence_privilege(@sequence@::oid, 'usage')
+                  then pg_sequence_last_value(@sequence@) is null else false
+                end""".replace("@sequence@", "to_regclass('@schema@." + sequence + "')");
+    }
+
+    /** Inserts the rows of emptied tables. The old epoch is unknown, so this warns. */
+    void refill(int version, boolean hasEpoch) {
+        run("insert into @schema@.locker_schema (version) values (?) on conflict do nothing", version);
+        if (!hasEpoch) {
+            run(START);
             LOG.log(
                     Level.WARNING,
                     "Locker's tables were empty, as after a copy without rows, so Locker took a new epoch from the"
-                            + " server's clock to keep fencing tokens increasing; if a guard refuses them, raise base"
-                            + " in locker_epoch to its greatest token >> 52. schema=" + schema + " base=" + base);
+                            + " server's clock and locker_guard. Fencing tokens can still fall if the old store began"
+                            + " this week or had failovers; to be sure, raise base in locker_epoch to the greatest"
+                            + " token >> 52. schema=" + schema);
         }
     }
 
@@ -68,13 +81,13 @@ final class PostgresNewEpoch {
     void raiseForUnusedSequence() {
         run(RAISE);
         // Keeps later clients from raising it again. They would see this at once, so it follows the commit.
-        run("select 0, nextval('@schema@.locker_revision')");
+        run("select nextval('@schema@.locker_revision')");
     }
 
-    private List<Integer> run(String statement, Object... values) {
-        return calls.ask(
+    private void run(String statement, Object... values) {
+        calls.ask(
                 Purpose.REQUEST,
                 (sql, lockTimeoutMillis) ->
-                        sql.readCommitted().all(row -> row.getInt(1), PostgresSchema.in(schema, statement), values));
+                        sql.readCommitted().all(row -> true, PostgresSchema.in(schema, statement), values));
     }
 }

@@ -59,10 +59,12 @@ final class PostgresSchema implements UpgradableSchema {
 
     private static final String HAS_EPOCH = "exists (select from @schema@.locker_epoch)";
 
-    /** Checks for the objects of signed.sql. */
-    private static final String HAS_SIGNED_WAKE_UPS = """
+    /** Checks for the objects of signed.sql. Logical replication does not copy the key. */
+    private static final String HAS_SIGNED_WAKE_UPS =
+            """
             (to_regclass('@schema@.locker_wake_key') is not null
-              and to_regproc('@schema@.locker_tell_signed') is not null)""";
+              and to_regproc('@schema@.locker_tell_signed') is not null
+              and not @keyless@)""".replace("@keyless@", PostgresNewEpoch.isUnused("locker_wake_key"));
 
     /**
      * Times out quickly behind an open transaction, because the server would keep waiting after the client has gone.
@@ -176,10 +178,14 @@ final class PostgresSchema implements UpgradableSchema {
                         + "\ncommit;\n");
     }
 
-    /** Returns the command that creates the tables without rows. It empties none that already exist. */
+    /**
+     * Returns the command that creates the tables without rows. It empties none that already exist. The unused sequence
+     * reveals a later move to the subscriber.
+     */
     private static String onSubscriber(String schema) {
         return "locker schema --schema " + schema + " | psql SUBSCRIBER -v ON_ERROR_STOP=1 -f - -c "
-                + in(schema, "'truncate @schema@.locker_schema, @schema@.locker_epoch'");
+                + in(schema, "'truncate @schema@.locker_schema, @schema@.locker_epoch;")
+                + in(schema, " alter sequence @schema@.locker_revision restart'");
     }
 
     Publications publications() {
@@ -232,7 +238,7 @@ final class PostgresSchema implements UpgradableSchema {
     }
 
     private static String definitions() {
-        return resource("schema.sql") + PostgresNewEpoch.START_SEQUENCE + "\n" + resource("optional.sql")
+        return resource("schema.sql") + "\n" + PostgresNewEpoch.START + ";\n\n" + resource("optional.sql")
                 + resource("planner.sql") + "\n" + resource("signed.sql") + "\n" + resource("hosted.sql");
     }
 
@@ -319,7 +325,7 @@ final class PostgresSchema implements UpgradableSchema {
         }
         FixedRows rows = fixedRows();
         if (rows.version() == null || !rows.hasEpoch()) {
-            new PostgresNewEpoch(calls, schema).refill(VERSION);
+            new PostgresNewEpoch(calls, schema).refill(VERSION, rows.hasEpoch());
         } else if (rows.lacksSequence()) {
             new PostgresNewEpoch(calls, schema).raiseForUnusedSequence();
         }

@@ -173,6 +173,9 @@ public final class PostgresServerChecks {
             examineSubscriptions();
             examineLogicalReaders();
             publications.advice(queries::rows).ifPresent(advice -> checkup.notChecked(Check.REPLICATION, advice));
+            Publications.ofGuards()
+                    .advice(queries::rows)
+                    .ifPresent(advice -> checkup.notChecked(Check.REPLICATION, "Only if you use a guard: " + advice));
         } catch (SQLException | NotPermittedException | BackendUnavailableException e) {
             checkup.notChecked(
                     Check.REPLICATION, "The server did not report its logical replication. detail=" + e.getMessage());

@@ -25,8 +25,6 @@ create table @schema@.locker_epoch (
   started timestamptz not null
 );
 
-insert into @schema@.locker_epoch (base, timeline, system, started) values (0, 0, 0, '-infinity');
-
 -- The locks that are held, awaited, or keep a value.
 create table @schema@.locker_lock (
   name text collate "C" primary key,

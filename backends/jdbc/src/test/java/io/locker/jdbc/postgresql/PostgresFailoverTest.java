@@ -160,7 +160,8 @@ final class PostgresFailoverTest {
                     load.leastTokensSince(killed)
                             .forEach((name, token) -> assertThat(token).isGreaterThan(before.get(name)));
                     load.greatestTokens()
-                            .forEach((name, token) -> assertThat(epochOf(token)).isEqualTo(2));
+                            .forEach((name, token) ->
+                                    assertThat(epochOf(token)).isEqualTo(epochOf(before.get(name)) + 1));
                     PostgresLoad.tell("promoted: " + "all served after " + took);
                     PostgresLoad.tell("load: " + load.end());
                 }
@@ -173,6 +174,9 @@ final class PostgresFailoverTest {
                     TestServer standby = TestServers.own(PostgresLaunchConfig.PLAIN.standbyOf(primary))) {
                 PostgresTestSchema testSchema = PostgresTestSchema.on(primary);
                 testSchema.open().close();
+                long base = Long.parseLong(testSchema
+                        .queryColumn("select base from SCHEMA.locker_epoch")
+                        .get(0));
                 awaitTables(testSchema, standby);
                 primary.freeze();
                 PostgresTestSchema.at(standby.url()).run("select pg_promote()");
@@ -180,7 +184,7 @@ final class PostgresFailoverTest {
 
                 try (Locker locker = Locker.open(testSchema.address().replace(":" + primary.port() + "/", hosts));
                         Hold hold = locker.lock("failover/42").acquire()) {
-                    assertThat(epochOf(hold.token().value())).isEqualTo(2);
+                    assertThat(epochOf(hold.token().value())).isEqualTo(base + 2);
                 }
             }
         }
@@ -347,10 +351,10 @@ final class PostgresFailoverTest {
                 restore(dump(promoted), last);
 
                 long onTimelineOne = takeSome(testSchema.addressThrough(last));
-                assertThat(List.of(epochOf(begun), epochOf(onTimelineTwo), epochOf(onTimelineOne)))
-                        .containsExactly(1L, 2L, 3L);
+                assertThat(List.of(epochOf(onTimelineTwo), epochOf(onTimelineOne)))
+                        .containsExactly(epochOf(begun) + 1, epochOf(begun) + 2);
                 long again = takeSome(testSchema.addressThrough(last));
-                assertThat(epochOf(again)).isEqualTo(3);
+                assertThat(epochOf(again)).isEqualTo(epochOf(begun) + 2);
                 last.kill();
                 last.restart();
                 assertThat(takeSome(testSchema.addressThrough(last))).isGreaterThan(again);
