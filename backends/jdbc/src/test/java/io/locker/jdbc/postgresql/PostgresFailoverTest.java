@@ -161,7 +161,7 @@ final class PostgresFailoverTest {
                             .forEach((name, token) -> assertThat(token).isGreaterThan(before.get(name)));
                     load.greatestTokens()
                             .forEach((name, token) ->
-                                    assertThat(epochOf(token)).isEqualTo(epochOf(before.get(name)) + 1));
+                                    assertThat(epochOf(token)).isEqualTo(epochOf(before.getOrDefault(name, 0L)) + 1));
                     PostgresLoad.tell("promoted: " + "all served after " + took);
                     PostgresLoad.tell("load: " + load.end());
                 }
