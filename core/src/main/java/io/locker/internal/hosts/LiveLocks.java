@@ -4,47 +4,50 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What one server shows of the locks that are in use on it. Each number only rises, so a server with a lower one, or
- * with none, lacks a write.
+ * What one server shows of its locks. A counter that is lower or missing proves that the server lacks a write, and so
+ * does a lower number of a holder. A missing holder proves nothing, because it may have ended.
  *
- * @param holders the sessions or claims that are alive, each with the end of its lease or with zero
- * @param counters the revision counters, which are never deleted
+ * @param holders the sessions or claims, each with a positive number that only rises, or with zero if it has expired
+ * @param counters the revision counters, which only rise and are never deleted
+ * @param mayReplicate false if the server is known to apply no other server's writes
  */
-public record LiveLocks(Map<String, Long> holders, Map<String, Long> counters, Replicates replicates) {
-    /** Whether a server applies the writes of another one. */
-    public enum Replicates {
-        NO,
-        UNKNOWN,
-        YES
+public record LiveLocks(Map<String, Long> holders, Map<String, Long> counters, boolean mayReplicate) {
+    /** Returns whether this server lacks writes of the other one, and that cannot be a healthy lag. */
+    boolean isStaleBeside(LiveLocks other) {
+        if (other.mayReplicate) {
+            // Its holders may be copies of this server's.
+            return !mayReplicate && lacksWritesOf(other) && isBehind(holders, other.holders);
+        }
+        return lacksWritesOf(other) && (other.isInUse() || (!isInUse() && !mayReplicate && !other.lacksWritesOf(this)));
     }
 
-    /**
-     * Returns whether the other server is in use, and has a write that this one lacks. A missing holder proves that
-     * only if neither server replicates, because a copy that lags still shows holders that have ended.
-     */
+    /** Returns whether this server knows each lock that may be held on the other one. */
+    boolean canReplace(LiveLocks other) {
+        return !other.isInUse() || !(isBehind(counters, other.counters) || isBehind(holders, other.holders));
+    }
+
     boolean lacksWritesOf(LiveLocks other) {
-        if (other.holders.isEmpty() || (replicates == Replicates.YES && other.replicates == Replicates.YES)) {
-            return false;
-        }
         return isBehind(counters, other.counters)
-                || (replicates == Replicates.NO
-                        && other.replicates == Replicates.NO
-                        && isBehind(holders, other.holders));
+                || holders.entrySet().stream()
+                        .anyMatch(own -> own.getValue() < other.holders.getOrDefault(own.getKey(), 0L));
+    }
+
+    private boolean isInUse() {
+        return isBehind(Map.of(), holders);
     }
 
     private static boolean isBehind(Map<String, Long> own, Map<String, Long> other) {
-        return other.entrySet().stream().anyMatch(entry -> own.getOrDefault(entry.getKey(), -1L) < entry.getValue());
+        return other.entrySet().stream().anyMatch(entry -> own.getOrDefault(entry.getKey(), 0L) < entry.getValue());
     }
 
     /** Returns what the server has had all the time until a later reading. */
     LiveLocks until(LiveLocks later) {
-        return new LiveLocks(common(holders, later.holders), common(counters, later.counters), replicates);
+        return new LiveLocks(common(holders, later.holders), common(counters, later.counters), later.mayReplicate);
     }
 
     private static Map<String, Long> common(Map<String, Long> earlier, Map<String, Long> later) {
         Map<String, Long> both = new HashMap<>(earlier);
-        both.keySet().retainAll(later.keySet());
-        both.replaceAll((key, value) -> Math.min(value, later.getOrDefault(key, value)));
+        both.replaceAll((key, value) -> Math.min(value, later.getOrDefault(key, 0L)));
         return both;
     }
 }

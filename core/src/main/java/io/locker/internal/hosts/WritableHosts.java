@@ -3,7 +3,6 @@ package io.locker.internal.hosts;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.concurrent.Futures;
-import io.locker.internal.hosts.LiveLocks.Replicates;
 import io.locker.spi.TimeSource;
 import java.lang.System.Logger.Level;
 import java.util.LinkedHashMap;
@@ -17,8 +16,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * One choice among hosts of which several may accept writes, as when a former primary has restarted. A host is unfit if
- * another one has live locks, and writes that it lacks. The comparison writes nothing.
+ * One choice among hosts of which several may accept writes, as when a former primary has restarted. The client takes
+ * the first writable host, unless that is provably stale. The comparison writes nothing.
  *
  * @param deadline when the choice must be made, on the given clock
  */
@@ -28,18 +27,16 @@ public record WritableHosts(TimeSource time, long deadline) {
     /** How much later than the first writable host another one may answer. */
     private static final long PATIENCE = TimeUnit.MILLISECONDS.toNanos(700);
 
-    /** How long a server that may replicate gets to catch up. */
-    private static final long MAX_LAG = TimeUnit.MILLISECONDS.toNanos(500);
-
-    private static final long POLL_INTERVAL = TimeUnit.MILLISECONDS.toNanos(25);
-
     /**
-     * Visits all hosts at once, and returns the answers that came in time, in the order of the hosts.
+     * Visits all hosts at once, and returns the answers that came in time, in the order of the hosts. A host before the
+     * first writable one gets its share of the time, as in a {@link HostRotation.Round}, unless it is down.
      *
      * @param visit visits one host, on a thread of its own
      * @param late gets each other answer, on any thread
+     * @param isDown checks a host that is slow to answer, on a thread of its own
      */
-    public <H, A> Map<H, A> visit(List<H> hosts, Function<H, A> visit, Predicate<A> isWritable, Consumer<A> late) {
+    public <H, A> Map<H, A> visit(
+            List<H> hosts, Function<H, A> visit, Predicate<A> isWritable, Consumer<A> late, Predicate<H> isDown) {
         Map<H, CompletableFuture<A>> visits = new LinkedHashMap<>();
         CompletableFuture<Boolean> found = new CompletableFuture<>();
         for (H host : hosts) {
@@ -54,7 +51,26 @@ public record WritableHosts(TimeSource time, long deadline) {
         }
         CompletableFuture<?> all = CompletableFuture.allOf(visits.values().toArray(CompletableFuture<?>[]::new));
         time.await(deadline, CompletableFuture.anyOf(found, all));
-        time.await(after(PATIENCE), all);
+        long patience = after(PATIENCE);
+        time.await(after(PATIENCE / 2), all);
+        int rest = visits.size();
+        for (Map.Entry<H, CompletableFuture<A>> preferred : visits.entrySet()) {
+            CompletableFuture<A> answer = preferred.getValue();
+            if (!answer.isDone()) {
+                CompletableFuture<Boolean> down = new CompletableFuture<>();
+                DaemonThreads.start("locker-host-probe", () -> {
+                    if (isDown.test(preferred.getKey())) {
+                        down.complete(true);
+                    }
+                });
+                time.await(time.nanos() + (deadline - time.nanos()) / rest, CompletableFuture.anyOf(answer, down));
+            }
+            if (answer.isDone() && isWritable.test(Futures.join(answer))) {
+                break;
+            }
+            rest--;
+        }
+        time.await(patience, all);
         Map<H, A> answers = new LinkedHashMap<>();
         visits.forEach((host, answer) -> {
             if (answer.isDone()) {
@@ -73,49 +89,43 @@ public record WritableHosts(TimeSource time, long deadline) {
     }
 
     /**
-     * Returns the first host that is fit, and warns if it has passed over another.
+     * Returns the first host, or if that is stale, one that can replace it. If each of two may have holders that the
+     * other lacks, a client keeps the one that it used last, unless that is behind in every respect.
      *
      * @param writable the hosts in the order of preference, whose string forms may be logged; not empty
      * @param reader returns nothing if a host does not show its locks
-     * @throws BackendUnavailableException if no host is fit
+     * @throws BackendUnavailableException if the first host is stale for good, and no other can replace it
      */
-    public <H> H choose(List<H> writable, Function<H, Optional<LiveLocks>> reader) {
-        for (H host : writable) {
-            if (writable.stream().noneMatch(other -> !other.equals(host) && lacksWrites(host, other, reader))) {
-                if (!host.equals(writable.get(0))) {
-                    LOG.log(
-                            Level.WARNING,
-                            "A writable host lacks the locks that are in use on another, so this client avoids it; if"
-                                    + " it is a former primary, make it read-only. avoided=" + writable.get(0)
-                                    + " used=" + host);
-                }
-                return host;
+    public <H> H choose(List<H> writable, Predicate<H> wasUsedLast, Function<H, Optional<LiveLocks>> reader) {
+        if (writable.size() > 2) {
+            // A reader may have to know a host's source to see that it replicates.
+            writable.forEach(reader::apply);
+        }
+        H chosen = writable.get(0);
+        for (H host : writable.subList(1, writable.size())) {
+            // The other host is read before and after, so that two names of one busy server never differ.
+            LiveLocks before = reader.apply(host).orElse(null);
+            LiveLocks own = before == null ? null : reader.apply(chosen).orElse(null);
+            if (before == null || own == null || !own.lacksWritesOf(before)) {
+                continue;
+            }
+            LiveLocks other = reader.apply(host).orElse(null);
+            if (other == null || !own.isStaleBeside(before.until(other))) {
+                continue;
+            }
+            if (other.canReplace(own) || wasUsedLast.test(host)) {
+                LOG.log(
+                        Level.WARNING,
+                        "A writable host lacks the latest locks of another, so this client avoids it; if it is a former"
+                                + " primary, make it read-only. avoided=" + chosen + " used=" + host);
+                chosen = host;
+            } else if (!own.mayReplicate() && !(wasUsedLast.test(chosen) && other.lacksWritesOf(own))) {
+                throw new BackendUnavailableException(
+                        "The writable hosts are separate servers, and each lacks locks that may be in use on another, so"
+                                + " this client grants none; make all but the primary read-only. hosts=" + writable,
+                        null);
             }
         }
-        throw new BackendUnavailableException(
-                "The writable hosts are separate servers, and each lacks locks that are in use on another, so this"
-                        + " client grants none; make all but the primary read-only. hosts=" + writable,
-                null);
-    }
-
-    /** Reads the other host before and after this one, so that two names of one busy server never differ. */
-    private <H> boolean lacksWrites(H host, H other, Function<H, Optional<LiveLocks>> reader) {
-        LiveLocks before = reader.apply(other).orElse(null);
-        if (before == null || before.holders().isEmpty()) {
-            return false;
-        }
-        long caughtUpBy = after(MAX_LAG);
-        while (true) {
-            LiveLocks own = reader.apply(host).orElse(null);
-            if (own == null || !own.lacksWritesOf(before)) {
-                return false;
-            }
-            if (own.replicates() == Replicates.NO || time.nanos() - caughtUpBy >= 0) {
-                return reader.apply(other)
-                        .filter(later -> own.lacksWritesOf(before.until(later)))
-                        .isPresent();
-            }
-            time.await(time.nanos() + POLL_INTERVAL, new CompletableFuture<>());
-        }
+        return chosen;
     }
 }

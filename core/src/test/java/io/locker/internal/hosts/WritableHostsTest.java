@@ -1,13 +1,9 @@
 package io.locker.internal.hosts;
 
-import static io.locker.internal.hosts.LiveLocks.Replicates.NO;
-import static io.locker.internal.hosts.LiveLocks.Replicates.UNKNOWN;
-import static io.locker.internal.hosts.LiveLocks.Replicates.YES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.hosts.LiveLocks.Replicates;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +17,8 @@ import org.junit.jupiter.api.Test;
 final class WritableHostsTest {
     private static final long DEADLINE = Duration.ofMinutes(1).toNanos();
     private static final List<String> HOSTS = List.of("a", "b");
+    private static final boolean ALONE = false;
+    private static final boolean REPLICATES = true;
 
     private final AtomicLong now = new AtomicLong();
     private final WritableHosts hosts = new WritableHosts(
@@ -41,31 +39,52 @@ final class WritableHostsTest {
             },
             DEADLINE);
 
-    private static LiveLocks locks(String session, long revision, Replicates replicates) {
-        return new LiveLocks(session.isEmpty() ? Map.of() : Map.of(session, 1L), Map.of("", revision), replicates);
+    private static LiveLocks locks(String session, long revision, boolean mayReplicate) {
+        return new LiveLocks(session.isEmpty() ? Map.of() : Map.of(session, 1L), Map.of("", revision), mayReplicate);
+    }
+
+    /** Returns a server with a write in a stripe that no other server has. */
+    private static LiveLocks diverged(String session, boolean mayReplicate) {
+        return new LiveLocks(Map.of(session, 1L), Map.of(session, 1L), mayReplicate);
     }
 
     private String choose(LiveLocks a, LiveLocks b) {
-        return hosts.choose(HOSTS, host -> Optional.of(host.equals("a") ? a : b));
+        return reconnect("", a, b);
+    }
+
+    private String reconnect(String last, LiveLocks a, LiveLocks b) {
+        return hosts.choose(HOSTS, last::equals, host -> Optional.of(host.equals("a") ? a : b));
+    }
+
+    private Map<String, String> visitWithSilent(String silentHost) {
+        CompletableFuture<String> silent = new CompletableFuture<>();
+        CompletableFuture<String> late = new CompletableFuture<>();
+        Map<String, String> answers = hosts.visit(
+                HOSTS,
+                host -> host.equals(silentHost) ? silent.join() : "prompt",
+                said -> true,
+                late::complete,
+                host -> false);
+        silent.complete("slow");
+        assertThat(late.join()).isEqualTo("slow");
+        return answers;
     }
 
     @Test
-    void aSilentHostDelaysTheChoiceByLessThanASecond() {
-        CompletableFuture<String> silent = new CompletableFuture<>();
-        CompletableFuture<String> late = new CompletableFuture<>();
-
-        Map<String, String> answers =
-                hosts.visit(HOSTS, host -> host.equals("a") ? silent.join() : "prompt", said -> true, late::complete);
-
-        assertThat(answers).isEqualTo(Map.of("b", "prompt"));
+    void aLaterSilentHostCostsLessThanASecond() {
+        assertThat(visitWithSilent("b")).isEqualTo(Map.of("a", "prompt"));
         assertThat(Duration.ofNanos(now.get())).isBetween(Duration.ofMillis(500), Duration.ofMillis(750));
-        silent.complete("slow");
-        assertThat(late.join()).isEqualTo("slow");
+    }
+
+    @Test
+    void aPreferredHostKeepsItsShareOfTheTime() {
+        assertThat(visitWithSilent("a")).isEqualTo(Map.of("b", "prompt"));
+        assertThat(Duration.ofNanos(now.get())).isBetween(Duration.ofSeconds(30), Duration.ofSeconds(31));
     }
 
     @Test
     void aSingleWritableHostIsNotRead() {
-        assertThat(hosts.<String>choose(List.of("a"), host -> {
+        assertThat(hosts.<String>choose(List.of("a"), host -> false, host -> {
                     throw new AssertionError(host);
                 }))
                 .isEqualTo("a");
@@ -73,56 +92,83 @@ final class WritableHostsTest {
 
     @Test
     void aHostThatLacksLiveLocksIsPassedOver() {
-        assertThat(choose(locks("", 1, UNKNOWN), locks("s", 2, UNKNOWN))).isEqualTo("b");
-        assertThat(choose(locks("", 3, NO), locks("s", 2, NO))).isEqualTo("b");
-        assertThat(choose(locks("", 1, NO), locks("s", 2, YES))).isEqualTo("b");
+        assertThat(choose(locks("", 1, ALONE), locks("s", 2, ALONE))).isEqualTo("b");
+        assertThat(choose(locks("", 1, ALONE), locks("s", 2, REPLICATES))).isEqualTo("b");
+        assertThat(choose(locks("", 1, REPLICATES), locks("s", 2, ALONE))).isEqualTo("b");
+        assertThat(choose(locks("", 3, ALONE), diverged("s", ALONE))).isEqualTo("b");
     }
 
     @Test
     void aLaterHeartbeatOfTheSameSessionCounts() {
-        assertThat(choose(locks("s", 1, NO), new LiveLocks(Map.of("s", 2L), Map.of("", 1L), NO)))
+        LiveLocks renewed = new LiveLocks(Map.of("s", 2L), Map.of("", 1L), ALONE);
+
+        assertThat(choose(locks("s", 1, ALONE), renewed)).isEqualTo("b");
+        assertThat(choose(new LiveLocks(Map.of("s", 0L), Map.of("", 1L), ALONE), renewed))
                 .isEqualTo("b");
     }
 
     @Test
-    void anIdleHostIsNoReasonToPassOverAnother() {
-        assertThat(choose(locks("", 1, NO), locks("", 2, NO))).isEqualTo("a");
+    void ofTwoIdleHostsOneThatIsOnlyBehindIsPassedOver() {
+        assertThat(choose(locks("", 1, ALONE), locks("", 2, ALONE))).isEqualTo("b");
+        assertThat(choose(locks("", 1, REPLICATES), locks("", 2, ALONE))).isEqualTo("a");
+        assertThat(choose(locks("", 1, ALONE), new LiveLocks(Map.of(), Map.of("other", 2L), ALONE)))
+                .isEqualTo("a");
+    }
+
+    @Test
+    void anIdleHostNeverReplacesOneInUse() {
+        assertThat(choose(locks("s", 1, ALONE), locks("", 2, ALONE))).isEqualTo("a");
     }
 
     @Test
     void twoHostsInUseAreBothRefused() {
-        assertThatThrownBy(() -> choose(locks("s", 1, NO), locks("t", 2, NO)))
+        assertThatThrownBy(() -> choose(locks("s", 1, ALONE), locks("t", 2, ALONE)))
                 .isInstanceOf(BackendUnavailableException.class)
                 .hasMessageEndingWith("hosts=[a, b]");
     }
 
     @Test
     void aCopyThatStillShowsAnEndedSessionProvesNothing() {
-        assertThat(choose(locks("", 2, UNKNOWN), locks("ended", 1, UNKNOWN))).isEqualTo("a");
-        assertThat(choose(locks("", 2, NO), locks("ended", 1, YES))).isEqualTo("a");
-        assertThat(choose(locks("", 2, YES), locks("ended", 1, NO))).isEqualTo("a");
+        assertThat(choose(locks("", 2, ALONE), locks("ended", 1, ALONE))).isEqualTo("a");
+        assertThat(choose(locks("", 1, ALONE), locks("ended", 1, ALONE))).isEqualTo("a");
+        assertThat(choose(locks("s", 2, ALONE), locks("ended", 1, ALONE))).isEqualTo("a");
+        assertThat(choose(locks("", 2, ALONE), locks("ended", 1, REPLICATES))).isEqualTo("a");
+        assertThat(choose(locks("", 2, REPLICATES), locks("ended", 1, ALONE))).isEqualTo("a");
     }
 
     @Test
-    void hostsThatBothReplicateAreNotCompared() {
-        assertThat(choose(locks("s", 1, YES), locks("t", 2, YES))).isEqualTo("a");
+    void aReplicaIsNotInUseThroughCopiedSessions() {
+        assertThat(choose(locks("s", 1, ALONE), locks("s", 2, REPLICATES))).isEqualTo("a");
     }
 
     @Test
-    void aHostThatMayReplicateGetsTimeToCatchUp() {
-        long lag = Duration.ofMillis(300).toNanos();
+    void aClientThatReconnectsKeepsAHostThatIsInUse() {
+        assertThat(reconnect("a", diverged("s", ALONE), diverged("t", ALONE))).isEqualTo("a");
+        assertThat(reconnect("b", diverged("s", ALONE), diverged("t", ALONE))).isEqualTo("b");
+    }
 
-        String chosen = hosts.choose(
-                HOSTS, host -> Optional.of(locks("s", host.equals("a") && now.get() < lag ? 1 : 2, UNKNOWN)));
+    @Test
+    void aClientThatReconnectsRefusesAHostThatIsOnlyBehind() {
+        assertThatThrownBy(() -> reconnect("a", locks("ended", 1, ALONE), locks("t", 2, ALONE)))
+                .isInstanceOf(BackendUnavailableException.class);
+    }
 
-        assertThat(chosen).isEqualTo("a");
+    @Test
+    void aHostThatMayReplicateIsNeverRefused() {
+        assertThat(choose(locks("", 1, REPLICATES), locks("t", 2, REPLICATES))).isEqualTo("a");
+        assertThat(choose(diverged("s", REPLICATES), diverged("t", REPLICATES))).isEqualTo("a");
+        assertThat(choose(diverged("s", REPLICATES), diverged("t", ALONE))).isEqualTo("a");
     }
 
     @Test
     void twoNamesOfOneServerAgreeWhileSessionsComeAndGo() {
         AtomicLong reads = new AtomicLong();
 
-        String chosen = hosts.choose(HOSTS, host -> Optional.of(locks("s" + reads.incrementAndGet(), reads.get(), NO)));
+        String chosen = hosts.choose(HOSTS, host -> false, host -> {
+            long read = reads.incrementAndGet();
+            return Optional.of(
+                    new LiveLocks(Map.of("s" + (read - 1), 0L, "s" + read, 1L, "long", read), Map.of("", read), ALONE));
+        });
 
         assertThat(chosen).isEqualTo("a");
     }

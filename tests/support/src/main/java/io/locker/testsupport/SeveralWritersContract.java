@@ -13,6 +13,10 @@ import io.locker.testsupport.server.FaultProxy;
 import io.locker.testsupport.server.ServerLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -127,8 +131,9 @@ public abstract class SeveralWritersContract {
                 Hold hold = holder.lock("job").acquire()) {
             assertUsesThePrimary(address);
 
-            // Now the former primary has the later revision of this lock.
+            // Now each server has a write that the other lacks.
             assertThat(takes(address, "job", former)).isTrue();
+            assertThat(takes(holder, "free")).isTrue();
             assertUsesThePrimary(address);
             hold.check();
         }
@@ -142,6 +147,20 @@ public abstract class SeveralWritersContract {
                 Hold hold = holder.lock("job").acquire()) {
             assertUsesThePrimary(address);
             hold.check();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("addresses")
+    final void aClientBetweenTwoHoldsKeepsNewOnesOnItsServer(String template) {
+        String address = template.replace("NAME", "locker_between");
+        try (Locker running = open(address, primary)) {
+            assertThat(takes(running, "job")).isTrue();
+            try (Locker client = open(address, former, primary);
+                    Hold hold = client.lock("job").tryAcquire().orElseThrow()) {
+                assertThat(takes(running, "job")).isFalse();
+                hold.check();
+            }
         }
     }
 
@@ -217,17 +236,35 @@ public abstract class SeveralWritersContract {
     /** A client that gave the silent host a share of its request timeout would wait for 30 s. */
     @ParameterizedTest
     @MethodSource("addresses")
-    final void aSilentHostDoesNotHoldUpTheStart(String address) {
+    final void aLaterSilentHostDoesNotHoldUpTheStart(String template) {
         try (FaultProxy silent = new FaultProxy(former)) {
             silent.freeze();
-            for (int[] ports : new int[][] {{silent.port(), primary}, {primary, silent.port()}}) {
-                long start = System.nanoTime();
-                try (Locker client =
-                        Locker.open(withHosts(address, ports), PATIENT.withRequestTimeout(Duration.ofMinutes(1)))) {
-                    assertThat(takes(client, "job")).isTrue();
-                }
-                Await.inTime(start, Await.SOON, "the start");
-            }
+            assertStartsSoon(template.replace("NAME", "locker_new"), primary, silent.port());
         }
+    }
+
+    /** A listener with a full backlog drops connection attempts, like a machine that is off. */
+    @ParameterizedTest
+    @MethodSource("addresses")
+    final void aDeadHostDoesNotHoldUpTheStart(String address) throws IOException {
+        assertThat(takes(address, "job", primary)).isTrue();
+        try (ServerSocket dead = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                SocketChannel one = SocketChannel.open();
+                SocketChannel two = SocketChannel.open()) {
+            for (SocketChannel waiting : List.of(one, two)) {
+                waiting.configureBlocking(false);
+                waiting.connect(dead.getLocalSocketAddress());
+            }
+            assertStartsSoon(address, dead.getLocalPort(), primary);
+        }
+    }
+
+    private static void assertStartsSoon(String address, int... ports) {
+        long start = System.nanoTime();
+        try (Locker client =
+                Locker.open(withHosts(address, ports), PATIENT.withRequestTimeout(Duration.ofMinutes(1)))) {
+            assertThat(takes(client, "job")).isTrue();
+        }
+        Await.inTime(start, Await.SOON, "the start");
     }
 }

@@ -9,6 +9,8 @@ import io.locker.internal.hosts.LiveLocks;
 import io.locker.internal.hosts.WritableHosts;
 import io.locker.jdbc.connection.ConnectionOpener.Opened;
 import io.locker.spi.TimeSource;
+import java.io.IOException;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,10 +29,13 @@ import org.jspecify.annotations.Nullable;
  * again after connections were lost, because a server may have restarted meanwhile. Thread-safe.
  */
 public final class HostChoice {
+    private static final int PROBE_MILLIS = 400;
+
     private final AddressRotation hosts;
     private final Function<SQLException, Failure> kinds;
     private final @Nullable LockReader reader;
     private volatile @Nullable HostAddress chosen;
+    private volatile boolean stillConnected;
 
     /** A new connection. One that is not writable is the last resort. */
     public record Login(Connection connection, boolean writable) {}
@@ -53,26 +59,47 @@ public final class HostChoice {
 
     /** Connects to the host that may grant locks. */
     public Opened open(long deadline, Logins logins) throws SQLException {
+        return open(deadline, logins, e -> false);
+    }
+
+    /**
+     * Connects to the host that may grant locks, or to the first one if none has the database yet.
+     *
+     * @param canBeCreated whether a login has failed only because it must create nothing
+     */
+    public Opened open(long deadline, Logins logins, Predicate<SQLException> canBeCreated) throws SQLException {
         HostRotation.Round<HostAddress, SQLException> round = hosts.round(deadline);
         List<HostAddress> all = hosts.known().order();
         if (reader == null || isOneServer(all)) {
             return first(round, logins);
         }
         HostAddress last = chosen;
-        if (last != null && all.contains(last)) {
-            Attempt again = new Attempt(last, logins, deadline - (deadline - System.nanoTime()) / 2);
+        if (stillConnected && last != null && all.contains(last)) {
+            Attempt again = new Attempt(last, logins, System.nanoTime() + (deadline - System.nanoTime()) / all.size());
             if (again.isWritable()) {
                 return new Opened(again.take().connection(), last.toString());
             }
             again.close();
+            reportSilent(last.toString());
         }
-        chosen = null;
-        return compare(all, logins, reader, deadline);
+        try {
+            return compare(logins, canBeCreated, reader, deadline);
+        } catch (SQLException e) {
+            if (canBeCreated.test(e)) {
+                return first(hosts.known().round(deadline), logins);
+            }
+            throw e;
+        }
     }
 
-    /** Connects to the first writable host, without a comparison. */
-    public Opened openFirst(long deadline, Logins logins) throws SQLException {
-        return first(hosts.round(deadline), logins);
+    /** Only a connection attempt without any reply counts. A frozen server accepts it, just as a slow one does. */
+    private static boolean isDown(HostAddress host) {
+        try (Socket probe = new Socket()) {
+            probe.connect(host.socketAddress(), PROBE_MILLIS);
+            return false;
+        } catch (IOException e) {
+            return e instanceof SocketTimeoutException;
+        }
     }
 
     /** A name with one address of IPv4 and one of IPv6 is not a list. */
@@ -86,10 +113,17 @@ public final class HostChoice {
                         && !one.ip().getClass().isInstance(other.ip()));
     }
 
-    private Opened compare(List<HostAddress> all, Logins logins, LockReader locks, long deadline) throws SQLException {
+    private Opened compare(Logins logins, Predicate<SQLException> canBeCreated, LockReader locks, long deadline)
+            throws SQLException {
+        List<HostAddress> all = hosts.known().order();
+        HostAddress last = chosen;
         WritableHosts comparison = new WritableHosts(TimeSource.system(), deadline);
-        Map<HostAddress, Attempt> attempts =
-                comparison.visit(all, host -> new Attempt(host, logins, deadline), Attempt::isWritable, Attempt::close);
+        Map<HostAddress, Attempt> attempts = comparison.visit(
+                all,
+                host -> new Attempt(host, logins, deadline),
+                attempt -> attempt.failure == null ? attempt.isWritable() : canBeCreated.test(attempt.failure),
+                Attempt::close,
+                host -> !host.equals(last) && isDown(host));
         try {
             List<Attempt> writable =
                     attempts.values().stream().filter(Attempt::isWritable).toList();
@@ -103,10 +137,14 @@ public final class HostChoice {
                     return attempt.take();
                 });
             }
-            Attempt fit = comparison.choose(writable, attempt -> attempt.read(locks, comparison.after(Long.MAX_VALUE)));
+            Attempt fit = comparison.choose(
+                    writable,
+                    attempt -> attempt.host.equals(last),
+                    attempt -> attempt.read(locks, comparison.after(Long.MAX_VALUE)));
             Opened opened = new Opened(fit.take().connection(), fit.toString());
-            all.stream().filter(host -> !host.equals(fit.host)).forEach(hosts.known()::reportSilent);
+            all.stream().takeWhile(host -> !host.equals(fit.host)).forEach(hosts.known()::reportSilent);
             chosen = fit.host;
+            stillConnected = true;
             return opened;
         } catch (BackendUnavailableException separate) {
             throw new SQLException(separate.getMessage(), "08004");
@@ -142,13 +180,13 @@ public final class HostChoice {
 
     /** See {@link ConnectionOpener#reportSilent}. */
     public void reportSilent(String host) {
-        chosen = null;
+        stillConnected = false;
         hosts.reportSilent(host);
     }
 
     /** See {@link ConnectionOpener#reportDisconnected}. */
     public void reportDisconnected() {
-        chosen = null;
+        stillConnected = false;
     }
 
     /** The outcome of a login, which owns its connection until that is taken. For one thread at a time. */

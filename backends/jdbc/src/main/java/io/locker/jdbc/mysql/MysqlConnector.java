@@ -68,12 +68,12 @@ final class MysqlConnector implements ConnectionOpener {
     @Override
     public Opened open(long deadline) throws SQLException {
         try {
-            return hosts.open(deadline, this::logInToWriter);
+            return hosts.open(
+                    deadline,
+                    this::logInToWriter,
+                    e -> e.getErrorCode() == MysqlErrors.NO_SUCH_DATABASE
+                            && address.properties().containsKey("createDatabaseIfNotExist"));
         } catch (SQLException e) {
-            if (e.getErrorCode() == MysqlErrors.NO_SUCH_DATABASE
-                    && address.properties().containsKey("createDatabaseIfNotExist")) {
-                return hosts.openFirst(deadline, this::logInToWriter);
-            }
             throw LoginHints.addTo(e, address.passwordSource());
         }
     }

@@ -1,40 +1,50 @@
 package io.locker.jdbc.product;
 
 import io.locker.internal.hosts.LiveLocks;
-import io.locker.internal.hosts.LiveLocks.Replicates;
 import io.locker.jdbc.connection.Connections;
 import io.locker.jdbc.connection.HostChoice.LockReader;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Reads the {@link LiveLocks} of either kind of store on PostgreSQL, MySQL and MariaDB. One statement returns a row for
- * each live session, for each counter, and if a proxy has sent it to a replica, a row that says so.
+ * each session, for each counter, and if a proxy has sent it to a replica, a row that says so.
  */
 public final class LiveLockQueries {
     private static final String MYSQL = """
-            select 'session', id, expires_at from @prefix@_session where expires_at > @now@
+            select 'session', id, if(expires_at > @now@, expires_at, 0) from @prefix@_session
             union all select 'counter', concat(id), issued from @prefix@_stripe""";
 
+    /** A promotion raises the timeline. The epoch's base says nothing about another installation. */
     private static final String POSTGRES = """
-            select 'session', id, (extract(epoch from expires_at) * 1000000)::bigint from @table@
-            where expires_at > clock_timestamp()""";
+            select 'session', id, case when expires_at > clock_timestamp()
+              then (extract(epoch from expires_at) * 1000000)::bigint else 0 end from @table@
+            union all select 'counter', system::text, (timeline::bigint << 42) + coalesce((select last_value
+              from pg_sequences where schemaname = '@prefix@' and sequencename = 'locker_revision'), 0)
+            from "@prefix@".locker_epoch""";
 
     /** The fourth word of a value is a revision in a lock and in the floor, and the fifth is the end of a session. */
     private static final String PORTABLE = """
-            select 'session', item_key, @word 5@ from @table@
-            where item_key >= 's' and item_key < 't' and item_key not like 'sknock%' and @word 5@ > @now@
+            select 'session', item_key, case when @word 5@ > @now@ then @word 5@ else 0 end from @table@
+            where item_key >= 's' and item_key < 't' and item_key not like 'sknock%'
             union all select 'counter', 'f', max(@word 4@) from @table@ where item_key = 'f' or item_key like 'l%'""";
 
     /** Extensions such as pglogical name their origins themselves, and do not show here what they copy. */
     private static final String SUBSCRIBES = """
-            select case when exists (select from pg_subscription_rel where srrelid = to_regclass('@table@')) then 'YES'
-              when exists (select from pg_replication_origin where roname !~ '^pg_') then 'UNKNOWN' else 'NO' end""";
+            select (exists (select from pg_subscription_rel where srrelid = to_regclass('@table@'))
+              or exists (select from pg_replication_origin where roname !~ '^pg_'))::text""";
+
+    /** The name of the binary log, without its directory, which has backslashes on Windows. */
+    private static final String LOG_NAME =
+            "select substring_index(replace(coalesce(@@log_bin_basename, ''), char(92 using ascii), '/'), '/', -1)";
 
     private LiveLockQueries() {}
 
@@ -49,7 +59,8 @@ public final class LiveLockQueries {
                                 "@word (.)@",
                                 "cast(substring_index(substring_index(item_value, ' ', $1), ' ', -1) as signed)")
                 + " union all select 'replica', '', 0 from dual where " + MysqlSafeguards.READ_ONLY;
-        return connection -> read(connection, query, mysqlReplicates(connection));
+        Set<String> logs = ConcurrentHashMap.newKeySet();
+        return connection -> read(connection, query, mysqlMayReplicate(connection, logs));
     }
 
     /** Returns the reader for PostgreSQL, where the prefix of the native store is its schema. */
@@ -57,6 +68,7 @@ public final class LiveLockQueries {
         String table = portable ? prefix + "_item" : '"' + prefix + "\".locker_session";
         String query = (portable ? PORTABLE : POSTGRES)
                         .replace("@table@", table)
+                        .replace("@prefix@", prefix)
                         .replace("@now@", "extract(epoch from clock_timestamp()) * 1000000")
                         .replaceAll(
                                 "@word (.)@",
@@ -64,35 +76,56 @@ public final class LiveLockQueries {
                                         + " from '^[0-9]+')::bigint")
                 + " union all select 'replica', '', 0 where pg_is_in_recovery()";
         String subscribes = SUBSCRIBES.replace("@table@", table);
-        return connection -> read(connection, query, Replicates.valueOf(Connections.queryText(connection, subscribes)));
+        return connection -> read(connection, query, "true".equals(Connections.queryText(connection, subscribes)));
     }
 
-    /** MariaDB tells every user. MySQL tells only one with REPLICATION CLIENT. */
-    private static Replicates mysqlReplicates(Connection connection) throws SQLException {
+    /** MariaDB tells every user. MySQL lists its channels only for one with REPLICATION CLIENT. */
+    private static boolean mysqlMayReplicate(Connection connection, Set<String> logs) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             try (ResultSet row = statement.executeQuery("show global status like 'Slaves_running'")) {
                 if (row.next()) {
-                    return row.getString(2).equals("0") ? Replicates.NO : Replicates.YES;
+                    return !row.getString(2).equals("0");
                 }
             }
+            logs.add(Connections.queryText(connection, LOG_NAME));
             try (ResultSet channels = statement.executeQuery("show replica status")) {
                 while (channels.next()) {
                     if (channels.getString("Replica_SQL_Running").equals("Yes")
                             && !channels.getString("Channel_Name").startsWith("group_replication_")) {
-                        return Replicates.YES;
+                        return true;
                     }
                 }
-                return Replicates.NO;
+                return false;
+            } catch (SQLException denied) {
+                return appliesOneOf(connection, logs);
             }
         } catch (SQLException e) {
             if (Connections.isBroken(e)) {
                 throw e;
             }
-            return Replicates.UNKNOWN;
+            return true;
         }
     }
 
-    private static Optional<LiveLocks> read(Connection connection, String query, Replicates replicates)
+    /**
+     * Any user may wait for a position in the source's log. The result is null unless the server applies a log of that
+     * name, and an error if it has named channels.
+     */
+    private static boolean appliesOneOf(Connection connection, Set<String> logs) throws SQLException {
+        try (PreparedStatement wait = connection.prepareStatement("select source_pos_wait(?, 0, 0.01)")) {
+            for (String log : logs) {
+                wait.setString(1, log + ".000001");
+                try (ResultSet row = wait.executeQuery()) {
+                    if (row.next() && row.getString(1) != null) {
+                        return true;
+                    }
+                }
+            }
+            return false;
+        }
+    }
+
+    private static Optional<LiveLocks> read(Connection connection, String query, boolean mayReplicate)
             throws SQLException {
         Map<String, Long> sessions = new HashMap<>();
         Map<String, Long> counters = new HashMap<>();
@@ -110,6 +143,6 @@ public final class LiveLockQueries {
                 throw e;
             }
         }
-        return Optional.of(new LiveLocks(sessions, counters, replicates));
+        return Optional.of(new LiveLocks(sessions, counters, mayReplicate));
     }
 }

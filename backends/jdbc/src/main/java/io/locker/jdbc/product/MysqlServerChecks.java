@@ -9,6 +9,7 @@ import io.locker.spi.Question;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The checks of {@code locker doctor} that concern a MySQL or MariaDB server, whichever kind of store it has. */
 public final class MysqlServerChecks {
@@ -117,13 +118,12 @@ public final class MysqlServerChecks {
     }
 
     private void examineReplicas(String listReplicas) {
-        Map<String, String> members;
+        Map<String, String> members = members();
         long replicas;
         try {
-            members = isInGroup() ? queries.variables(MEMBERS) : Map.of();
             // A member is listed as a replica only while it joins, and for a while afterwards.
             replicas = queries.rows(listReplicas).stream()
-                    .filter(row -> !members.containsKey(row.get(row.size() - 1)))
+                    .filter(row -> members == null || !members.containsKey(row.get(row.size() - 1)))
                     .count();
         } catch (NotPermittedException | BackendUnavailableException e) {
             checkup.notChecked(
@@ -132,7 +132,9 @@ public final class MysqlServerChecks {
                             + waitPointAdvice() + " query=" + listReplicas);
             return;
         }
-        if (replicas == 0 && isInGroup()) {
+        if (replicas == 0 && members == null) {
+            checkup.notChecked(Check.REPLICATION, "The server does not list its group for this user." + GROUP_LEASE);
+        } else if (replicas == 0 && members != null && isInGroup()) {
             examineGroup(members.values());
         } else if (replicas == 0) {
             checkup.sound(Check.REPLICATION, "The server lists no connected replica.");
@@ -144,6 +146,15 @@ public final class MysqlServerChecks {
                     Guarantee.LINEARIZABLE,
                     "Protect the resource with a guard. Semi-synchronous replication helps only until it times out."
                             + waitPointAdvice());
+        }
+    }
+
+    /** Returns null if the user may not read the members of the group. */
+    private @Nullable Map<String, String> members() {
+        try {
+            return isInGroup() ? queries.variables(MEMBERS) : Map.of();
+        } catch (NotPermittedException | BackendUnavailableException e) {
+            return null;
         }
     }
 

@@ -11,12 +11,15 @@ import io.locker.spi.HostPort;
 import io.locker.testkit.Await;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -50,14 +53,36 @@ final class HostChoiceTest {
     }
 
     private void open(HostChoice choice) throws SQLException {
-        choice.open(deadline(), (host, deadline, atAllHosts) -> {
-            logins.incrementAndGet();
-            Object connection = Proxy.newProxyInstance(
-                    getClass().getClassLoader(),
-                    new Class<?>[] {Connection.class},
-                    (proxy, method, arguments) -> method.getName().equals("close") ? closed.incrementAndGet() : 0);
-            return new Login((Connection) connection, true);
-        });
+        choice.open(deadline(), (host, deadline, atAllHosts) -> logIn());
+    }
+
+    private Login logIn() {
+        logins.incrementAndGet();
+        Object connection = Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Connection.class},
+                (proxy, method, arguments) -> method.getName().equals("close") ? closed.incrementAndGet() : 0);
+        return new Login((Connection) connection, true);
+    }
+
+    @Test
+    void aSlowLoginDoesNotSendTheClientToAnotherHost() throws Exception {
+        try (ServerSocket accepting = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            HostPort slow = new HostPort("127.0.0.1", accepting.getLocalPort());
+            HostChoice choice = new HostChoice(
+                    new AddressRotation(List.of(slow, new HostPort("127.0.0.2", 1)), System::nanoTime),
+                    e -> Failure.UNREACHABLE,
+                    connection -> Optional.empty());
+
+            String chosen = choice.open(
+                            deadline(),
+                            (host, deadline, atAllHosts) -> new CompletableFuture<Login>()
+                                    .completeOnTimeout(logIn(), host.name().equals(slow) ? 1 : 0, TimeUnit.SECONDS)
+                                    .join())
+                    .host();
+
+            assertThat(chosen).isEqualTo(slow.toString());
+        }
     }
 
     @Test

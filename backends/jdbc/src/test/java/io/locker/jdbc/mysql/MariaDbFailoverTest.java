@@ -9,6 +9,7 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.Hold;
 import io.locker.testkit.Await;
+import io.locker.testsupport.server.FaultProxy;
 import io.locker.testsupport.server.MariaDbLaunchConfig;
 import java.time.Duration;
 import java.util.List;
@@ -110,6 +111,27 @@ final class MariaDbFailoverTest {
             load.awaitProgress();
             assertExcludes(hold, all);
             load.assertExact();
+        }
+    }
+
+    @Test
+    void aSessionThatEndedAfterAFailoverMisleadsNoClient() throws InterruptedException {
+        servers.start(2, i -> new MariaDbLaunchConfig("--server-id=" + (i + 1), "--log-bin=log"));
+        servers.follow(1, 0);
+        servers.createDatabase(0);
+        try (FaultProxy route = new FaultProxy(servers.get(0).port());
+                Locker job = Locker.open("mysql://app@127.0.0.1:" + route.port() + "/locker", PATIENT);
+                Hold hold = job.lock("job").acquire()) {
+            servers.awaitCaughtUp(1, 0);
+            servers.run(1, "stop slave", "reset slave all");
+            route.leadTo(servers.get(1).port());
+            route.cut();
+            hold.check();
+        }
+        try (Locker holder = Locker.open(servers.address(1, 0), PATIENT);
+                Hold hold = holder.lock("report").acquire()) {
+            assertExcludes(hold, servers.address(1));
+            assertExcludes(hold, servers.address(1, 0));
         }
     }
 

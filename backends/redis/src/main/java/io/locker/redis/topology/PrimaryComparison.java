@@ -1,7 +1,6 @@
 package io.locker.redis.topology;
 
 import io.locker.internal.hosts.LiveLocks;
-import io.locker.internal.hosts.LiveLocks.Replicates;
 import io.locker.internal.hosts.WritableHosts;
 import io.locker.internal.text.ResourceText;
 import io.locker.redis.address.RedisKeys;
@@ -54,12 +53,16 @@ final class PrimaryComparison {
                         host -> host.equals(first) ? Optional.of(found) : visit.apply(host),
                         Optional::isPresent,
                         late -> late.filter(other -> !other.equals(found))
-                                .ifPresent(other -> other.wire().close()))
+                                .ifPresent(other -> other.wire().close()),
+                        host -> false)
                 .forEach((host, answer) -> answer.ifPresent(primary -> primaries.put(host, primary)));
         primaries.putIfAbsent(first, found);
         try {
             HostPort node = comparison.choose(
                     List.copyOf(primaries.keySet()),
+                    host -> last != null
+                            && last.isSameProcess(
+                                    Objects.requireNonNull(primaries.get(host)).server()),
                     host -> read(Objects.requireNonNull(primaries.get(host)), comparison.after(Long.MAX_VALUE)));
             FoundPrimary fit = Objects.requireNonNull(primaries.remove(node));
             chosen = fit.wire().isBroken() ? null : fit.server();
@@ -79,11 +82,11 @@ final class PrimaryComparison {
         try {
             RedisReply reply = new RedisReply(primary.wire().ask(request, deadline));
             Map<String, Long> claims = new HashMap<>();
-            for (int i = 1; i < reply.list().size(); i++) {
-                claims.put(reply.at(i).text(), 0L);
+            for (int i = 1; i < reply.list().size(); i += 2) {
+                claims.put(reply.at(i).text(), reply.at(i + 1).number());
             }
             return Optional.of(
-                    new LiveLocks(claims, Map.of("revision", reply.at(0).number()), Replicates.NO));
+                    new LiveLocks(claims, Map.of("revision", reply.at(0).number()), false));
         } catch (BrokenConnectionException e) {
             primary.wire().close();
             return Optional.empty();
