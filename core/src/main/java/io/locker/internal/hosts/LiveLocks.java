@@ -9,21 +9,22 @@ import java.util.Map;
  *
  * @param holders the sessions or claims, each with a positive number that only rises, or with zero if it has expired
  * @param counters the revision counters, which only rise and are never deleted
+ * @param inUse whether a holder is alive, and is not known to be left over from before the server's start
  * @param mayReplicate false if the server is known to apply no other server's writes
  */
-public record LiveLocks(Map<String, Long> holders, Map<String, Long> counters, boolean mayReplicate) {
+public record LiveLocks(Map<String, Long> holders, Map<String, Long> counters, boolean inUse, boolean mayReplicate) {
     /** Returns whether this server lacks writes of the other one, and that cannot be a healthy lag. */
     boolean isStaleBeside(LiveLocks other) {
         if (other.mayReplicate) {
             // Its holders may be copies of this server's.
-            return !mayReplicate && lacksWritesOf(other) && isBehind(holders, other.holders);
+            return other.inUse && !mayReplicate && lacksWritesOf(other) && isBehind(holders, other.holders);
         }
-        return lacksWritesOf(other) && (other.isInUse() || (!isInUse() && !mayReplicate && !other.lacksWritesOf(this)));
+        return lacksWritesOf(other) && (other.inUse || (!inUse && !mayReplicate && !other.lacksWritesOf(this)));
     }
 
     /** Returns whether this server knows each lock that may be held on the other one. */
     boolean canReplace(LiveLocks other) {
-        return !other.isInUse() || !(isBehind(counters, other.counters) || isBehind(holders, other.holders));
+        return !other.inUse || !(isBehind(counters, other.counters) || isBehind(holders, other.holders));
     }
 
     boolean lacksWritesOf(LiveLocks other) {
@@ -32,17 +33,17 @@ public record LiveLocks(Map<String, Long> holders, Map<String, Long> counters, b
                         .anyMatch(own -> own.getValue() < other.holders.getOrDefault(own.getKey(), 0L));
     }
 
-    private boolean isInUse() {
-        return isBehind(Map.of(), holders);
-    }
-
     private static boolean isBehind(Map<String, Long> own, Map<String, Long> other) {
         return other.entrySet().stream().anyMatch(entry -> own.getOrDefault(entry.getKey(), 0L) < entry.getValue());
     }
 
     /** Returns what the server has had all the time until a later reading. */
     LiveLocks until(LiveLocks later) {
-        return new LiveLocks(common(holders, later.holders), common(counters, later.counters), later.mayReplicate);
+        return new LiveLocks(
+                common(holders, later.holders),
+                common(counters, later.counters),
+                inUse && later.inUse,
+                later.mayReplicate);
     }
 
     private static Map<String, Long> common(Map<String, Long> earlier, Map<String, Long> later) {

@@ -121,8 +121,8 @@ public record WritableHosts(TimeSource time, long deadline) {
                 chosen = host;
             } else if (!own.mayReplicate() && !(wasUsedLast.test(chosen) && other.lacksWritesOf(own))) {
                 throw new BackendUnavailableException(
-                        "The writable hosts are separate servers, and each lacks locks that may be in use on another, so"
-                                + " this client grants none; make all but the primary read-only. hosts=" + writable,
+                        "The writable hosts are separate servers, and each lacks locks that may be in use on another,"
+                                + " so this client grants none; make all but the primary read-only. hosts=" + writable,
                         null);
             }
         }

@@ -40,12 +40,16 @@ final class WritableHostsTest {
             DEADLINE);
 
     private static LiveLocks locks(String session, long revision, boolean mayReplicate) {
-        return new LiveLocks(session.isEmpty() ? Map.of() : Map.of(session, 1L), Map.of("", revision), mayReplicate);
+        return new LiveLocks(
+                session.isEmpty() ? Map.of() : Map.of(session, 1L),
+                Map.of("", revision),
+                !session.isEmpty(),
+                mayReplicate);
     }
 
     /** Returns a server with a write in a stripe that no other server has. */
     private static LiveLocks diverged(String session, boolean mayReplicate) {
-        return new LiveLocks(Map.of(session, 1L), Map.of(session, 1L), mayReplicate);
+        return new LiveLocks(Map.of(session, 1L), Map.of(session, 1L), true, mayReplicate);
     }
 
     private String choose(LiveLocks a, LiveLocks b) {
@@ -100,10 +104,10 @@ final class WritableHostsTest {
 
     @Test
     void aLaterHeartbeatOfTheSameSessionCounts() {
-        LiveLocks renewed = new LiveLocks(Map.of("s", 2L), Map.of("", 1L), ALONE);
+        LiveLocks renewed = new LiveLocks(Map.of("s", 2L), Map.of("", 1L), true, ALONE);
 
         assertThat(choose(locks("s", 1, ALONE), renewed)).isEqualTo("b");
-        assertThat(choose(new LiveLocks(Map.of("s", 0L), Map.of("", 1L), ALONE), renewed))
+        assertThat(choose(new LiveLocks(Map.of("s", 0L), Map.of("", 1L), false, ALONE), renewed))
                 .isEqualTo("b");
     }
 
@@ -111,7 +115,7 @@ final class WritableHostsTest {
     void ofTwoIdleHostsOneThatIsOnlyBehindIsPassedOver() {
         assertThat(choose(locks("", 1, ALONE), locks("", 2, ALONE))).isEqualTo("b");
         assertThat(choose(locks("", 1, REPLICATES), locks("", 2, ALONE))).isEqualTo("a");
-        assertThat(choose(locks("", 1, ALONE), new LiveLocks(Map.of(), Map.of("other", 2L), ALONE)))
+        assertThat(choose(locks("", 1, ALONE), new LiveLocks(Map.of(), Map.of("other", 2L), false, ALONE)))
                 .isEqualTo("a");
     }
 
@@ -134,6 +138,15 @@ final class WritableHostsTest {
         assertThat(choose(locks("s", 2, ALONE), locks("ended", 1, ALONE))).isEqualTo("a");
         assertThat(choose(locks("", 2, ALONE), locks("ended", 1, REPLICATES))).isEqualTo("a");
         assertThat(choose(locks("", 2, REPLICATES), locks("ended", 1, ALONE))).isEqualTo("a");
+    }
+
+    @Test
+    void sessionsFromBeforeARestartDoNotKeepAHostInUse() {
+        LiveLocks restarted = new LiveLocks(Map.of("ended", 1L), Map.of("lost", 1L), false, ALONE);
+
+        assertThat(choose(restarted, locks("s", 2, ALONE))).isEqualTo("b");
+        assertThat(choose(locks("s", 2, ALONE), restarted)).isEqualTo("a");
+        assertThat(choose(locks("", 2, ALONE), restarted)).isEqualTo("a");
     }
 
     @Test
@@ -166,8 +179,8 @@ final class WritableHostsTest {
 
         String chosen = hosts.choose(HOSTS, host -> false, host -> {
             long read = reads.incrementAndGet();
-            return Optional.of(
-                    new LiveLocks(Map.of("s" + (read - 1), 0L, "s" + read, 1L, "long", read), Map.of("", read), ALONE));
+            return Optional.of(new LiveLocks(
+                    Map.of("s" + (read - 1), 0L, "s" + read, 1L, "long", read), Map.of("", read), true, ALONE));
         });
 
         assertThat(chosen).isEqualTo("a");

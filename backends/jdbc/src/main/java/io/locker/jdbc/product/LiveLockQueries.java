@@ -16,26 +16,31 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Reads the {@link LiveLocks} of either kind of store on PostgreSQL, MySQL and MariaDB. One statement returns a row for
- * each session, for each counter, and if a proxy has sent it to a replica, a row that says so.
+ * each session, for each counter, and if a proxy has sent it to a replica, a row that says so. The last column is the
+ * time of a session's last heartbeat, in microseconds after the server's start.
  */
 public final class LiveLockQueries {
     private static final String MYSQL = """
-            select 'session', id, if(expires_at > @now@, expires_at, 0) from @prefix@_session
-            union all select 'counter', concat(id), issued from @prefix@_stripe""";
+            select 'session', id, if(expires_at > @now@, expires_at, 0), expires_at - time_to_live - @start@
+            from @prefix@_session
+            union all select 'counter', concat(id), issued, 0 from @prefix@_stripe""";
 
     /** A promotion raises the timeline. The epoch's base says nothing about another installation. */
     private static final String POSTGRES = """
             select 'session', id, case when expires_at > clock_timestamp()
-              then (extract(epoch from expires_at) * 1000000)::bigint else 0 end from @table@
+              then (extract(epoch from expires_at) * 1000000)::bigint else 0 end,
+              extract(epoch from expires_at - time_to_live) * 1000000 - @start@ from @table@
             union all select 'counter', system::text, (timeline::bigint << 42) + coalesce((select last_value
-              from pg_sequences where schemaname = '@prefix@' and sequencename = 'locker_revision'), 0)
+              from pg_sequences where schemaname = '@prefix@' and sequencename = 'locker_revision'), 0), 0
             from "@prefix@".locker_epoch""";
 
-    /** The fourth word of a value is a revision in a lock and in the floor, and the fifth is the end of a session. */
+    /** A value's fourth word is a revision, or in a session the lease in milliseconds. The fifth is a session's end. */
     private static final String PORTABLE = """
-            select 'session', item_key, case when @word 5@ > @now@ then @word 5@ else 0 end from @table@
+            select 'session', item_key, case when @word 5@ > @now@ then @word 5@ else 0 end,
+              @word 5@ - 1000 * @word 4@ - @start@ from @table@
             where item_key >= 's' and item_key < 't' and item_key not like 'sknock%'
-            union all select 'counter', 'f', max(@word 4@) from @table@ where item_key = 'f' or item_key like 'l%'""";
+            union all select 'counter', 'f', max(@word 4@), 0 from @table@
+            where item_key = 'f' or item_key like 'l%'""";
 
     /** Extensions such as pglogical name their origins themselves, and do not show here what they copy. */
     private static final String SUBSCRIBES = """
@@ -54,13 +59,17 @@ public final class LiveLockQueries {
                         .replaceFirst("select", "select /*+ set_var(lock_wait_timeout=1) */")
                         .replace("@table@", prefix + "_item")
                         .replace("@prefix@", prefix)
+                        .replace("@start@", "(@now@ - 1000000 * @uptime@)")
                         .replace("@now@", "timestampdiff(microsecond, '1970-01-01', utc_timestamp(6))")
                         .replaceAll(
                                 "@word (.)@",
                                 "cast(substring_index(substring_index(item_value, ' ', $1), ' ', -1) as signed)")
-                + " union all select 'replica', '', 0 from dual where " + MysqlSafeguards.READ_ONLY;
+                + " union all select 'replica', '', 0, 0 from dual where " + MysqlSafeguards.READ_ONLY;
         Set<String> logs = ConcurrentHashMap.newKeySet();
-        return connection -> read(connection, query, mysqlMayReplicate(connection, logs));
+        return connection -> read(
+                connection,
+                query.replace("@uptime@", Long.toString(mysqlUptime(connection))),
+                mysqlMayReplicate(connection, logs));
     }
 
     /** Returns the reader for PostgreSQL, where the prefix of the native store is its schema. */
@@ -69,14 +78,23 @@ public final class LiveLockQueries {
         String query = (portable ? PORTABLE : POSTGRES)
                         .replace("@table@", table)
                         .replace("@prefix@", prefix)
+                        .replace("@start@", "extract(epoch from pg_postmaster_start_time()) * 1000000")
                         .replace("@now@", "extract(epoch from clock_timestamp()) * 1000000")
                         .replaceAll(
                                 "@word (.)@",
                                 "substring(split_part(encode(substring(item_value, 1, 200), 'escape'), ' ', $1)"
                                         + " from '^[0-9]+')::bigint")
-                + " union all select 'replica', '', 0 where pg_is_in_recovery()";
+                + " union all select 'replica', '', 0, 0 where pg_is_in_recovery()";
         String subscribes = SUBSCRIBES.replace("@table@", table);
         return connection -> read(connection, query, "true".equals(Connections.queryText(connection, subscribes)));
+    }
+
+    /** Returns seconds, rounded up. */
+    private static long mysqlUptime(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("show global status like 'Uptime'")) {
+            return row.next() ? row.getLong(2) + 1 : Integer.MAX_VALUE;
+        }
     }
 
     /** MariaDB tells every user. MySQL lists its channels only for one with REPLICATION CLIENT. */
@@ -129,6 +147,7 @@ public final class LiveLockQueries {
             throws SQLException {
         Map<String, Long> sessions = new HashMap<>();
         Map<String, Long> counters = new HashMap<>();
+        boolean inUse = false;
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(query)) {
             while (rows.next()) {
@@ -136,6 +155,7 @@ public final class LiveLockQueries {
                     return Optional.empty();
                 }
                 (rows.getString(1).equals("session") ? sessions : counters).put(rows.getString(2), rows.getLong(3));
+                inUse |= rows.getLong(3) > 0 && rows.getDouble(4) > 0;
             }
         } catch (SQLException e) {
             // A server without the tables has no locks.
@@ -143,6 +163,6 @@ public final class LiveLockQueries {
                 throw e;
             }
         }
-        return Optional.of(new LiveLocks(sessions, counters, mayReplicate));
+        return Optional.of(new LiveLocks(sessions, counters, inUse, mayReplicate));
     }
 }

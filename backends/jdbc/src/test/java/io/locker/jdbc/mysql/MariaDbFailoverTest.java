@@ -101,13 +101,6 @@ final class MariaDbFailoverTest {
             servers.get(1).restart();
             load.awaitProgress();
             servers.run(1, "set global read_only = 0");
-            // Until then, the sessions that ended after the crash look alive on the former primary.
-            Await.until(
-                    Await.EVENTUALLY,
-                    "only the holder's session is left there",
-                    () -> servers.run(1, "select id from locker.locker_session where expires_at > " + MysqlSchema.NOW)
-                                    .size()
-                            == 1);
             load.awaitProgress();
             assertExcludes(hold, all);
             load.assertExact();

@@ -86,7 +86,7 @@ final class PrimaryComparison {
                 claims.put(reply.at(i).text(), reply.at(i + 1).number());
             }
             return Optional.of(
-                    new LiveLocks(claims, Map.of("revision", reply.at(0).number()), false));
+                    new LiveLocks(claims, Map.of("revision", reply.at(0).number()), claims.containsValue(1L), false));
         } catch (BrokenConnectionException e) {
             primary.wire().close();
             return Optional.empty();
