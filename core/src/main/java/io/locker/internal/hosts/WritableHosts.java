@@ -99,7 +99,9 @@ public record WritableHosts(TimeSource time, long deadline) {
     public <H> H choose(List<H> writable, Predicate<H> wasUsedLast, Function<H, Optional<LiveLocks>> reader) {
         if (writable.size() > 2) {
             // A reader may have to know a host's source to see that it replicates.
-            writable.forEach(reader::apply);
+            writable.forEach(host -> {
+                var unused = reader.apply(host);
+            });
         }
         H chosen = writable.get(0);
         for (H host : writable.subList(1, writable.size())) {
