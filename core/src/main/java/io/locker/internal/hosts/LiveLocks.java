@@ -22,6 +22,11 @@ public record LiveLocks(Map<String, Long> holders, Map<String, Long> counters, b
         return lacksWritesOf(other) && (other.inUse || (!inUse && !mayReplicate && !other.lacksWritesOf(this)));
     }
 
+    /** Returns whether this server is idle and ahead, and lacks a holder that may be live or may have ended here. */
+    boolean isInDoubtBeside(LiveLocks other) {
+        return !inUse && !mayReplicate && !other.mayReplicate && !canReplace(other) && other.lacksWritesOf(this);
+    }
+
     /** Returns whether this server knows each lock that may be held on the other one. */
     boolean canReplace(LiveLocks other) {
         return !other.inUse || !(isBehind(counters, other.counters) || isBehind(holders, other.holders));

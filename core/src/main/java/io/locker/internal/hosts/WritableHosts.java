@@ -27,6 +27,9 @@ public record WritableHosts(TimeSource time, long deadline) {
     /** How much later than the first writable host another one may answer. */
     private static final long PATIENCE = TimeUnit.MILLISECONDS.toNanos(700);
 
+    /** How long a client waits for the renewal that tells a live holder from a leftover. */
+    private static final long WATCH = TimeUnit.SECONDS.toNanos(3);
+
     /**
      * Visits all hosts at once, and returns the answers that came in time, in the order of the hosts. A host before the
      * first writable one gets its share of the time, as in a {@link HostRotation.Round}, unless it is down.
@@ -90,11 +93,11 @@ public record WritableHosts(TimeSource time, long deadline) {
 
     /**
      * Returns the first host, or if that is stale, one that can replace it. If each of two may have holders that the
-     * other lacks, a client keeps the one that it used last, unless that is behind in every respect.
+     * other lacks, a client keeps the one that it used last.
      *
      * @param writable the hosts in the order of preference, whose string forms may be logged; not empty
      * @param reader returns nothing if a host does not show its locks
-     * @throws BackendUnavailableException if the first host is stale for good, and no other can replace it
+     * @throws BackendUnavailableException if the first host stays in doubt, or is stale and no other can replace it
      */
     public <H> H choose(List<H> writable, Predicate<H> wasUsedLast, Function<H, Optional<LiveLocks>> reader) {
         if (writable.size() > 2) {
@@ -108,11 +111,17 @@ public record WritableHosts(TimeSource time, long deadline) {
             // The other host is read before and after, so that two names of one busy server never differ.
             LiveLocks before = reader.apply(host).orElse(null);
             LiveLocks own = before == null ? null : reader.apply(chosen).orElse(null);
-            if (before == null || own == null || !own.lacksWritesOf(before)) {
+            if (before == null || own == null || !(own.lacksWritesOf(before) || own.isInDoubtBeside(before))) {
                 continue;
             }
             LiveLocks other = reader.apply(host).orElse(null);
-            if (other == null || !own.isStaleBeside(before.until(other))) {
+            if (other == null) {
+                continue;
+            }
+            LiveLocks steady = before.until(other);
+            if (!own.isStaleBeside(steady)
+                    && !(own.isInDoubtBeside(steady)
+                            && (wasUsedLast.test(host) || awaitRenewal(chosen, host, other, reader)))) {
                 continue;
             }
             if (other.canReplace(own) || wasUsedLast.test(host)) {
@@ -121,13 +130,33 @@ public record WritableHosts(TimeSource time, long deadline) {
                         "A writable host lacks the latest locks of another, so this client avoids it; if it is a former"
                                 + " primary, make it read-only. avoided=" + chosen + " used=" + host);
                 chosen = host;
-            } else if (!own.mayReplicate() && !(wasUsedLast.test(chosen) && other.lacksWritesOf(own))) {
-                throw new BackendUnavailableException(
-                        "The writable hosts are separate servers, and each lacks locks that may be in use on another,"
-                                + " so this client grants none; make all but the primary read-only. hosts=" + writable,
-                        null);
+            } else if (!own.mayReplicate() && !wasUsedLast.test(chosen)) {
+                throw separate(writable);
             }
         }
         return chosen;
+    }
+
+    /** Returns true once the used host is written to, and false if it falls idle or the idle one comes into use. */
+    private <H> boolean awaitRenewal(H idle, H used, LiveLocks before, Function<H, Optional<LiveLocks>> reader) {
+        long end = after(WATCH);
+        while (time.nanos() - end < 0) {
+            time.await(after(WATCH / 15), new CompletableFuture<>());
+            LiveLocks later = reader.apply(used).orElse(before);
+            if (!later.inUse() || reader.apply(idle).filter(LiveLocks::inUse).isPresent()) {
+                return false;
+            }
+            if (before.lacksWritesOf(later)) {
+                return true;
+            }
+        }
+        throw separate(List.of(idle, used));
+    }
+
+    private static BackendUnavailableException separate(List<?> hosts) {
+        return new BackendUnavailableException(
+                "The writable hosts are separate servers, and each lacks locks that may be in use on another,"
+                        + " so this client grants none; make all but the primary read-only. hosts=" + hosts,
+                null);
     }
 }

@@ -133,11 +133,44 @@ final class WritableHostsTest {
 
     @Test
     void aCopyThatStillShowsAnEndedSessionProvesNothing() {
-        assertThat(choose(locks("", 2, ALONE), locks("ended", 1, ALONE))).isEqualTo("a");
         assertThat(choose(locks("", 1, ALONE), locks("ended", 1, ALONE))).isEqualTo("a");
         assertThat(choose(locks("s", 2, ALONE), locks("ended", 1, ALONE))).isEqualTo("a");
         assertThat(choose(locks("", 2, ALONE), locks("ended", 1, REPLICATES))).isEqualTo("a");
         assertThat(choose(locks("", 2, REPLICATES), locks("ended", 1, ALONE))).isEqualTo("a");
+        assertThat(now).hasValue(0);
+    }
+
+    /** The first host is idle and ahead, and the second has a holder. After a second, they show the given locks. */
+    private String chooseInDoubt(LiveLocks a, LiveLocks b) {
+        long change = now.get() + Duration.ofSeconds(1).toNanos();
+        return hosts.choose(HOSTS, host -> false, host -> {
+            if (now.get() < change) {
+                return Optional.of(host.equals("a") ? locks("", 2, ALONE) : locks("s", 1, ALONE));
+            }
+            return Optional.of(host.equals("a") ? a : b);
+        });
+    }
+
+    @Test
+    void aRenewalOutweighsAStrayWrite() {
+        LiveLocks renewed = new LiveLocks(Map.of("s", 2L), Map.of("", 1L), true, ALONE);
+
+        assertThat(chooseInDoubt(locks("", 2, ALONE), renewed)).isEqualTo("b");
+    }
+
+    @Test
+    void theFirstHostStaysOnceTheDoubtHasEnded() {
+        assertThat(chooseInDoubt(locks("", 2, ALONE), locks("", 1, ALONE))).isEqualTo("a");
+        assertThat(chooseInDoubt(locks("s", 2, ALONE), locks("s", 2, ALONE))).isEqualTo("a");
+    }
+
+    @Test
+    void aHolderThatStaysInDoubtFailsTheRequestForNow() {
+        assertThatThrownBy(() -> choose(locks("", 2, ALONE), locks("s", 1, ALONE)))
+                .isInstanceOfSatisfying(
+                        BackendUnavailableException.class,
+                        e -> assertThat(e.mayPass()).isTrue());
+        assertThat(Duration.ofNanos(now.get())).isBetween(Duration.ofSeconds(3), Duration.ofSeconds(4));
     }
 
     @Test
@@ -161,9 +194,10 @@ final class WritableHostsTest {
     }
 
     @Test
-    void aClientThatReconnectsRefusesAHostThatIsOnlyBehind() {
-        assertThatThrownBy(() -> reconnect("a", locks("ended", 1, ALONE), locks("t", 2, ALONE)))
-                .isInstanceOf(BackendUnavailableException.class);
+    void aStrayClientDoesNotDriveAHolderFromItsHost() {
+        assertThat(reconnect("a", locks("s", 1, ALONE), locks("stray", 2, ALONE))).isEqualTo("a");
+        assertThat(reconnect("b", locks("", 2, ALONE), locks("s", 1, ALONE))).isEqualTo("b");
+        assertThat(now).hasValue(0);
     }
 
     @Test

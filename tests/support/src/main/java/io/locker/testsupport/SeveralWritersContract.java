@@ -141,6 +141,24 @@ public abstract class SeveralWritersContract {
 
     @ParameterizedTest
     @MethodSource("addresses")
+    final void aStrayWriteDoesNotHideAHolder(String template) throws InterruptedException {
+        String address = template.replace("NAME", "locker_stray");
+        try (Locker holder = open(address, primary);
+                Hold hold = holder.lock("job").acquire()) {
+            assertThat(takes(address, "job", former)).isTrue();
+            assertPasses(() -> {
+                try {
+                    assertThat(takes(address, "job", former, primary)).isFalse();
+                } catch (BackendUnavailableException noRenewalInTime) {
+                    assertThat(noRenewalInTime).hasMessageContaining("separate servers");
+                }
+            });
+            hold.check();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("addresses")
     final void aServerThatWasNeverUsedGrantsNoHeldLock(String template) throws InterruptedException {
         String address = template.replace("NAME", "locker_unused");
         try (Locker holder = open(address, primary);

@@ -82,11 +82,11 @@ final class PrimaryComparison {
         try {
             RedisReply reply = new RedisReply(primary.wire().ask(request, deadline));
             Map<String, Long> claims = new HashMap<>();
-            for (int i = 1; i < reply.list().size(); i += 2) {
+            for (int i = 2; i < reply.list().size(); i += 2) {
                 claims.put(reply.at(i).text(), reply.at(i + 1).number());
             }
             return Optional.of(
-                    new LiveLocks(claims, Map.of("revision", reply.at(0).number()), claims.containsValue(1L), false));
+                    new LiveLocks(claims, Map.of("revision", reply.at(0).number()), reply.at(1).isNumber(1), false));
         } catch (BrokenConnectionException e) {
             primary.wire().close();
             return Optional.empty();
