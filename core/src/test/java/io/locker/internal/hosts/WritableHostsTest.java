@@ -195,7 +195,8 @@ final class WritableHostsTest {
 
     @Test
     void aStrayClientDoesNotDriveAHolderFromItsHost() {
-        assertThat(reconnect("a", locks("s", 1, ALONE), locks("stray", 2, ALONE))).isEqualTo("a");
+        assertThat(reconnect("a", locks("s", 1, ALONE), locks("stray", 2, ALONE)))
+                .isEqualTo("a");
         assertThat(reconnect("b", locks("", 2, ALONE), locks("s", 1, ALONE))).isEqualTo("b");
         assertThat(now).hasValue(0);
     }

@@ -85,8 +85,11 @@ final class PrimaryComparison {
             for (int i = 2; i < reply.list().size(); i += 2) {
                 claims.put(reply.at(i).text(), reply.at(i + 1).number());
             }
-            return Optional.of(
-                    new LiveLocks(claims, Map.of("revision", reply.at(0).number()), reply.at(1).isNumber(1), false));
+            return Optional.of(new LiveLocks(
+                    claims,
+                    Map.of("revision", reply.at(0).number()),
+                    reply.at(1).isNumber(1),
+                    false));
         } catch (BrokenConnectionException e) {
             primary.wire().close();
             return Optional.empty();
