@@ -116,6 +116,16 @@ final class PostgresCopyTest {
                 .doesNotHaveDuplicates();
     }
 
+    @Test
+    void aSecondStoreDoesNotOvertakeTheFirst() throws SQLException {
+        PostgresDatabase database = afterFailovers();
+        long first = token(database.address());
+        guard(database, first);
+        String separator = database.address().contains("?") ? "&" : "?";
+
+        assertThat(token(database.address() + separator + "schema=mistyped")).isLessThan(first);
+    }
+
     @ParameterizedTest
     @CsvSource({NO_SCHEMA + ", true", NO_ROWS + ", false"})
     void aGuardRevealsAnEpochThatIsAheadOfTheClock(String options, boolean asOwner) throws SQLException {

@@ -22,7 +22,7 @@ final class PostgresNewEpoch {
      * stores. Nobody can draw a number until the row is committed, so setting the sequence undoes no draw. Only a plain
      * table is read as a guard, because anything else could run another user's code with an administrator's rights.
      */
-    static final String START = """
+    private static final String START = """
             -- Starts above the numbers of a store that this one may replace.
             do $start$
             declare
@@ -42,6 +42,16 @@ final class PostgresNewEpoch {
                 perform setval('@schema@.locker_revision', greatest(nextval('@schema@.locker_revision'), clock));
               end if;
             end $start$""".replace("@clock@", CLOCK);
+
+    /**
+     * Gives a new store its first epoch. Beside another store it begins at 0, so that a guard refuses the clients of a
+     * mistyped schema, and not those that work.
+     */
+    static final String START_NEW = """
+            insert into @schema@.locker_epoch (base, timeline, system, started) select 0, 0, 0, '-infinity'
+              where (select count(*) from pg_catalog.pg_class where relname = 'locker_epoch' and relkind = 'r') > 1;
+
+            """ + START;
 
     static final String SEQUENCE_IS_UNUSED = isUnused("locker_revision");
 

@@ -238,7 +238,7 @@ final class PostgresSchema implements UpgradableSchema {
     }
 
     private static String definitions() {
-        return resource("schema.sql") + "\n" + PostgresNewEpoch.START + ";\n\n" + resource("optional.sql")
+        return resource("schema.sql") + "\n" + PostgresNewEpoch.START_NEW + ";\n\n" + resource("optional.sql")
                 + resource("planner.sql") + "\n" + resource("signed.sql") + "\n" + resource("hosted.sql");
     }
 
