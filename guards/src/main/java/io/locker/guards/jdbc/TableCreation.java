@@ -14,11 +14,14 @@ record TableCreation(Statements statements, Dialect dialect) {
     void createGuardTable(String table) throws SQLException {
         String schema = dialect.schema(table);
         PublicationWarning.beforeCreating(statements, table, schema);
-        // After a lost race, a SERIALIZABLE transaction on PostgreSQL would fail if it looked for the floor.
-        boolean lostRace = !create(schema, schema) && dialect.product() == SqlProduct.POSTGRESQL;
+        create(schema, schema);
+        // A SERIALIZABLE transaction on PostgreSQL would fail if it looked for a floor that is newer than itself.
+        String floor = dialect.product() == SqlProduct.POSTGRESQL
+                ? dialect.addFloor(table) + " on conflict do nothing"
+                : dialect.addMissingFloor(table);
         try {
             // Without the look, InnoDB locks no gap, so the second attempts do not deadlock with each other.
-            create(lostRace ? dialect.addFloor(table) : dialect.addMissingFloor(table), dialect.addFloor(table));
+            create(floor, dialect.addFloor(table));
         } catch (SQLException e) {
             // A transaction that has read does not wait for SQLite's other writers.
             boolean isThere = dialect.product() == SqlProduct.SQLITE
@@ -36,16 +39,16 @@ record TableCreation(Statements statements, Dialect dialect) {
         create(schema, schema);
     }
 
-    /** Returns false if the database has refused the statement because its table or row exists. */
-    private boolean create(String sql, String afterConflict) throws SQLException {
+    /** Runs a statement whose table or row may exist. */
+    private void create(String sql, String afterConflict) throws SQLException {
         for (int tries = 1; ; tries++) {
             try {
                 execute(tries == 1 ? sql : afterConflict);
-                return true;
+                return;
             } catch (SQLException e) {
                 boolean isDuplicate = SqlFailure.of(e) == SqlFailure.DUPLICATE_KEY;
                 if (SqlFailure.isExistingTable(e) || (isDuplicate && mayIgnoreLostRace())) {
-                    return false;
+                    return;
                 }
                 if (tries == TRIES || !SqlFailure.isConflict(e) || !mayIgnoreLostRace()) {
                     throw e;

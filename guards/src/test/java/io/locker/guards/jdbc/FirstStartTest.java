@@ -87,6 +87,24 @@ final class FirstStartTest {
     }
 
     @Test
+    void aSerializableTransactionMayBeOlderThanTheTable() throws SQLException {
+        connect(TestDatabase.POSTGRESQL.fresh());
+        for (Connection instance : instances) {
+            instance.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+            instance.setAutoCommit(false);
+            execute(instance, "select 1");
+        }
+
+        for (Connection instance : instances) {
+            new JdbcGuard().createTable(instance);
+            instance.commit();
+        }
+
+        assertThat(new GuardTable(new JdbcGuard(), Statements.of(instances.get(0))).seen(Dialect.FLOOR))
+                .hasValue(0);
+    }
+
+    @Test
     void instancesStartBehindDruidsFirewall() throws Exception {
         try (DruidDataSource pool = new DruidDataSource();
                 Connection direct = TestDatabase.POSTGRESQL.fresh().getConnection()) {
