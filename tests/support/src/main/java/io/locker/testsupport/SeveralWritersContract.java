@@ -63,12 +63,27 @@ public abstract class SeveralWritersContract {
      */
     protected abstract List<String> addresses();
 
+    /**
+     * Prepares a server for a set of locks. Does nothing unless overridden.
+     *
+     * @param server a server that has just started
+     * @param name a value of {@code NAME}
+     * @throws Exception if the server fails
+     */
+    protected void prepare(TestServer server, String name) throws Exception {}
+
     @BeforeAll
-    final void startServers() {
+    final void startServers() throws Exception {
         servers.add(TestServers.own(kind()));
         servers.add(TestServers.own(kind()));
         former = servers.get(0).port();
         primary = servers.get(1).port();
+        for (TestServer server : servers) {
+            for (String name :
+                    List.of("locker_between", "locker_new", "locker_stray", "locker_unused", "locker_writers")) {
+                prepare(server, name);
+            }
+        }
     }
 
     @AfterAll
