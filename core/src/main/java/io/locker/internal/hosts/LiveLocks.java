@@ -11,13 +11,20 @@ import java.util.Map;
  * @param counters the revision counters, which only rise and are never deleted
  * @param inUse whether a holder is alive, and is not known to be left over from before the server's start
  * @param mayReplicate false if the server is known to apply no other server's writes
+ * @param reserved how many numbers a counter may show beyond those issued; only a greater lead proves a write
  */
-public record LiveLocks(Map<String, Long> holders, Map<String, Long> counters, boolean inUse, boolean mayReplicate) {
+public record LiveLocks(
+        Map<String, Long> holders, Map<String, Long> counters, boolean inUse, boolean mayReplicate, int reserved) {
+    /** Creates the locks of a server whose counters are exact. */
+    public LiveLocks(Map<String, Long> holders, Map<String, Long> counters, boolean inUse, boolean mayReplicate) {
+        this(holders, counters, inUse, mayReplicate, 0);
+    }
+
     /** Returns whether this server lacks writes of the other one, and that cannot be a healthy lag. */
     boolean isStaleBeside(LiveLocks other) {
         if (other.mayReplicate) {
             // Its holders may be copies of this server's.
-            return other.inUse && !mayReplicate && lacksWritesOf(other) && isBehind(holders, other.holders);
+            return other.inUse && !mayReplicate && lacksWritesOf(other) && lacksHoldersOf(other);
         }
         return lacksWritesOf(other) && (other.inUse || (!inUse && !mayReplicate && !other.lacksWritesOf(this)));
     }
@@ -29,17 +36,26 @@ public record LiveLocks(Map<String, Long> holders, Map<String, Long> counters, b
 
     /** Returns whether this server knows each lock that may be held on the other one. */
     boolean canReplace(LiveLocks other) {
-        return !other.inUse || !(isBehind(counters, other.counters) || isBehind(holders, other.holders));
+        return !other.inUse || !(lacksNumbersOf(other) || lacksHoldersOf(other));
     }
 
     boolean lacksWritesOf(LiveLocks other) {
-        return isBehind(counters, other.counters)
+        return lacksNumbersOf(other)
                 || holders.entrySet().stream()
                         .anyMatch(own -> own.getValue() < other.holders.getOrDefault(own.getKey(), 0L));
     }
 
-    private static boolean isBehind(Map<String, Long> own, Map<String, Long> other) {
-        return other.entrySet().stream().anyMatch(entry -> own.getOrDefault(entry.getKey(), 0L) < entry.getValue());
+    private boolean lacksNumbersOf(LiveLocks other) {
+        return isBehind(counters, other.counters, other.reserved);
+    }
+
+    private boolean lacksHoldersOf(LiveLocks other) {
+        return isBehind(holders, other.holders, 0);
+    }
+
+    private static boolean isBehind(Map<String, Long> own, Map<String, Long> other, int margin) {
+        return other.entrySet().stream()
+                .anyMatch(entry -> own.getOrDefault(entry.getKey(), 0L) < entry.getValue() - margin);
     }
 
     /** Returns what the server has had all the time until a later reading. */
@@ -48,7 +64,8 @@ public record LiveLocks(Map<String, Long> holders, Map<String, Long> counters, b
                 common(holders, later.holders),
                 common(counters, later.counters),
                 inUse && later.inUse,
-                later.mayReplicate);
+                later.mayReplicate,
+                reserved);
     }
 
     private static Map<String, Long> common(Map<String, Long> earlier, Map<String, Long> later) {

@@ -103,6 +103,16 @@ final class WritableHostsTest {
     }
 
     @Test
+    void aLeadWithinTheReservedNumbersProvesNoWrite() {
+        LiveLocks first = new LiveLocks(Map.of(), Map.of("", 1L), false, ALONE, 32);
+
+        assertThat(choose(first, new LiveLocks(Map.of(), Map.of("", 33L), false, ALONE, 32)))
+                .isEqualTo("a");
+        assertThat(choose(first, new LiveLocks(Map.of(), Map.of("", 34L), false, ALONE, 32)))
+                .isEqualTo("b");
+    }
+
+    @Test
     void aLaterHeartbeatOfTheSameSessionCounts() {
         LiveLocks renewed = new LiveLocks(Map.of("s", 2L), Map.of("", 1L), true, ALONE);
 

@@ -34,6 +34,9 @@ public final class LiveLockQueries {
               from pg_sequences where schemaname = '@prefix@' and sequencename = 'locker_revision'), 0), 0
             from "@prefix@".locker_epoch""";
 
+    /** PostgreSQL logs a sequence so far in advance, and a standby or a server that has crashed shows that value. */
+    private static final int LOGGED_AHEAD = 32;
+
     /** A value's fourth word is a revision, or in a session the lease in milliseconds. The fifth is a session's end. */
     private static final String PORTABLE = """
             select 'session', item_key, case when @word 5@ > @now@ then @word 5@ else 0 end,
@@ -69,7 +72,8 @@ public final class LiveLockQueries {
         return connection -> read(
                 connection,
                 query.replace("@uptime@", Long.toString(mysqlUptime(connection))),
-                mysqlMayReplicate(connection, logs));
+                mysqlMayReplicate(connection, logs),
+                0);
     }
 
     /** Returns the reader for PostgreSQL, where the prefix of the native store is its schema. */
@@ -86,7 +90,9 @@ public final class LiveLockQueries {
                                         + " from '^[0-9]+')::bigint")
                 + " union all select 'replica', '', 0, 0 where pg_is_in_recovery()";
         String subscribes = SUBSCRIBES.replace("@table@", table);
-        return connection -> read(connection, query, "true".equals(Connections.queryText(connection, subscribes)));
+        int reserved = portable ? 0 : LOGGED_AHEAD;
+        return connection ->
+                read(connection, query, "true".equals(Connections.queryText(connection, subscribes)), reserved);
     }
 
     /** Returns seconds, rounded up. */
@@ -143,7 +149,7 @@ public final class LiveLockQueries {
         }
     }
 
-    private static Optional<LiveLocks> read(Connection connection, String query, boolean mayReplicate)
+    private static Optional<LiveLocks> read(Connection connection, String query, boolean mayReplicate, int reserved)
             throws SQLException {
         Map<String, Long> sessions = new HashMap<>();
         Map<String, Long> counters = new HashMap<>();
@@ -163,6 +169,6 @@ public final class LiveLockQueries {
                 throw e;
             }
         }
-        return Optional.of(new LiveLocks(sessions, counters, inUse, mayReplicate));
+        return Optional.of(new LiveLocks(sessions, counters, inUse, mayReplicate, reserved));
     }
 }

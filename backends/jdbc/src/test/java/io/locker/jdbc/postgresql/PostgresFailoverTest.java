@@ -275,6 +275,35 @@ final class PostgresFailoverTest {
             }
         }
 
+        /** The sequence is logged in advance, so the standby shows a higher value although nobody has written there. */
+        @Test
+        void anUnusedPromotedStandbyDoesNotReplaceThePrimary() throws Exception {
+            try (TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN);
+                    TestServer standby = TestServers.own(PostgresLaunchConfig.PLAIN.standbyOf(primary))) {
+                PostgresTestSchema testSchema = PostgresTestSchema.on(primary);
+                PostgresTestSchema copy = PostgresTestSchema.at(standby.url());
+                String hosts = ":" + primary.port() + ",127.0.0.1:" + standby.port() + "/";
+                String both = testSchema.address().replace(":" + primary.port() + "/", hosts);
+                try (Locker running = Locker.open(both, PostgresTestSchema.PATIENT)) {
+                    running.lock("warm").acquire().release();
+                    String written = testSchema
+                            .queryColumn("select pg_current_wal_flush_lsn()")
+                            .get(0);
+                    String replayed = "select 1 where pg_last_wal_replay_lsn() >= '" + written + "'";
+                    Await.until(
+                            "the standby has caught up",
+                            () -> !copy.queryColumn(replayed).isEmpty());
+                    copy.run("select pg_promote()");
+
+                    try (Hold hold = running.lock("failover/42").acquire();
+                            Locker next = Locker.open(both)) {
+                        assertThat(next.lock("failover/42").tryAcquire()).isEmpty();
+                        hold.check();
+                    }
+                }
+            }
+        }
+
         @Test
         void aStandbyIsRefused() {
             try (TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN);
