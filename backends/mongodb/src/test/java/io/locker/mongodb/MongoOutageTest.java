@@ -69,9 +69,20 @@ final class MongoOutageTest extends OutageContract {
         return Optional.of(new PasswordLogin(address, secured.port(), MongoSecuredServer.PASSWORD));
     }
 
+    /**
+     * A primary steps down once its secondary has been silent for the election timeout, and may then lose the election.
+     * The timeout rises only after the first election, which waits for it too.
+     */
     @Override
     protected Optional<ReplicatedServer> startReplicated() {
-        return Optional.of(ReplicatedServer.of(MongoLaunchConfig.startCluster(2, DEFAULT_ELECTION_TIMEOUT)));
+        ReplicatedServer server = ReplicatedServer.of(MongoLaunchConfig.startCluster(2, DEFAULT_ELECTION_TIMEOUT));
+        try (MongoTestStore primary = new MongoTestStore(server.address())) {
+            Document config =
+                    primary.administer(new Document("replSetGetConfig", 1)).get("config", Document.class);
+            config.get("settings", Document.class).append("electionTimeoutMillis", 600_000);
+            primary.administer(new Document("replSetReconfig", config).append("force", true));
+        }
+        return Optional.of(server);
     }
 
     @Override
