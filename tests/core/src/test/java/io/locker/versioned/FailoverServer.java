@@ -91,6 +91,10 @@ final class FailoverServer {
             return true;
         }
 
+        /** A delayed write arrives even if its client has closed meanwhile. */
+        @Override
+        public void close() {}
+
         @Override
         public Optional<Item> get(String key, Duration timeout) {
             return read(Set.of(key), () -> super.get(key, timeout));
