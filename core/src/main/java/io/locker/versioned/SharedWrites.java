@@ -12,6 +12,7 @@ import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore.Item;
 import io.locker.spi.VersionedStore.Put;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +27,16 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p>One blocked key stops its whole batch, and the store cannot say which writes came before it. So each caller
  * {@linkplain #settle settles} its own write if the batch {@linkplain BatchWatch is blocked}, or its response is lost.
+ *
+ * <p>A batch has its sender's deadline, so only callers whose remaining time is in the same tenth of the request
+ * timeout share one. After a pause of the store all callers are short of time, and could not each send a request of
+ * their own.
  */
 final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Result> {
     private static final int PARALLELISM = 4;
     private static final int MAX_WRITES = 64;
     private static final Duration LONGEST_WAIT = Duration.ofMillis(50);
+    private static final int TENTHS = 10;
 
     /** A character takes up to three bytes. */
     private static final int BYTES_PER_CHARACTER = 3;
@@ -56,34 +62,39 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
     private final BulkWriteStore store;
     private final TimeSource time;
     private final BatchWatch watch;
-    private final GroupCommit<Queued, Result> replacements;
-    private final GroupCommit<Queued, Result> creations;
+    private final Timing timing;
 
-    /** A batch has its sender's deadline, which a caller with less time than this would overrun by too much. */
-    private final long minTimeToShare;
+    /** The groups for each tenth of the request timeout, beginning with the callers that have the least time. */
+    private final List<GroupCommit<Queued, Result>> replacements = new ArrayList<>();
+
+    private final List<GroupCommit<Queued, Result>> creations = new ArrayList<>();
 
     /** The time of the fastest write that was sent alone; 0 before the first. */
     private final AtomicLong fastest = new AtomicLong();
 
     SharedWrites(BulkWriteStore store, Timing timing) {
         this.store = store;
+        this.timing = timing;
         time = timing.time();
         watch = new BatchWatch(store, time);
-        minTimeToShare = timing.waits() ? timing.requestTimeout().toNanos() / 10 * 9 : Long.MAX_VALUE;
         int maxCharacters = store.maxValueBytes() / BYTES_PER_CHARACTER;
         GroupCommit.Limits limits = new GroupCommit.Limits(PARALLELISM, MAX_WRITES, maxCharacters, LONGEST_WAIT);
-        replacements = new GroupCommit<>(this, limits, time);
-        creations = store.sendsMixedBatchAtOnce() ? replacements : new GroupCommit<>(this, limits, time);
+        for (int tenth = 0; tenth < TENTHS; tenth++) {
+            GroupCommit<Queued, Result> group = new GroupCommit<>(this, limits, time);
+            replacements.add(group);
+            creations.add(store.sendsMixedBatchAtOnce() ? group : new GroupCommit<>(this, limits, time));
+        }
     }
 
     /** Returns a result that is not unknown. Only a creation or an unflushed write can be skipped. */
     Result write(Write write, Duration timeout) {
         Queued queued = new Queued(write, time.nanos() + timeout.toNanos(), new AtomicBoolean());
-        boolean shares = timeout.toNanos() >= minTimeToShare;
-        GroupCommit<Queued, Result> group = write.isCreation() ? creations : replacements;
+        double left = (double) timeout.toNanos() / timing.requestTimeout().toNanos();
+        GroupCommit<Queued, Result> group =
+                (write.isCreation() ? creations : replacements).get(Math.min((int) (left * TENTHS), TENTHS - 1));
         Result result;
         try {
-            result = shares ? group.submit(queued) : sendAlone(queued);
+            result = timing.waits() ? group.submit(queued) : sendAlone(queued);
         } catch (OutcomeUnknownException e) {
             if (!queued.inDoubt.get()) {
                 throw e;

@@ -114,10 +114,21 @@ final class SharedWritesTest {
     }
 
     @Test
-    void aCallerThatIsShortOfTimeJoinsNoBatch() {
-        assertThat(writeAtOnce("value", TIMEOUT.dividedBy(2)).values()).containsOnly(Outcome.WRITTEN);
+    void callersThatAreShortOfTimeShareOnlyWithEachOther() {
+        Await.until(Await.EVENTUALLY, "callers that are short of time have shared a request", () -> {
+            CompletableFuture<?> others = CompletableFuture.runAsync(() -> writeAtOnce("ample", TIMEOUT));
+            assertThat(writeAtOnce("short", TIMEOUT.multipliedBy(3).dividedBy(4))
+                            .values())
+                    .containsOnly(Outcome.WRITTEN);
+            others.join();
+            return batches.stream().anyMatch(batch -> valuesOf(batch).contains("short"));
+        });
 
-        assertThat(batches).isEmpty();
+        assertThat(batches).allSatisfy(batch -> assertThat(valuesOf(batch)).hasSize(1));
+    }
+
+    private static List<String> valuesOf(List<Write> batch) {
+        return batch.stream().map(write -> write.put().value()).distinct().toList();
     }
 
     private Map<String, Outcome> writeUntilSomeShare(String value) {
