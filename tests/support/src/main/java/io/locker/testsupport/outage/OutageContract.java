@@ -163,6 +163,15 @@ public abstract class OutageContract {
     }
 
     /**
+     * Stops the server as abruptly as it can be stopped without losing a confirmed write. By default, kills it.
+     *
+     * @param server the running server
+     */
+    protected void stopWithData(TestServer server) {
+        server.kill();
+    }
+
+    /**
      * Returns how many threads call a client during a pause. Only shared requests let all of them end in time.
      *
      * @return 200 by default; 0 skips the test, for a backend whose callers share no requests
@@ -412,7 +421,7 @@ public abstract class OutageContract {
     protected void clientsSurviveARestart() throws ExecutionException {
         run(serverUse.writeLock(), FULL_LEASE, (server, proxy, clients) -> {
             long killed = System.nanoTime();
-            server.kill();
+            stopWithData(server);
             server.restart();
             if (System.nanoTime() - killed < FULL_LEASE.dividedBy(2).toNanos()) {
                 clients.awaitGrantsOnBackend();

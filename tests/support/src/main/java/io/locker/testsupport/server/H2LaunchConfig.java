@@ -64,7 +64,7 @@ public final class H2LaunchConfig implements ServerLaunchConfig {
                 instance.directory().resolve("data").toString());
     }
 
-    /** Returns the URL of a database that stays open without connections, and keeps its commits if it is killed. */
+    /** Returns the URL of a database that stays open without connections, and writes each commit at once. */
     @Override
     public String url(int port) {
         return "jdbc:h2:tcp://127.0.0.1:" + port + "/locks;WRITE_DELAY=0;DB_CLOSE_DELAY=-1";
