@@ -40,6 +40,7 @@ public abstract class WakeUpPoller {
     private final ReentrantLock threadMutex = new ReentrantLock();
 
     private volatile @Nullable Thread thread;
+    private volatile @Nullable Runnable afterLastPoll;
     private volatile long activeUntil = System.nanoTime();
     private volatile boolean closed;
 
@@ -69,6 +70,7 @@ public abstract class WakeUpPoller {
         threadMutex.lock();
         try {
             listeners.put(session, listener);
+            afterLastPoll = null;
             if (thread == null) {
                 Thread fresh = DaemonThreads.create(threadName, this::run);
                 thread = fresh;
@@ -84,6 +86,15 @@ public abstract class WakeUpPoller {
     public void forget(String session) {
         listeners.remove(session);
         signal();
+    }
+
+    /**
+     * Closes the idle connections of a client without sessions. The last session's poll may still be using one, so the
+     * thread repeats that as it ends, unless a session has opened meanwhile.
+     */
+    public final void suspend(Runnable closeIdleConnections) {
+        afterLastPoll = closeIdleConnections;
+        closeIdleConnections.run();
     }
 
     /** Stops all delivery. */
@@ -155,6 +166,10 @@ public abstract class WakeUpPoller {
                 failures++;
             }
             polledAt = System.nanoTime();
+        }
+        Runnable closeIdleConnections = afterLastPoll;
+        if (closeIdleConnections != null) {
+            closeIdleConnections.run();
         }
     }
 

@@ -148,7 +148,7 @@ final class MysqlBackend implements StoreBackend, UpgradableSchema {
 
     @Override
     public void suspend() {
-        sender.closeIdleConnections();
+        poller.suspend(sender::closeIdleConnections);
     }
 
     @Override
