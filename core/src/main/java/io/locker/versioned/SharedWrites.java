@@ -38,6 +38,9 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
     private static final Duration LONGEST_WAIT = Duration.ofMillis(50);
     private static final int TENTHS = 10;
 
+    /** Leaving a blocked batch takes the time of this many writes. A late caller that lacks it sends alone. */
+    private static final int WRITES_TO_SETTLE = 5;
+
     /** A character takes up to three bytes. */
     private static final int BYTES_PER_CHARACTER = 3;
 
@@ -90,11 +93,13 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
     Result write(Write write, Duration timeout) {
         Queued queued = new Queued(write, time.nanos() + timeout.toNanos(), new AtomicBoolean());
         double left = (double) timeout.toNanos() / timing.requestTimeout().toNanos();
-        GroupCommit<Queued, Result> group =
-                (write.isCreation() ? creations : replacements).get(Math.min((int) (left * TENTHS), TENTHS - 1));
+        int tenth = Math.min((int) (left * TENTHS), TENTHS - 1);
+        boolean shares =
+                timing.waits() && (tenth == TENTHS - 1 || timeout.toNanos() >= WRITES_TO_SETTLE * fastest.get());
+        GroupCommit<Queued, Result> group = (write.isCreation() ? creations : replacements).get(tenth);
         Result result;
         try {
-            result = timing.waits() ? group.submit(queued) : sendAlone(queued);
+            result = shares ? group.submit(queued) : sendAlone(queued);
         } catch (OutcomeUnknownException e) {
             if (!queued.inDoubt.get()) {
                 throw e;

@@ -34,8 +34,8 @@ final class SharedWritesTest {
     private static final int CALLERS = 12;
 
     private final MemoryVersionedServer server = new MemoryVersionedServer(TimeSource.system(), Feature.BULK_WRITES);
-    private final SharedWrites shared =
-            new SharedWrites(new SlowStore(), new Timing(TimeSource.system(), TIMEOUT, true));
+    private final ThreadClock clock = new ThreadClock();
+    private final SharedWrites shared = new SharedWrites(new SlowStore(), new Timing(clock, TIMEOUT, true));
     private final AtomicInteger keys = new AtomicInteger();
 
     /** The batches of several writes. */
@@ -45,6 +45,7 @@ final class SharedWritesTest {
     private final Set<String> leftOut = ConcurrentHashMap.newKeySet();
 
     private volatile Outcome outcomeOfLast = Outcome.SKIPPED;
+    private volatile Duration writeTime = Duration.ZERO;
 
     /** How far the writes of a batch get before its response is lost; null if it arrives. */
     private volatile @Nullable Progress unanswered;
@@ -127,6 +128,17 @@ final class SharedWritesTest {
         assertThat(batches).allSatisfy(batch -> assertThat(valuesOf(batch)).hasSize(1));
     }
 
+    @Test
+    void aCallerWithNoTimeToLeaveABlockedBatchJoinsNone() {
+        writeTime = TIMEOUT.dividedBy(6);
+        writeAtOnce("value", TIMEOUT.multipliedBy(2));
+        batches.clear();
+
+        assertThat(writeAtOnce("value", TIMEOUT.dividedBy(2)).values()).containsOnly(Outcome.WRITTEN);
+
+        assertThat(batches).isEmpty();
+    }
+
     private static List<String> valuesOf(List<Write> batch) {
         return batch.stream().map(write -> write.put().value()).distinct().toList();
     }
@@ -163,6 +175,25 @@ final class SharedWritesTest {
         }
     }
 
+    /** The system's clock, which each thread can advance for itself. */
+    private static final class ThreadClock implements TimeSource {
+        private static final ThreadLocal<Long> SKIPPED = ThreadLocal.withInitial(() -> 0L);
+
+        void skip(Duration time) {
+            SKIPPED.set(SKIPPED.get() + time.toNanos());
+        }
+
+        @Override
+        public long nanos() {
+            return TimeSource.system().nanos() + SKIPPED.get();
+        }
+
+        @Override
+        public Timer at(long atNanos, Runnable task) {
+            return TimeSource.system().at(atNanos - SKIPPED.get(), task);
+        }
+    }
+
     /** Takes long enough for callers to queue, and leaves out the last write of each batch. */
     private final class SlowStore extends ForwardingVersionedStore {
         SlowStore() {
@@ -172,6 +203,7 @@ final class SharedWritesTest {
         @Override
         public List<Result> writeAll(List<Write> writes, Duration timeout) {
             Await.letPass(Duration.ofMillis(20));
+            clock.skip(writeTime);
             int last = writes.size() - 1;
             if (last == 0) {
                 return super.writeAll(writes, timeout);
