@@ -149,7 +149,14 @@ public abstract class SeveralWritersContract {
             // Now each server has a write that the other lacks.
             assertThat(takes(address, "job", former)).isTrue();
             assertThat(takes(holder, "free")).isTrue();
-            assertUsesThePrimary(address);
+            try {
+                assertUsesThePrimary(address);
+            } catch (BackendUnavailableException primaryIsBehind) {
+                // A revision may follow the server's clock, which the holder knows only to within a round trip.
+                assertThat(primaryIsBehind).hasMessageContaining("separate servers");
+                assertThat(takes(holder, "free")).isTrue();
+                assertUsesThePrimary(address);
+            }
             hold.check();
         }
     }
@@ -200,9 +207,10 @@ public abstract class SeveralWritersContract {
     @ParameterizedTest
     @MethodSource("addresses")
     final void twoServersThatAreBothInUseAreRefused(String address) throws InterruptedException {
+        // The other client reads the clock after the first write, so that its revision is the higher one.
         try (Locker one = open(address, former);
-                Locker other = open(address, primary);
                 Hold first = one.lock("report").acquire();
+                Locker other = open(address, primary);
                 Hold second = other.lock("job").acquire()) {
             assertPasses(() -> assertThatThrownBy(() -> takes(address, "job", former, primary))
                     .isInstanceOfSatisfying(
