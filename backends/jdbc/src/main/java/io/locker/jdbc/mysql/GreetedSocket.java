@@ -44,11 +44,14 @@ final class GreetedSocket extends Socket {
 
     private GreetedSocket() {}
 
-    /** Returns false if the driver has a class loader that cannot find Locker, as in some application servers. */
+    /**
+     * Returns false if the driver has a class loader that cannot find Locker, as in some application servers, or is a
+     * module, which does not export the factory's superclass.
+     */
     static boolean isVisibleToDriver() {
         try {
             return Class.forName(Factory.class.getName(), false, Driver.class.getClassLoader()) == Factory.class;
-        } catch (ClassNotFoundException e) {
+        } catch (ClassNotFoundException | IllegalAccessError e) {
             return false;
         }
     }
