@@ -18,6 +18,8 @@
     <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.jdbc</module.name>
     <doclint.packages>io.locker.jdbc.postgresql,io.locker.jdbc.mysql,io.locker.jdbc.portable</doclint.packages>
+    <!-- Javadoc uses the class path, because the module of MariaDB's driver hides a class that Locker extends. -->
+    <legacyMode>true</legacyMode>
   </properties>
 
   <dependencies>
