@@ -17,7 +17,7 @@ import io.locker.memory.VirtualTime;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -82,17 +82,18 @@ class RestoreTimeoutTest {
         RevisionCatchUp revisions = new RevisionCatchUp("test", "Raise the revision.", time);
         revisions.observe(0, revision + 2_000_000);
         revisions.observe(revisions.highest(), revision);
-        AtomicBoolean refused = new AtomicBoolean();
+        AtomicInteger refusals = new AtomicInteger();
         store.beforeCall = method -> {
             if (method.equals("compareAndSet")) {
-                refused.set(true);
+                refusals.incrementAndGet();
                 revisions.catchUp(time.nanos(), () -> revision);
             }
         };
 
         other.abandon();
         store.delegate.sessions().close(restored.session());
-        advanceUntil(refused::get);
+        // Only its second write shows that the client has received the first refusal.
+        advanceUntil(() -> refusals.get() >= 2);
 
         assertThat(failureAtLimit(waiting))
                 .isInstanceOf(BackendUnavailableException.class)
