@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -224,12 +225,12 @@ class ReactiveTransactionTest {
         AtomicInteger calls = new AtomicInteger();
         Mono<String> branch =
                 service.required(stock.locked("a", Mono.fromSupplier(() -> "" + calls.incrementAndGet())));
-        CompletableFuture<String> outcome =
-                stock.locked("a", Flux.merge(branch, branch).last()).toFuture();
+        Mono<String> both = Flux.merge(branch, branch).sort().collect(Collectors.joining(" "));
+        CompletableFuture<String> outcome = stock.locked("a", both).toFuture();
         awaitStep("commit");
         Await.always(ofMillis(100), "the other branch waits", () -> calls.get() == 1);
         commit.complete(null);
-        assertThat(Await.get(outcome)).isEqualTo("2");
+        assertThat(Await.get(outcome)).isEqualTo("1 2");
     }
 
     @Test
