@@ -18,6 +18,7 @@ const TTL = 30_000;
 const ROUND_TRIP = 2;
 const PLACES = 1_000;
 const LINES = 250;
+const OF_ONE_LOCK = 50;
 const HELD = { session: '1', state: 'held', expiresInMillis: TTL };
 const NEVER = /** @type {AbortSignal} */ (/** @type {unknown} */ (
     { aborted: false, throwIfAborted() {}, addEventListener() {}, removeEventListener() {} }));
@@ -305,9 +306,23 @@ test('a ticket is renewed as often as a hold', () => simulate(async () => {
 }));
 
 test('an error says whether the call has lacked a place', async () => {
-    const errors = await simulate(() => Promise.all(new Client().standBy(list(PLACES + 100, () => 'stuck'), 1_000)));
+    const names = list(OF_ONE_LOCK + 100, () => 'stuck');
+    const errors = await simulate(() => Promise.all(new Client().standBy(names, 1_000)));
     const lacked = errors.map(error => String(error).includes(NO_PLACE));
-    assert.deepEqual(lacked, list(PLACES + 100, index => index > PLACES));
+    assert.deepEqual(lacked, list(names.length, index => index >= OF_ONE_LOCK));
+});
+
+test('another process waits behind only a part of a batch', async () => {
+    /** @param {string} mode */
+    const queued = mode => simulate(async () => {
+        const client = new Client();
+        client.server.enter('stuck');
+        list(600, () => client.call('stuck', 60_000, { mode }));
+        await sleep(5_000, {});
+        return client.server.mostTickets;
+    });
+    assert.equal(await queued('exclusive'), OF_ONE_LOCK);
+    assert.equal(await queued('shared'), 600);
 });
 
 test('a renewal passes the requests that await a connection', () => simulate(async () => {

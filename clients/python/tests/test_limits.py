@@ -30,6 +30,7 @@ T = TypeVar("T")
 
 TTL = 30
 LINES = 250
+OF_ONE_LOCK = 50
 ROUND_TRIP = 0.002
 HELD = {"session": "1", "state": "held", "expiresInMillis": 1000 * TTL}
 
@@ -288,10 +289,20 @@ class LimitsTest(unittest.TestCase):
 
     def test_an_error_says_whether_the_call_has_lacked_a_place(self) -> None:
         async def main() -> list[bool]:
-            errors = await asyncio.gather(*Client().stand_by((MOST_PLACES + 100) * ["stuck"], 1))
+            errors = await asyncio.gather(*Client().stand_by((OF_ONE_LOCK + 100) * ["stuck"], 1))
             return [NO_PLACE in str(error) for error in errors]
 
-        self.assertEqual(simulate(main()), (1 + MOST_PLACES) * [False] + 99 * [True])
+        self.assertEqual(simulate(main()), OF_ONE_LOCK * [False] + 100 * [True])
+
+    def test_another_process_waits_behind_only_a_part_of_a_batch(self) -> None:
+        async def main(mode: str) -> int:
+            client = Client()
+            client.server.enter("stuck")
+            await asyncio.wait([asyncio.create_task(client.call("stuck", 60, mode)) for _ in range(600)], timeout=5)
+            return len(client.server.queues["stuck"]) - 1
+
+        self.assertEqual(simulate(main("exclusive")), OF_ONE_LOCK)
+        self.assertEqual(simulate(main("shared")), 600)
 
     def test_a_renewal_passes_the_requests_that_await_a_connection(self) -> None:
         stalled = []

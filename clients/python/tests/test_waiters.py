@@ -12,6 +12,7 @@ from support import LONG, PATIENCE, URLS, LockTestCase, descriptors, until
 import locker
 
 MANY = 120
+OF_ONE_LOCK = 50
 WATCHES = 56
 
 
@@ -30,7 +31,7 @@ class WaitersTest(LockTestCase):
             before = descriptors()
             async with self.lock:
                 turns = asyncio.gather(*(self.turn(self.name) for _ in range(MANY)))
-                await asyncio.to_thread(self.await_waiters, MANY)
+                await asyncio.to_thread(self.await_waiters, OF_ONE_LOCK)
                 await self.turn(self.name + "/free", 0)
                 for wait in 0, 0.1:
                     with self.assertRaises(locker.BusyError):
@@ -40,7 +41,7 @@ class WaitersTest(LockTestCase):
 
         tokens = asyncio.run(main())
         self.assertEqual(len(set(tokens)), MANY)
-        self.assertLess(tokens[0], tokens[-1])
+        self.assertLess(tokens[OF_ONE_LOCK], tokens[-1])
 
     def test_a_lock_that_is_free_never_waits_behind_the_waiters_of_others(self) -> None:
         held = [self.other.lock(f"{self.name}/{index}", PATIENCE, LONG) for index in range(MANY)]
@@ -104,7 +105,7 @@ class WaitersTest(LockTestCase):
         async def main() -> None:
             for _ in range(2):
                 turns = asyncio.gather(*(self.turn(self.name) for _ in range(MANY)), return_exceptions=True)
-                await asyncio.to_thread(self.await_waiters, MANY)
+                await asyncio.to_thread(self.await_waiters, OF_ONE_LOCK)
                 turns.cancel()
                 await asyncio.wait([turns])
                 self.assertIsInstance(turns.exception(), asyncio.CancelledError)
