@@ -272,6 +272,21 @@ test('an unlimited wait is served beside limited ones', async () => {
     }
 });
 
+test('a long wait keeps its place beside newer short waits', () => simulate(async () => {
+    const client = new Client();
+    list(4, () => client.server.takeTurns('busy', 3_500));
+    await sleep(1_000, {});
+    list(320, async index => {
+        client.server.enter(`held${index}`);
+        await sleep(20 * index, {});
+        while (true) {
+            await client.call(`held${index}`, 6_000);
+        }
+    });
+    const waited = await client.call('busy', 25_000);
+    assert.ok(Math.abs(Number(waited) - 13_000) < 100, String(waited));
+}));
+
 test('readers with a short wait take the places of long waits', async () => {
     for (const [each, wait] of [[1, Infinity], [2, Infinity], [2, 600_000]]) {
         const results = await simulate(async () => {

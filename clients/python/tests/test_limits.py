@@ -254,6 +254,24 @@ class LimitsTest(unittest.TestCase):
         for case in (400, 400, 4), (400, 0, 4), (LINES + 4, 50, 60):
             self.assertIsInstance(simulate(main(*case)), float)
 
+    def test_a_long_wait_keeps_its_place_beside_newer_short_waits(self) -> None:
+        async def work(client: Client, index: int) -> None:
+            client.server.enter(f"held{index}")
+            await asyncio.sleep(index / 50)
+            while True:
+                await client.call(f"held{index}", 6)
+
+        async def main() -> float | BusyError:
+            client = Client()
+            tasks = [asyncio.create_task(client.server.take_turns("busy", 3.5)) for _ in range(4)]
+            await asyncio.sleep(1)
+            tasks += [asyncio.create_task(work(client, index)) for index in range(320)]
+            return await client.call("busy", 25)
+
+        waited = simulate(main())
+        assert isinstance(waited, float), waited
+        self.assertAlmostEqual(waited, 13, delta=0.1)
+
     def test_readers_with_a_short_wait_take_the_places_of_long_waits(self) -> None:
         async def main(each: int, wait: float) -> list[float | BusyError]:
             client = Client()
