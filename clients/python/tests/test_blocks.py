@@ -369,6 +369,26 @@ class BlocksTest(LockTestCase):
             self.on(1, self.permits.release)
             self.assert_holders(hold)
 
+    def test_release_takes_no_hold_of_a_context_manager_that_a_sibling_function_has_entered(self) -> None:
+        @contextmanager
+        def permit() -> Block:
+            with self.permits as own:
+                yield own
+
+        def enter() -> locker.Hold:
+            return manager.__enter__()
+
+        def give_back() -> None:
+            self.permits.release()
+
+        manager = permit()
+        hold = enter()
+        self.on(0, self.permits.acquire)
+        give_back()
+        self.assert_holders(hold)
+        manager.__exit__(None, None, None)
+        self.assert_holders()
+
     def test_a_block_may_release_its_hold_and_take_another(self) -> None:
         with ExitStack() as other:
             hold = self.on(0, other.enter_context, self.permits)
