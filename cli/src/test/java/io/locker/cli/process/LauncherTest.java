@@ -1,6 +1,7 @@
 package io.locker.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.locker.testkit.TestProcess;
 import io.locker.testsupport.server.Programs;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.sqlite.util.LibraryLoaderUtil;
 
 /** The script that starts the command. */
 @Tag("ci")
@@ -82,6 +84,8 @@ final class LauncherTest extends CommandTest {
             try (Stream<Path> files = Files.list(archive().getParent())) {
                 assertThat(files.filter(Files::isDirectory)).isEmpty();
             }
+            assertThat(archive().resolveSibling(LibraryLoaderUtil.getNativeLibName()))
+                    .isExecutable();
             try (Stream<Path> kinds = Files.list(archive().resolve("../..").normalize())) {
                 assertThat(kinds.map(Path::getFileName))
                         .as("what only Redis or RabbitMQ needs")
@@ -118,6 +122,23 @@ final class LauncherTest extends CommandTest {
             Files.writeString(cache(), "a file in its place");
             assertRuns();
             assertThat(cache()).isRegularFile();
+        }
+
+        @Test
+        void mayBeOnAFileSystemThatForbidsExecutables() throws IOException {
+            assumeTrue(
+                    "root".equals(System.getProperty("user.name")) && Files.isExecutable(Path.of("/usr/bin/unshare")),
+                    "Only root with unshare can forbid programs in a directory.");
+            String directory = Files.createDirectories(cache()).toString();
+            String mount = "mount -t tmpfs -o noexec none \"$0\" && exec \"$@\" run a -- echo ran";
+            List<String> command = List.of(
+                    "unshare", "-m", "sh", "-c", mount, directory, launcher().toString());
+
+            TestProcess run = start(command, Map.of("XDG_CACHE_HOME", directory), Redirect.PIPE);
+
+            assertThat(run.exitCode(FILLS_CACHE)).as(run.err()).isZero();
+            assertThat(run.out()).isEqualTo("ran\n");
+            assertThat(run.err()).isEmpty();
         }
     }
 
