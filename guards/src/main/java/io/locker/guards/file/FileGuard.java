@@ -39,10 +39,10 @@ import java.util.UUID;
  * other loses its lock on it.
  *
  * <p>A replaced file keeps its POSIX permissions, and its group and owner as far as the writer may set them. If the
- * group changes, it gets no permission that others lack. Until the content is complete, only the writer can open it. In
- * other respects it is a new file: it does not keep access control lists or extended attributes, and other hard links
- * keep the old content. A symbolic link is replaced by a file with the permissions of its target, which stays
- * unchanged.
+ * group changes, it gets no permission that others lack, and the guard logs a warning if the members of the old group
+ * thereby lose a permission. Until the content is complete, only the writer can open it. In other respects it is a new
+ * file: it does not keep access control lists or extended attributes, and other hard links keep the old content. A
+ * symbolic link is replaced by a file with the permissions of its target, which stays unchanged.
  *
  * <h2>Threads and failures</h2>
  *

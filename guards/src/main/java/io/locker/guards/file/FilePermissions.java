@@ -70,7 +70,7 @@ record FilePermissions(Path file, Optional<PosixFileAttributes> atStart) {
     }
 
     /** Sets only what differs, because a file system such as FAT shows these attributes but refuses to change them. */
-    static void copy(PosixFileAttributes old, PosixFileAttributeView replacement) throws IOException {
+    void copy(PosixFileAttributes old, PosixFileAttributeView replacement) throws IOException {
         PosixFileAttributes present = replacement.readAttributes();
         Set<PosixFilePermission> permissions = new HashSet<>(old.permissions());
         try {
@@ -79,7 +79,9 @@ record FilePermissions(Path file, Optional<PosixFileAttributes> atStart) {
             }
         } catch (FileSystemException notAMember) {
             // The members of the writer's group have been among the others.
-            permissions.removeIf(each -> !old.permissions().contains(FOR_OTHERS.getOrDefault(each, each)));
+            if (permissions.removeIf(each -> !old.permissions().contains(FOR_OTHERS.getOrDefault(each, each)))) {
+                warnOfLostGroup(old);
+            }
         }
         if (!present.permissions().equals(permissions)) {
             replacement.setPermissions(permissions);
@@ -91,5 +93,15 @@ record FilePermissions(Path file, Optional<PosixFileAttributes> atStart) {
         } catch (FileSystemException notPrivileged) {
             // Only root can give a file away, so the writer stays its owner.
         }
+    }
+
+    private void warnOfLostGroup(PosixFileAttributes old) {
+        System.getLogger(FileGuard.class.getName())
+                .log(
+                        System.Logger.Level.WARNING,
+                        "The writer cannot keep the file's group, whose members lose their access; add the writer to"
+                                + " that group, and then restore the file's group and permissions. file=" + file
+                                + " group=" + old.group().getName()
+                                + " permissions=" + PosixFilePermissions.toString(old.permissions()));
     }
 }

@@ -18,6 +18,12 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.StreamHandler;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -144,10 +150,9 @@ class FilePermissionsTest {
         assertThat(modeOf(file)).isEqualTo("rw-r-----");
     }
 
-    @ParameterizedTest
-    @CsvSource({"rw-r-----,rw-------", "rwxrwxr--,rwxr--r--", "rw-rw-rw-,rw-rw-rw-"})
-    void aGroupThatCannotBeKeptPassesNoRightsToTheWriters(String before, String after) throws IOException {
-        Path old = create("old", before);
+    /** Copies the permissions of a stranger's file as a writer does who is not in its group, and returns the result. */
+    private String copyUnprivileged(String mode) throws IOException {
+        Path old = create("old", mode);
         giveToStranger(old);
         Path fresh = create("fresh", "rw-------");
         PosixFileAttributeView view = Files.getFileAttributeView(fresh, PosixFileAttributeView.class);
@@ -159,10 +164,42 @@ class FilePermissionsTest {
                     return method.invoke(view, values);
                 });
 
-        FilePermissions.copy(
-                Files.readAttributes(old, PosixFileAttributes.class), (PosixFileAttributeView) unprivileged);
+        FilePermissions.of(old)
+                .copy(Files.readAttributes(old, PosixFileAttributes.class), (PosixFileAttributeView) unprivileged);
 
-        assertThat(modeOf(fresh)).isEqualTo(after);
+        return modeOf(fresh);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rw-r-----,rw-------", "rwxrwxr--,rwxr--r--", "rw-rw-rw-,rw-rw-rw-"})
+    void aGroupThatCannotBeKeptPassesNoRightsToTheWriters(String before, String after) throws IOException {
+        assertThat(copyUnprivileged(before)).isEqualTo(after);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rw-r-----,1", "rw-rw-r--,1", "rw-r--r--,0", "rw-------,0"})
+    void aGroupThatLosesARightCausesAWarning(String mode, int expected) throws IOException {
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Handler handler = new StreamHandler() {
+            @Override
+            public synchronized void publish(LogRecord entry) {
+                if (entry.getLevel().equals(Level.WARNING) && entry.getMessage().contains(directory.toString())) {
+                    warnings.add(entry.getMessage());
+                }
+            }
+        };
+        Logger logger = Logger.getLogger(FileGuard.class.getName());
+        logger.addHandler(handler);
+        try {
+            copyUnprivileged(mode);
+        } finally {
+            logger.removeHandler(handler);
+        }
+
+        assertThat(warnings)
+                .hasSize(expected)
+                .allSatisfy(each ->
+                        assertThat(each).contains("file=" + directory.resolve("old"), "group=" + STRANGER, mode));
     }
 
     @Test
