@@ -162,6 +162,8 @@ final class ClaimLoop {
             failures = 0;
             queue.onClaimEnded(operations, true);
             deliver(operations, settled.result());
+        } else if (outcome instanceof ClaimOutcome.Withdrawn withdrawn) {
+            queue.onClaimEnded(operations, withdrawn.wasKnown());
         } else if (outcome instanceof ClaimOutcome.Failed failed) {
             queue.onClaimEnded(operations, failed.wasKnown());
             // A backend may have a lower size limit than it declares, so one claim without the operations follows.
