@@ -146,7 +146,7 @@ final class KafkaAppender implements AutoCloseable {
             throw clients.errors().tooLate();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw clients.errors().interrupted();
+            throw clients.errors().interrupted(e);
         }
     }
 
