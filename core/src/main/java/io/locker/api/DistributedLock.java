@@ -162,6 +162,11 @@ public interface DistributedLock {
      * Acquires the lock asynchronously. Cancelling the future withdraws the claim from the queue. If the lock is
      * granted after the future was cancelled, it is released.
      *
+     * <p><b>A stage of the future must not block</b>, for example in {@link #acquire()}. The client completes all its
+     * futures on one thread, so a stage deadlocks if it waits for a lock that has been granted to another future. The
+     * client logs a warning after five seconds. Take a further lock with {@code thenCompose} and {@code acquireAsync},
+     * or run the stage on an executor of your own, as with {@code thenAcceptAsync}.
+     *
      * @param options the options for acquiring and holding the lock
      * @return a future of the hold; completes exceptionally with the exception that {@link #acquire(AcquireOptions)}
      *     would throw. Its stages run on the client's callback thread

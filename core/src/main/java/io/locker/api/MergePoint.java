@@ -31,6 +31,10 @@ import java.util.concurrent.CompletableFuture;
  * runs according to the client's {@link WorkerOptions}, with the context class loader of the thread that created the
  * merge point. It is interrupted if its hold is lost.
  *
+ * <p><b>Do not wait for an operation while you hold a lock that workers acquire.</b> If all of the client's workers
+ * wait for that lock, none is left for your operation, and the program deadlocks. The client logs a warning after five
+ * seconds. Release the lock before you submit, or set {@link WorkerOptions#withMaxRunTime}.
+ *
  * @param <O> the type of the operations
  * @param <R> the type of the results
  */

@@ -30,7 +30,11 @@ final class WorkerPool {
     @GuardedBy("mutex")
     private int running;
 
-    private volatile long lastStartedAt;
+    @GuardedBy("mutex")
+    private long lastStartedAt;
+
+    @GuardedBy("mutex")
+    private TimeSource.@Nullable Timer stallTimer;
 
     /** The order in which jobs get permits. */
     enum Priority {
@@ -57,6 +61,7 @@ final class WorkerPool {
         void releaseIfDetached() {
             if (!attached.get()) {
                 start(takeNext(1));
+                watchForStall();
             }
         }
     }
@@ -68,10 +73,53 @@ final class WorkerPool {
 
     void submit(Job job) {
         enqueue(job);
-        Job next = takeNext(0);
-        start(next);
+        start(takeNext(0));
+        watchForStall();
+    }
+
+    /** Keeps a timer set for as long as a job waits, because workers that have deadlocked cause no further event. */
+    private void watchForStall() {
+        mutex.lock();
+        try {
+            setStallTimer(lastStartedAt);
+        } finally {
+            mutex.unlock();
+        }
+    }
+
+    @GuardedBy("mutex")
+    private void setStallTimer(long from) {
+        boolean needed = hasWaitingJob() && !claims.isClosed();
+        if (needed && stallTimer == null) {
+            stallTimer = claims.threadTime().at(from + STALLED_NANOS, this::checkForStall);
+        } else if (!needed && stallTimer != null) {
+            stallTimer.cancel();
+            stallTimer = null;
+        }
+    }
+
+    @GuardedBy("mutex")
+    private boolean hasWaitingJob() {
+        for (Set<Job> jobs : waiting.values()) {
+            if (!jobs.isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void checkForStall() {
         long now = claims.threadTime().nanos();
-        if (next == null && now - lastStartedAt > STALLED_NANOS && warnings.tryAcquire(now)) {
+        boolean stalled;
+        mutex.lock();
+        try {
+            stalled = hasWaitingJob() && now - lastStartedAt >= STALLED_NANOS;
+            stallTimer = null;
+            setStallTimer(stalled ? now : lastStartedAt);
+        } finally {
+            mutex.unlock();
+        }
+        if (stalled && warnings.tryAcquire(now)) {
             claims.workers().execute(this::logStall);
         }
     }
@@ -81,7 +129,8 @@ final class WorkerPool {
                 .log(
                         System.Logger.Level.WARNING,
                         "All workers have been busy for five seconds, so other names wait; set maxRunTime or raise"
-                                + " maxConcurrency in WorkerOptions. maxConcurrency=" + limit);
+                                + " maxConcurrency in WorkerOptions, and if the workers wait for a lock whose holder"
+                                + " waits for a worker, release that lock before you submit. maxConcurrency=" + limit);
     }
 
     /** Adds a job without starting a thread. The caller must be about to give up a permit. */
@@ -163,5 +212,6 @@ final class WorkerPool {
             job.body().accept(permit);
             job = permit.attached.get() ? takeNext(1) : null;
         }
+        watchForStall();
     }
 }
