@@ -53,10 +53,11 @@ public @interface LockedJob {
 
     /**
      * {@return how long after a tick without a run the job is overdue} The default is half the time until the following
-     * tick, or a whole interval of {@code every}, but at least a minute and at most an hour. A job is also overdue if
-     * its run lasts longer than this, than a minute, and than twice each recorded success; for that, the default is two
-     * intervals, but at most an hour. That default also replaces a value that equals {@code every}, or a minute if the
-     * interval is shorter.
+     * tick, or a whole interval of {@code every}, but at least a minute and at most an hour.
+     *
+     * <p>Once a run has succeeded, this value also limits the duration of a run. The job is overdue if a run lasts
+     * longer than all of these: this value, a minute, and twice the longest recorded success. If the value is not set,
+     * twice the time between two runs takes its place, but at least that time plus a minute, and at most an hour.
      */
     @Nonbinding
     String overdueAfter() default "";
