@@ -56,13 +56,13 @@ class SqlReleasedDataTest {
         String address = "jdbc:h2:mem:released_" + release;
         try (Connection connection = DriverManager.getConnection(address);
                 Statement statement = connection.createStatement()) {
-            statement.execute(dump(data));
+            statement.execute(Files.readString(data.directory().resolve("dump.sql")));
 
             data.assertOpensAndPassesOn(address);
         }
     }
 
     private static String dump(ReleasedData data) throws IOException {
-        return Files.readString(data.directory().resolve("dump.sql"));
+        return new SqlDump(data.directory()).text();
     }
 }

@@ -1,8 +1,8 @@
 /*M!999999\- enable the sandbox mode */ 
 
-CREATE DATABASE /*!32312 IF NOT EXISTS*/ `released_40cde9f6` /*!40100 DEFAULT CHARACTER SET latin1 COLLATE latin1_swedish_ci */;
+CREATE DATABASE /*!32312 IF NOT EXISTS*/ `released_${release}` /*!40100 DEFAULT CHARACTER SET latin1 COLLATE latin1_swedish_ci */;
 
-USE `released_40cde9f6`;
+USE `released_${release}`;
 /*!40101 SET @saved_cs_client     = @@character_set_client */;
 /*!40101 SET character_set_client = utf8mb4 */;
 CREATE TABLE `locker_inbox` (
@@ -22,15 +22,7 @@ CREATE TABLE `locker_lock` (
   PRIMARY KEY (`name`)
 ) ENGINE=InnoDB DEFAULT CHARSET=latin1 COLLATE=latin1_swedish_ci;
 /*!40101 SET character_set_client = @saved_cs_client */;
-INSERT INTO `locker_lock` VALUES
-('',0,0,''),
-('catalogue',1798889159654889,1798889159655231,'locker 1\ndrawn 2\nhold va69dj5mtqc8ldc3nda2m9vo23/2 shared token=1842062499470769152 since=1798889159639665 holder=ann%20(pid%201)\nhold bnqoi2cugqc4re0sdfc0k6pblk/1 update holder=bob,%20100%25%20~%20über\n'),
-('from',1798889159665915,1798889159666104,'locker 1\ndrawn 1\nhold va69dj5mtqc8ldc3nda2m9vo23/4 exclusive holder=ann%20(pid%201)\n'),
-('job',1798889159711151,1798889159711374,'locker 1\ndrawn 1\nlinger bnqoi2cugqc4re0sdfc0k6pblk/5 exclusive token=1842062499542261760 since=1798889159709424 until=1798890359711106 holder=bob,%20100%25%20~%20über\n'),
-('orders/42',1798889159696922,1798889159697158,'locker 1\ndrawn 3\nhold va69dj5mtqc8ldc3nda2m9vo23/1 exclusive token=1842062499439430656 since=1798889159609181 holder=ann%20(pid%201) purpose=ship%20\"größe\";%20a=b\nwait bnqoi2cugqc4re0sdfc0k6pblk/2 exclusive 2 holder=bob,%20100%25%20~%20über purpose=cancel\nwait bnqoi2cugqc4re0sdfc0k6pblk/3 shared 3 holder=bob,%20100%25%20~%20über\n'),
-('pool',1798889159660603,1798889159660839,'locker 1\ndrawn 1\nhold va69dj5mtqc8ldc3nda2m9vo23/3 2/3 holder=ann%20(pid%201)\n'),
-('to',1798889159667701,1798889159667871,'locker 1\ndrawn 1\nhold va69dj5mtqc8ldc3nda2m9vo23/5 exclusive holder=ann%20(pid%201)\n'),
-('value',1798889159707246,1798889159707473,'locker 1\ndrawn 1\nvalue at=1798889159704650 until=2058089159702678 text=line%201%0Aline%202%09%25%20;%20✓\n');
+-- rows
 /*!40101 SET @saved_cs_client     = @@character_set_client */;
 /*!40101 SET character_set_client = utf8mb4 */;
 CREATE TABLE `locker_schema` (
@@ -39,8 +31,7 @@ CREATE TABLE `locker_schema` (
   PRIMARY KEY (`id`)
 ) ENGINE=InnoDB DEFAULT CHARSET=latin1 COLLATE=latin1_swedish_ci;
 /*!40101 SET character_set_client = @saved_cs_client */;
-INSERT INTO `locker_schema` VALUES
-(1,1);
+-- rows
 /*!40101 SET @saved_cs_client     = @@character_set_client */;
 /*!40101 SET character_set_client = utf8mb4 */;
 CREATE TABLE `locker_session` (
@@ -51,9 +42,7 @@ CREATE TABLE `locker_session` (
   PRIMARY KEY (`id`)
 ) ENGINE=InnoDB DEFAULT CHARSET=latin1 COLLATE=latin1_swedish_ci;
 /*!40101 SET character_set_client = @saved_cs_client */;
-INSERT INTO `locker_session` VALUES
-('bnqoi2cugqc4re0sdfc0k6pblk',1800000000,1798890959641442,'bob, 100% ~ über'),
-('va69dj5mtqc8ldc3nda2m9vo23',1800000000,1798890959601103,'ann (pid 1)');
+-- rows
 /*!40101 SET @saved_cs_client     = @@character_set_client */;
 /*!40101 SET character_set_client = utf8mb4 */;
 CREATE TABLE `locker_stripe` (
@@ -62,15 +51,7 @@ CREATE TABLE `locker_stripe` (
   PRIMARY KEY (`id`)
 ) ENGINE=InnoDB DEFAULT CHARSET=latin1 COLLATE=latin1_swedish_ci;
 /*!40101 SET character_set_client = @saved_cs_client */;
-INSERT INTO `locker_stripe` VALUES
-(-1,0),
-(52,1798889159707246),
-(94,1798889159696922),
-(112,1798889159665915),
-(134,1798889159660603),
-(196,1798889159667701),
-(245,1798889159654889),
-(248,1798889159711151);
+-- rows
 /*!40101 SET @saved_cs_client     = @@character_set_client */;
 /*!40101 SET character_set_client = utf8mb4 */;
 CREATE TABLE `locker_wake` (
@@ -80,9 +61,7 @@ CREATE TABLE `locker_wake` (
   PRIMARY KEY (`session_id`,`name`)
 ) ENGINE=InnoDB DEFAULT CHARSET=latin1 COLLATE=latin1_swedish_ci;
 /*!40101 SET character_set_client = @saved_cs_client */;
-INSERT INTO `locker_wake` VALUES
-('','',0),
-('va69dj5mtqc8ldc3nda2m9vo23','orders/42',1798889159691064);
+-- rows
 /*!50003 SET @saved_sql_mode       = @@sql_mode */ ;
 /*!50003 SET sql_mode              = 'IGNORE_SPACE,STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_AUTO_CREATE_USER,NO_ENGINE_SUBSTITUTION' */ ;
 /*!50003 SET @saved_cs_client      = @@character_set_client */ ;
@@ -124,7 +103,7 @@ begin
       select id into v_dead from locker_session where expires_at <= timestampdiff(microsecond, '1970-01-01', utc_timestamp(6)) limit 1 for update skip locked;
       if v_dead is null then
         select w.session_id into v_dead from locker_wake w left join locker_session s on s.id = w.session_id
-          where s.id is null and w.session_id <> '' limit 1;
+          where s.id is null limit 1;
       end if;
       if v_dead is null then
         leave sweep;
@@ -277,25 +256,9 @@ DELIMITER ;;
 CREATE DEFINER=`root`@`127.0.0.1` PROCEDURE `locker_issue`(p_name varbinary(512), out p_issued bigint)
     SQL SECURITY INVOKER
 begin
-  declare v_markers int;
   insert into locker_stripe (id, issued) values (crc32(p_name) % 256, timestampdiff(microsecond, '1970-01-01', utc_timestamp(6)))
     on duplicate key update issued = greatest(issued + 1, timestampdiff(microsecond, '1970-01-01', utc_timestamp(6)));
-  select issued, (select count(*) from locker_stripe where id = -1)
-      + (select count(*) from locker_lock where name = '')
-      + (select count(*) from locker_wake where session_id = '' and name = '')
-    into p_issued, v_markers from locker_stripe where id = crc32(p_name) % 256;
-  if v_markers < 3 then
-    if (select count(*) from locker_stripe) + (select count(*) from locker_schema) = 1 then
-      insert ignore into locker_schema (id, version) values (1, 1);
-    elseif exists (select 1 from information_schema.tables
-        where table_schema = database() and table_name in ('locker_stripe', 'locker_lock', 'locker_wake')
-          and abs(timestampdiff(second, create_time, now())) < 10) then
-      signal sqlstate '42S02' set mysql_errno = 1146, message_text = 'A restore has not yet loaded a new table.';
-    end if;
-    insert ignore into locker_stripe (id, issued) values (-1, 0);
-    insert ignore into locker_lock (name, revision, written_at, document) values ('', 0, 0, '');
-    insert ignore into locker_wake (session_id, name, id) values ('', '', 0);
-  end if;
+  select issued into p_issued from locker_stripe where id = crc32(p_name) % 256;
 end
 ;;
 DELIMITER ;
@@ -599,265 +562,6 @@ begin
         call locker_notify(p_name, p_wake, v_issued);
       end if;
     end if;
-    commit and no chain no release;
-    set session innodb_lock_wait_timeout = v_timeout;
-  end;
-end
-;;
-DELIMITER ;
-/*!50003 SET sql_mode              = @saved_sql_mode */ ;
-/*!50003 SET character_set_client  = @saved_cs_client */ ;
-/*!50003 SET character_set_results = @saved_cs_results */ ;
-/*!50003 SET collation_connection  = @saved_col_connection */ ;
-/*!50003 SET @saved_sql_mode       = @@sql_mode */ ;
-/*!50003 SET sql_mode              = 'IGNORE_SPACE,STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_AUTO_CREATE_USER,NO_ENGINE_SUBSTITUTION' */ ;
-/*!50003 SET @saved_cs_client      = @@character_set_client */ ;
-/*!50003 SET @saved_cs_results     = @@character_set_results */ ;
-/*!50003 SET @saved_col_connection = @@collation_connection */ ;
-/*!50003 SET character_set_client  = utf8mb4 */ ;
-/*!50003 SET character_set_results = utf8mb4 */ ;
-/*!50003 SET collation_connection  = utf8mb4_general_ci */ ;
-DELIMITER ;;
-CREATE DEFINER=`root`@`127.0.0.1` PROCEDURE `locker_swap_batch`(p_names blob, p_swaps longblob, p_timeout int)
-    SQL SECURITY INVOKER
-begin
-  declare v_now bigint default timestampdiff(microsecond, '1970-01-01', utc_timestamp(6));
-  declare v_marked, v_any_awaited, v_awaited, v_left, v_length int default 0;
-  declare v_at int default 1;
-  declare v_expected, v_revision, v_result bigint;
-  declare v_name varbinary(512);
-  declare v_locked, v_written, v_results blob default '';
-  declare v_timeout int default @@session.innodb_lock_wait_timeout;
-  if concat(@@global.read_only) not in ('0', 'OFF') or @@global.innodb_read_only then
-    signal sqlstate 'HY000' set mysql_errno = 1290, message_text = 'The server is read only.';
-  end if;
-  set transaction isolation level read committed;
-  begin
-    declare exit handler for sqlexception begin
-      rollback and no chain no release;
-      set session innodb_lock_wait_timeout = v_timeout;
-      resignal;
-    end;
-    set session innodb_lock_wait_timeout = p_timeout;
-    start transaction;
-    begin
-      declare exit handler for sqlexception begin
-        rollback and no chain no release;
-        set v_results = '';
-      end;
-      set session innodb_lock_wait_timeout = 1;
-      while length(p_names) > 0 do
-        -- Each id is between commas, so one that group_concat_max_len has cut matches no stripe.
-        select group_concat(',', id, ',' separator ''), greatest(max(issued) + 1, v_now) into v_locked, v_revision
-          from locker_stripe force index (primary) where id in (
-            crc32(substring_index(substring_index(p_names, x'0a', 1), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(p_names, x'0a', 2), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(p_names, x'0a', 3), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(p_names, x'0a', 4), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(p_names, x'0a', 5), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(p_names, x'0a', 6), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(p_names, x'0a', 7), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(p_names, x'0a', 8), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(p_names, x'0a', 9), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(p_names, x'0a', 10), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(p_names, x'0a', 11), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(p_names, x'0a', 12), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(p_names, x'0a', 13), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(p_names, x'0a', 14), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(p_names, x'0a', 15), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(p_names, x'0a', 16), x'0a', -1)) % 256)
-          for update skip locked;
-        select count(*), exists (select 1 from locker_inbox force index (primary) where name in (
-            substring_index(substring_index(p_names, x'0a', 1), x'0a', -1),
-            substring_index(substring_index(p_names, x'0a', 2), x'0a', -1),
-            substring_index(substring_index(p_names, x'0a', 3), x'0a', -1),
-            substring_index(substring_index(p_names, x'0a', 4), x'0a', -1),
-            substring_index(substring_index(p_names, x'0a', 5), x'0a', -1),
-            substring_index(substring_index(p_names, x'0a', 6), x'0a', -1),
-            substring_index(substring_index(p_names, x'0a', 7), x'0a', -1),
-            substring_index(substring_index(p_names, x'0a', 8), x'0a', -1),
-            substring_index(substring_index(p_names, x'0a', 9), x'0a', -1),
-            substring_index(substring_index(p_names, x'0a', 10), x'0a', -1),
-            substring_index(substring_index(p_names, x'0a', 11), x'0a', -1),
-            substring_index(substring_index(p_names, x'0a', 12), x'0a', -1),
-            substring_index(substring_index(p_names, x'0a', 13), x'0a', -1),
-            substring_index(substring_index(p_names, x'0a', 14), x'0a', -1),
-            substring_index(substring_index(p_names, x'0a', 15), x'0a', -1),
-            substring_index(substring_index(p_names, x'0a', 16), x'0a', -1)))
-          into v_marked, v_any_awaited from locker_lock where name = '';
-        set v_left = 16, v_awaited = 0, v_written = '';
-        repeat
-          set v_name = substring_index(p_names, x'0a', 1),
-            p_names = substring(p_names, length(v_name) + 2),
-            v_expected = cast(substring(p_swaps, v_at, 19) as signed),
-            v_length = cast(substring(p_swaps, v_at + 19, 10) as signed),
-            v_at = v_at + 29 + v_length,
-            v_left = v_left - 1,
-            v_result = -1;
-          if v_any_awaited then
-            select count(*) into v_awaited from locker_inbox where name = v_name;
-          end if;
-          if v_marked and not v_awaited and locate(concat(',', crc32(v_name) % 256, ','), v_locked) then
-            if v_length = 0 then
-              delete from locker_lock where name = v_name and revision = v_expected;
-            elseif v_expected = 0 then
-              insert ignore into locker_lock (name, revision, written_at, document)
-                values (v_name, v_revision, v_now, substring(p_swaps, v_at - v_length, v_length));
-            else
-              update locker_lock
-                set revision = v_revision, written_at = v_now, document = substring(p_swaps, v_at - v_length, v_length)
-                where name = v_name and revision = v_expected;
-            end if;
-            set v_result = if(row_count() = 0, -1, if(v_length = 0, 0, v_revision));
-            if v_result > 0 then
-              set v_written = concat_ws(x'0a', nullif(v_written, ''), v_name);
-            end if;
-          end if;
-          set v_results = concat(v_results, v_result, ',');
-        until v_left = 0 or length(p_names) = 0 end repeat;
-        if length(v_written) > 0 then
-          update locker_stripe force index (primary) set issued = v_revision where id in (
-            crc32(substring_index(substring_index(v_written, x'0a', 1), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(v_written, x'0a', 2), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(v_written, x'0a', 3), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(v_written, x'0a', 4), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(v_written, x'0a', 5), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(v_written, x'0a', 6), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(v_written, x'0a', 7), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(v_written, x'0a', 8), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(v_written, x'0a', 9), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(v_written, x'0a', 10), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(v_written, x'0a', 11), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(v_written, x'0a', 12), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(v_written, x'0a', 13), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(v_written, x'0a', 14), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(v_written, x'0a', 15), x'0a', -1)) % 256,
-            crc32(substring_index(substring_index(v_written, x'0a', 16), x'0a', -1)) % 256);
-        end if;
-      end while;
-    end;
-    select v_results, v_now;
-    commit and no chain no release;
-    set session innodb_lock_wait_timeout = v_timeout;
-  end;
-end
-;;
-DELIMITER ;
-/*!50003 SET sql_mode              = @saved_sql_mode */ ;
-/*!50003 SET character_set_client  = @saved_cs_client */ ;
-/*!50003 SET character_set_results = @saved_cs_results */ ;
-/*!50003 SET collation_connection  = @saved_col_connection */ ;
-/*!50003 SET @saved_sql_mode       = @@sql_mode */ ;
-/*!50003 SET sql_mode              = 'IGNORE_SPACE,STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_AUTO_CREATE_USER,NO_ENGINE_SUBSTITUTION' */ ;
-/*!50003 SET @saved_cs_client      = @@character_set_client */ ;
-/*!50003 SET @saved_cs_results     = @@character_set_results */ ;
-/*!50003 SET @saved_col_connection = @@collation_connection */ ;
-/*!50003 SET character_set_client  = utf8mb4 */ ;
-/*!50003 SET character_set_results = utf8mb4 */ ;
-/*!50003 SET collation_connection  = utf8mb4_general_ci */ ;
-DELIMITER ;;
-CREATE DEFINER=`root`@`127.0.0.1` PROCEDURE `locker_swap_uncontended`(
-  p_name varbinary(512), p_expected bigint, p_document longblob, p_all boolean, p_timeout int)
-    SQL SECURITY INVOKER
-begin
-  declare v_now bigint default timestampdiff(microsecond, '1970-01-01', utc_timestamp(6));
-  declare v_done int default 0;
-  declare v_timeout int default @@session.innodb_lock_wait_timeout;
-  if concat(@@global.read_only) not in ('0', 'OFF') or @@global.innodb_read_only then
-    signal sqlstate 'HY000' set mysql_errno = 1290, message_text = 'The server is read only.';
-  end if;
-  set transaction isolation level read committed;
-  begin
-    declare exit handler for sqlexception begin
-      rollback and no chain no release;
-      set session innodb_lock_wait_timeout = v_timeout;
-      resignal;
-    end;
-    set session innodb_lock_wait_timeout = p_timeout;
-    start transaction;
-    if p_document is null then
-      select count(*) into v_done from locker_stripe where id = crc32(p_name) % 256 for update;
-      if v_done then
-        delete from locker_lock where name = p_name and revision = p_expected
-          and not exists (select 1 from locker_inbox i where i.name = p_name);
-        set v_done = row_count();
-      end if;
-    else
-      update locker_stripe set issued = v_now where id = crc32(p_name) % 256 and issued < v_now
-        and exists (select 1 from locker_lock m where m.name = '');
-      if row_count() then
-        insert ignore into locker_lock (name, revision, written_at, document)
-          select p_name, v_now, v_now, p_document from dual
-            where not exists (select 1 from locker_inbox i where i.name = p_name);
-        set v_done = row_count();
-      end if;
-    end if;
-    if not v_done then
-      rollback and no chain no release;
-    end if;
-    commit and no chain no release;
-    set session innodb_lock_wait_timeout = v_timeout;
-  end;
-  if v_done then
-    select 1, if(p_document is null, 0, v_now), if(p_document is null, 0, v_now), null, v_now;
-  else
-    call locker_swap(p_name, p_expected, p_document, '', 0, p_all, '',
-      greatest(1, p_timeout - (timestampdiff(microsecond, '1970-01-01', utc_timestamp(6)) - v_now) div 1000000));
-  end if;
-end
-;;
-DELIMITER ;
-/*!50003 SET sql_mode              = @saved_sql_mode */ ;
-/*!50003 SET character_set_client  = @saved_cs_client */ ;
-/*!50003 SET character_set_results = @saved_cs_results */ ;
-/*!50003 SET collation_connection  = @saved_col_connection */ ;
-/*!50003 SET @saved_sql_mode       = @@sql_mode */ ;
-/*!50003 SET sql_mode              = 'IGNORE_SPACE,STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,NO_AUTO_CREATE_USER,NO_ENGINE_SUBSTITUTION' */ ;
-/*!50003 SET @saved_cs_client      = @@character_set_client */ ;
-/*!50003 SET @saved_cs_results     = @@character_set_results */ ;
-/*!50003 SET @saved_col_connection = @@collation_connection */ ;
-/*!50003 SET character_set_client  = utf8mb4 */ ;
-/*!50003 SET character_set_results = utf8mb4 */ ;
-/*!50003 SET collation_connection  = utf8mb4_general_ci */ ;
-DELIMITER ;;
-CREATE DEFINER=`root`@`127.0.0.1` PROCEDURE `locker_wait`(
-  p_session varbinary(64), p_seen blob, p_quiet int, p_micros int, p_timeout int)
-    SQL SECURITY INVOKER
-begin
-  declare v_new, v_slept, v_pause int default 0;
-  declare v_until bigint default timestampdiff(microsecond, '1970-01-01', utc_timestamp(6)) + p_micros;
-  declare v_timeout int default @@session.innodb_lock_wait_timeout;
-  if concat(@@global.read_only) not in ('0', 'OFF') or @@global.innodb_read_only then
-    signal sqlstate 'HY000' set mysql_errno = 1290, message_text = 'The server is read only.';
-  end if;
-  set transaction isolation level read committed;
-  begin
-    declare exit handler for sqlexception begin
-      rollback and no chain no release;
-      set session innodb_lock_wait_timeout = v_timeout;
-      resignal;
-    end;
-    set session innodb_lock_wait_timeout = p_timeout;
-    start transaction;
-    waiting: loop
-      select count(*) into v_new from locker_wake where session_id = p_session and not find_in_set(id, p_seen);
-      -- The sum of the pauses ends the wait even if the clock is set back.
-      if v_new or v_slept >= p_micros or timestampdiff(microsecond, '1970-01-01', utc_timestamp(6)) >= v_until then
-        leave waiting;
-      end if;
-      set v_pause = greatest(1000, (p_quiet + v_slept) div 16), v_slept = v_slept + v_pause;
-      do sleep(v_pause / 1e6);
-    end loop;
-    select 0, l.revision, l.written_at, l.document, l.written_at, w.name, w.id
-      from locker_wake w
-        left join locker_lock l on l.name = w.name and l.revision = w.id and not find_in_set(w.id, p_seen)
-      where w.session_id = p_session
-    union all
-    select 2, i.id, 0, i.request, 0, w.name, w.id
-      from locker_wake w
-        straight_join locker_lock l on l.name = w.name and l.revision = w.id
-        straight_join locker_inbox i on i.name = w.name
-      where w.session_id = p_session and not find_in_set(w.id, p_seen);
     commit and no chain no release;
     set session innodb_lock_wait_timeout = v_timeout;
   end;
