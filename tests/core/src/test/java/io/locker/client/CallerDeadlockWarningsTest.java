@@ -53,7 +53,7 @@ final class CallerDeadlockWarningsTest {
     }
 
     @Test
-    void workersThatWaitForTheHolderWhoNeedsOneAreLoggedWithoutAFurtherSubmit() throws Exception {
+    void workersThatStallAreLoggedWithoutAFurtherSubmit() throws Exception {
         LockerOptions options = OPTIONS.withWorkers(WorkerOptions.defaults().withMaxConcurrency(WORKERS));
         try (RecordedWarnings warnings = RecordedWarnings.containing("maxConcurrency=" + WORKERS);
                 Locker client = Locker.open("memory:", options)) {
