@@ -10,8 +10,6 @@ import io.locker.benchmarks.lab.Trial;
 import io.locker.benchmarks.merged.MergeTrial;
 import io.locker.benchmarks.peers.FirstLockTrial;
 import io.locker.benchmarks.peers.LibrariesTrial;
-import io.locker.benchmarks.peers.ManyCallersTrial;
-import io.locker.benchmarks.server.ServerComparisonTrial;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -38,19 +36,13 @@ public final class Benchmarks {
         Map<String, Kind> kinds = new LinkedHashMap<>();
         kinds.put("peers", new Kind("new names and contention, compared with other libraries", LibrariesTrial::new));
         kinds.put("first-lock", new Kind("processor time of a new JVM until its first lock", FirstLockTrial::new));
-        kinds.put("callers", new Kind("few and many virtual threads in one client", ManyCallersTrial::new));
-        kinds.put("queue", new Kind("redis: and postgresql: network traffic of a long queue", QueueTrafficTrial::new));
         kinds.put("merge", new Kind("many callers on one row: locking compared with merging", MergeTrial::new));
-        kinds.put("server", new Kind("locker: server compared with etcd and ZooKeeper", ServerComparisonTrial::new));
         kinds.put(
                 "crowd",
                 new Kind("locker: many locks, sessions and waiting claims on one node", NodeCapacityTrial::new));
         kinds.put(
                 "failover",
                 new Kind("locker: holds lost when a leader with many locks is killed", LoadedFailoverTrial::new));
-        kinds.put("start", new Kind("./locker run compared with bare JVM startup", CommandStartupTrial::new));
-        kinds.put("memory", new Kind("heap for each hold and each waiting claim", HeapUsageTrial::new));
-        kinds.put("names", new Kind("a store: many awaited and held names in one client", ManyNamesTrial::new));
         kinds.put("faults", new Kind("fault tolerance, compared with Redisson and Curator", FaultMatrixTrial::new));
         return kinds;
     }

@@ -21,10 +21,8 @@ final class BenchmarkOutput {
         return Files.readString(directory.resolve(name + ".json"));
     }
 
-    /** Returns the settings that name a directory. Two benchmarks have only servers, which use a temporary one. */
+    /** Returns the settings that name a directory. One benchmark has only servers, which use a temporary one. */
     static List<String> placesOf(String name) {
-        return List.of("failover", "callers").contains(name)
-                ? List.of("--results=")
-                : List.of("--results=", "--directory=");
+        return name.equals("failover") ? List.of("--results=") : List.of("--results=", "--directory=");
     }
 }

@@ -14,7 +14,8 @@ class BenchmarkStartTest {
     Path temp;
 
     @Test
-    void memoryIsMeasured() throws Exception {
-        assertThat(BenchmarkOutput.of(temp, "memory", "--count=20")).contains("\"a lock held\":");
+    void aFirstLockIsMeasured() throws Exception {
+        assertThat(BenchmarkOutput.of(temp, "first-lock", "--rounds=1", "--peers=locker-h2"))
+                .containsPattern("locker-h2.u0009COLD.u0009FIRST_LOCK_MILLIS.u0009[1-9]");
     }
 }

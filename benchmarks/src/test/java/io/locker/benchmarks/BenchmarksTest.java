@@ -13,8 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,13 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BenchmarksTest {
     @TempDir
     Path temp;
-
-    @Test
-    @EnabledForJreRange(min = JRE.JAVA_21)
-    void manyCallersAreMeasured() throws Exception {
-        assertThat(BenchmarkOutput.of(temp, "callers", "--peers=redis", "--few=2", "--many=20", "--rounds=1"))
-                .contains("[\"`redis:`\",\"2\",", "[\"`redis:`\",\"20\",");
-    }
 
     @Test
     void aLibraryThatFailsIsShownOnThePageBesideTheOthers() throws Exception {
@@ -140,8 +131,8 @@ class BenchmarksTest {
 
     @Test
     void anUnusedSettingIsRefused() throws Exception {
-        assertThat(said(64, "memory", "--round=2"))
-                .startsWith("This benchmark has no such setting. unknown=[round] known=[count,")
+        assertThat(said(64, "merge", "--round=2"))
+                .startsWith("This benchmark has no such setting. unknown=[round] known=[")
                 .doesNotContain("\tat ");
     }
 
@@ -153,7 +144,7 @@ class BenchmarksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"peers", "first-lock", "merge", "server", "crowd", "failover", "start", "memory"})
+    @ValueSource(strings = {"peers", "first-lock", "merge", "crowd", "failover"})
     void eachBenchmarkListsItsSettings(String name) throws Exception {
         assertThat(said(0, "--help")).contains("\n  " + name + " ");
         assertThat(said(0, name, "--help"))

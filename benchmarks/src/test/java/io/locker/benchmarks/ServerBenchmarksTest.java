@@ -14,39 +14,6 @@ class ServerBenchmarksTest {
     Path temp;
 
     @Test
-    void lockersServerIsComparedWithZooKeeper() throws Exception {
-        assertThat(BenchmarkOutput.of(
-                        temp,
-                        "server",
-                        "--who=locker,zookeeper",
-                        "--nodes=1",
-                        "--parts=load,handover",
-                        "--outstanding=1,8",
-                        "--rounds=1",
-                        "--warmup=1",
-                        "--millis=300",
-                        "--handovers=2"))
-                .contains("\"one node 8 outstanding locker-api round 1\":{")
-                .contains("\"one node 8 outstanding curator round 1\":{")
-                .contains("\"one node hand-over locker-api\":[")
-                .contains("\"one node hand-over curator\":[");
-    }
-
-    @Test
-    void aColdStartIsMeasured() throws Exception {
-        assertThat(BenchmarkOutput.of(
-                        temp,
-                        "server",
-                        "--who=locker-api",
-                        "--nodes=1",
-                        "--parts=start",
-                        "--outstanding=2",
-                        "--rounds=2",
-                        "--millis=300"))
-                .contains("\"cold start, nodes 1, outstanding 2, locker-api\":[");
-    }
-
-    @Test
     void aCrowdOnOneNodeIsMeasured() throws Exception {
         assertThat(BenchmarkOutput.of(
                         temp,
@@ -73,11 +40,5 @@ class ServerBenchmarksTest {
         assertThat(BenchmarkOutput.of(temp, "failover", "--clients=2", "--sessions=6", "--locks=60", "--kills=1"))
                 .contains("2 clients hold 60 locks in 6 sessions")
                 .contains("\"lost holds\":0");
-    }
-
-    @Test
-    void theKillOfALeaderIsMeasured() throws Exception {
-        assertThat(BenchmarkOutput.of(temp, "server", "--who=locker-api", "--nodes=3", "--parts=failover", "--kills=1"))
-                .contains("\"3 nodes failover locker-api\":[");
     }
 }

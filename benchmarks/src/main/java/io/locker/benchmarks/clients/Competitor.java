@@ -25,14 +25,10 @@ public enum Competitor {
     LOCKER_MYSQL(Backend.MYSQL, "`mariadb:`"),
     SPRING_MYSQL(Backend.MYSQL, "Spring on MariaDB"),
     LOCKER_ETCD(Backend.ETCD, "`etcd:`"),
-    KEPT_ON_ETCD(Backend.ETCD, "`etcd:` with kept locks"),
     JETCD(Backend.ETCD, "jetcd"),
-    ETCD_KEY(Backend.ETCD, "a bare key of etcd"),
     LOCKER_ZOOKEEPER(Backend.ZOOKEEPER, "`zookeeper:`"),
-    KEPT_ON_ZOOKEEPER(Backend.ZOOKEEPER, "`zookeeper:` with kept locks"),
     CURATOR(Backend.ZOOKEEPER, "Curator"),
     LOCKER_SERVER(Backend.LOCKER, "`locker:`"),
-    LOCKER_FUTURES(Backend.LOCKER, "`locker:` with futures"),
     LOCKER_FILE(Backend.FILE, "`file:`"),
     LOCKER_KAFKA(Backend.KAFKA, "`kafka:`"),
     LOCKER_RABBITMQ(Backend.RABBITMQ, "`rabbitmq:`"),
@@ -71,27 +67,10 @@ public enum Competitor {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns the name in the benchmark {@code server}. Every setting accepts both names. */
-    public String serviceTitle() {
-        return switch (this) {
-            case LOCKER_SERVER -> "locker-api";
-            case LOCKER_ETCD, LOCKER_ZOOKEEPER -> "locker-on-" + backend.title();
-            case JETCD -> "etcd-lock";
-            default -> title();
-        };
-    }
-
-    /** Returns whether the benchmarks can let its clients wait for each other. */
-    public boolean queues() {
-        return this != ETCD_KEY && this != LOCKER_FUTURES;
-    }
-
     /** Opens a client. The address has the form that Locker takes for the backend. */
     public ComparedClient open(String address, ClientOptions options) throws Exception {
         Optional<Duration> lease = options.givenLease();
         return switch (this) {
-            case KEPT_ON_ETCD, KEPT_ON_ZOOKEEPER -> LockerLocks.open(address, lease, true);
-            case LOCKER_FUTURES -> LockerAsyncLocks.open(address);
             case REDISSON_RLOCK -> RedissonLocks.plain(address, lease);
             case REDISSON_FAIR -> RedissonLocks.fair(address, lease);
             case REDISSON_FENCED -> RedissonLocks.fenced(address, lease);
@@ -102,7 +81,6 @@ public enum Competitor {
             case SHEDLOCK_DYNAMODB -> ShedLockLocks.OnDynalite.open(address, lease);
             case PG_ADVISORY -> new PostgresAdvisoryLocks(address);
             case JETCD -> new EtcdLocks(EtcdClientWithLease.open(hosts(address), lease));
-            case ETCD_KEY -> new EtcdKeyLocks(EtcdClientWithLease.open(hosts(address), lease));
             case CURATOR -> CuratorLocks.open(hosts(address), options);
             default -> LockerLocks.open(address, lease, options.keepsLocks());
         };
@@ -122,7 +100,6 @@ public enum Competitor {
         Map<String, List<Competitor>> known = new LinkedHashMap<>();
         for (Competitor competitor : offered) {
             known.put(competitor.title(), List.of(competitor));
-            known.put(competitor.serviceTitle(), List.of(competitor));
         }
         usual.forEach(competitor -> known.computeIfAbsent(competitor.backend.title(), first -> new ArrayList<>())
                 .add(competitor));

@@ -1,38 +1,39 @@
 package io.locker.benchmarks.clients;
 
 import io.etcd.jetcd.ByteSequence;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import io.etcd.jetcd.Lock;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
 
 /** etcd's own lock service, at which others can wait. */
-final class EtcdLocks implements AsyncLocks {
+final class EtcdLocks implements ComparedClient {
+    /** Far longer than any answer takes. */
+    private static final int PATIENCE_SECONDS = 30;
+
     private final EtcdClientWithLease lease;
-    private final Map<String, ByteSequence> keys = new ConcurrentHashMap<>();
 
     EtcdLocks(EtcdClientWithLease lease) {
         this.lease = lease;
     }
 
     @Override
-    public void acquire(String name, Done done) {
-        var unused = lease.client()
-                .getLockClient()
-                .lock(EtcdKeyLocks.bytes(name), lease.id())
-                .whenComplete((answer, why) -> {
-                    if (why == null) {
-                        keys.put(name, answer.getKey());
-                    }
-                    done.done(why);
-                });
-    }
+    public ComparedLock lock(String name) {
+        Lock service = lease.client().getLockClient();
+        return new ComparedLock() {
+            private ByteSequence key = ByteSequence.EMPTY;
 
-    @Override
-    public void release(String name, Done done) {
-        ByteSequence key = keys.remove(name);
-        if (key == null) {
-            throw new IllegalStateException("The lock is not held. name=" + name);
-        }
-        var unused = lease.client().getLockClient().unlock(key).whenComplete((answer, why) -> done.done(why));
+            @Override
+            public void acquire() throws Exception {
+                key = service.lock(ByteSequence.from(name, StandardCharsets.UTF_8), lease.id())
+                        .get(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                        .getKey();
+            }
+
+            @Override
+            public void release() throws Exception {
+                var unused = service.unlock(key).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            }
+        };
     }
 
     /** To etcd, all threads with the same lease are one holder. */

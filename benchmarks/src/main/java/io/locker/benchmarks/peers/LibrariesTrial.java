@@ -123,8 +123,8 @@ public final class LibrariesTrial implements Trial {
 
     private void contest(Report report, ContentionShape shape) throws Exception {
         Workload.Names uncontended = newNames ? Workload.Names.NEW : Workload.Names.OWN;
-        Workload workload = new Workload(
-                shape.isUncontended() ? uncontended : Workload.Names.SHARED, 1, shape.threads(), work, false);
+        Workload workload =
+                new Workload(shape.isUncontended() ? uncontended : Workload.Names.SHARED, 1, shape.threads(), work);
         boolean several = shape.processes() > 1;
         // One process alone would keep its locks, and this benchmark would no longer measure the store.
         ClientOptions options = new ClientOptions(schedule.lease(), several, false);

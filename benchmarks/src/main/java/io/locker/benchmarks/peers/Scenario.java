@@ -29,7 +29,7 @@ enum Scenario {
         return switch (this) {
             case NEW_NAMES_1, COLD -> Workload.of(Workload.Names.NEW, 1);
             case NEW_NAMES_16 -> Workload.of(Workload.Names.NEW, 16);
-            case TURNS -> new Workload(Workload.Names.SHARED, 4, 1, Duration.ofMillis(2), false);
+            case TURNS -> new Workload(Workload.Names.SHARED, 4, 1, Duration.ofMillis(2));
         };
     }
 
@@ -40,7 +40,6 @@ enum Scenario {
                 workload.names(),
                 workload.clients(),
                 workload.threads(),
-                workload.work().dividedBy(10),
-                false);
+                workload.work().dividedBy(10));
     }
 }

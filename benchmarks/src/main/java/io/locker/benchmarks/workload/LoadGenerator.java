@@ -2,7 +2,6 @@ package io.locker.benchmarks.workload;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
-import io.locker.benchmarks.clients.AsyncLocks;
 import io.locker.benchmarks.clients.ComparedClient;
 import io.locker.benchmarks.clients.ComparedLock;
 import io.locker.benchmarks.lab.ChildState;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -45,9 +43,6 @@ record LoadGenerator(Workload workload, List<String> clients, String name, int s
 
     @Override
     public Timings run(ChildState state) throws Exception {
-        if (workload.pipelined() && state.get(ComparedClient.class, clients.get(0)) instanceof AsyncLocks locks) {
-            return pipeline(locks);
-        }
         List<ComparedClient> threads = new ArrayList<>();
         for (String client : clients) {
             for (int thread = 0; thread < workload.threads(); thread++) {
@@ -113,67 +108,6 @@ record LoadGenerator(Workload workload, List<String> clients, String name, int s
             now = System.nanoTime();
         }
         return now;
-    }
-
-    private Timings pipeline(AsyncLocks locks) throws Exception {
-        Map<Long, Long> allocated = allocatedByThread();
-        long used = processorNanos();
-        long begin = System.nanoTime();
-        List<Chain> chains = IntStream.range(0, workload.threads())
-                .mapToObj(i -> new Chain(locks, name + "-" + i, begin + time.toNanos()))
-                .toList();
-        chains.forEach(Chain::acquire);
-        List<long[]> times = new ArrayList<>();
-        for (Chain chain : chains) {
-            times.add(chain.ended.get());
-        }
-        return new Timings(begin, times, allocatedSince(allocated), processorNanos() - used);
-    }
-
-    /** The cycles of one lock, in which each answer starts the next request. */
-    private static final class Chain {
-        private final AsyncLocks locks;
-        private final String name;
-        private final long end;
-        private final LongStream.Builder times = LongStream.builder();
-        private final CompletableFuture<long[]> ended = new CompletableFuture<>();
-
-        Chain(AsyncLocks locks, String name, long end) {
-            this.locks = locks;
-            this.name = name;
-            this.end = end;
-        }
-
-        void acquire() {
-            times.add(System.nanoTime());
-            locks.acquire(name, then(this::release));
-        }
-
-        private void release() {
-            long granted = System.nanoTime();
-            times.add(granted).add(granted);
-            locks.release(name, then(this::repeat));
-        }
-
-        private void repeat() {
-            long released = System.nanoTime();
-            times.add(released);
-            if (released - end < 0) {
-                acquire();
-            } else {
-                ended.complete(times.build().toArray());
-            }
-        }
-
-        private AsyncLocks.Done then(Runnable next) {
-            return failure -> {
-                if (failure == null) {
-                    next.run();
-                } else {
-                    ended.completeExceptionally(failure);
-                }
-            };
-        }
     }
 
     private static long processorNanos() {

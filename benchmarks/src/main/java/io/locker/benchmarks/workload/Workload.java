@@ -11,10 +11,8 @@ import java.time.Duration;
  * @param threads the number of threads of each client
  * @param work how long a thread waits under the lock. Outside it waits for a random time with that mean, because equal
  *     times would make releases collide with acquires
- * @param pipelined whether a client with asynchronous calls keeps that many cycles outstanding without threads
  */
-public record Workload(Names names, int clients, int threads, Duration work, boolean pipelined)
-        implements Serializable {
+public record Workload(Names names, int clients, int threads, Duration work) implements Serializable {
     /** Which locks the threads take. */
     public enum Names {
         /** Each cycle has a name that was never used before. */
@@ -27,6 +25,6 @@ public record Workload(Names names, int clients, int threads, Duration work, boo
 
     /** Returns a workload of one client whose threads do not pause. */
     public static Workload of(Names names, int threads) {
-        return new Workload(names, 1, threads, Duration.ZERO, false);
+        return new Workload(names, 1, threads, Duration.ZERO);
     }
 }

@@ -21,12 +21,6 @@ class CompetitorTest {
     }
 
     @Test
-    void bothNamesOfACompetitorAreAccepted() {
-        assertThat(Competitor.parse("locker-api,locker-on-etcd,locker-on-zookeeper,etcd-lock", ALL, ALL))
-                .isEqualTo(Competitor.parse("locker-server,locker-etcd,locker-zookeeper,jetcd", ALL, ALL));
-    }
-
-    @Test
     void aCompetitorThatIsNotOfferedIsRefused() {
         List<Competitor> offered = List.of(Competitor.CURATOR);
 
