@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The requests of a tick on each kind of backend, as the reference of jobs gives them. */
+/** The number of requests that a tick costs on each kind of backend. */
 final class JobRequestsTest {
     private static final Duration BETWEEN_TICKS = Duration.ofSeconds(20);
     private static final Set<String> REQUESTS = Set.of("get", "getAll", "put", "delete", "list", "scan");
