@@ -6,8 +6,10 @@ import io.locker.internal.credentials.LoginBackoff;
 import io.locker.spi.BackendUri;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
+import javax.net.ssl.SSLHandshakeException;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,15 @@ final class KafkaErrorsTest {
         assertThat(errors.unavailable(new NotEnoughReplicasException("one of two"))
                         .mayPass())
                 .isTrue();
+    }
+
+    @Test
+    void aFailedHandshakeSaysWhatCouldNotBeVerified() {
+        SSLHandshakeException reason = new SSLHandshakeException("No name matching one found");
+
+        assertThat(errors.unavailable(new SslAuthenticationException("SSL handshake failed", reason)))
+                .hasMessageContaining("check ca, cert and key")
+                .hasMessageContaining("why=\"No name matching one found\"");
     }
 
     @Test

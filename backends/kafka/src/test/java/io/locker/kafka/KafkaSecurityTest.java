@@ -161,7 +161,8 @@ final class KafkaSecurityTest {
     void pemFilesDoNotTurnOffTheCheckOfTheHostName() {
         assertThatThrownBy(() -> Locker.open(withPemFiles("localhost", "PLAIN"), LockerOptions.defaults(), () -> SECRET)
                         .close())
-                .hasMessageStartingWith("The TLS handshake with Kafka failed");
+                .hasMessageStartingWith("The TLS handshake with Kafka failed")
+                .hasMessageContaining("matching localhost");
     }
 
     @Test
@@ -209,7 +210,8 @@ final class KafkaSecurityTest {
         assertThatThrownBy(() -> open(untrusting).close())
                 .isNot(REFUSED_LOGIN)
                 .isInstanceOf(BackendUnavailableException.class)
-                .hasMessageStartingWith("The TLS handshake with Kafka failed");
+                .hasMessageStartingWith("The TLS handshake with Kafka failed")
+                .hasMessageContaining("certification path");
     }
 
     @Test
