@@ -261,7 +261,7 @@ final class KafkaLog implements LogBackend {
         LogCreation made = made();
         int now = pin.found.partitions();
         if (made.partitions() != now) {
-            throw new BackendUnavailableException(
+            throw BackendUnavailableException.lasting(
                     "The number of the topic's partitions has changed, so locks would map to the wrong partitions."
                             + " topic=" + topicPartition.topic() + " partitions=" + now + " made="
                             + made.partitions()

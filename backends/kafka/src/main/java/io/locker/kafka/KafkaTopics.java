@@ -114,7 +114,9 @@ final class KafkaTopics {
         if (snapshots.partitions().size() < partitions) {
             throw BackendUnavailableException.lasting(
                     "The snapshot topic has fewer partitions than the lock topic. topic=" + snapshots.name()
-                            + " partitions=" + snapshots.partitions().size() + " needed=" + partitions,
+                            + " partitions=" + snapshots.partitions().size() + " needed=" + partitions
+                            + " change=\"if the lock topic has gained partitions, stop all clients, delete both topics,"
+                            + " and restart the clients; otherwise add partitions to the snapshot topic\"",
                     null);
         }
         check(List.of(log, snapshots));

@@ -1,5 +1,6 @@
 package io.locker.kafka;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
@@ -133,24 +134,37 @@ final class TopicConfigCheckTest {
                 .hasMessageContaining("setting=replication.factor needed=3");
     }
 
+    private static void addSecondPartition(String topic) throws Exception {
+        admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(2))).all().get();
+        Await.until(
+                "the broker has the partition",
+                () -> now(admin.describeTopics(List.of(topic)).allTopicNames()).values().stream()
+                        .allMatch(described -> described.partitions().size() == 2));
+    }
+
+    private void assertRefusedForGood(String... fields) {
+        assertThatThrownBy(() -> testTopic.with("replication=1").open())
+                .isInstanceOfSatisfying(
+                        BackendUnavailableException.class,
+                        e -> assertThat(e.mayPass()).isFalse())
+                .hasMessageContainingAll(fields);
+    }
+
     @Test
     void aTopicWhosePartitionsWereChangedIsRefused() throws Exception {
         testTopic.open().close();
-        NewPartitions more = NewPartitions.increaseTo(2);
-        admin.createPartitions(Map.of(testTopic.topic(), more, testTopic.topic() + "-snapshots", more))
-                .all()
-                .get();
-        Await.until(
-                "the broker has the partitions",
-                () -> now(admin.describeTopics(List.of(testTopic.topic(), testTopic.topic() + "-snapshots"))
-                                .allTopicNames())
-                        .values()
-                        .stream()
-                        .allMatch(topic -> topic.partitions().size() == 2));
+        addSecondPartition(testTopic.topic());
+        addSecondPartition(testTopic.topic() + "-snapshots");
 
-        assertThatThrownBy(() -> testTopic.with("replication=1").open())
-                .isInstanceOf(BackendUnavailableException.class)
-                .hasMessageContaining("partitions=2 made=1");
+        assertRefusedForGood("partitions=2 made=1");
         assertThatThrownBy(testTopic::open).hasMessageContaining("partitions=2 needed=1");
+    }
+
+    @Test
+    void aLockTopicThatAloneGainedPartitionsIsRefusedWithThatCause() throws Exception {
+        testTopic.open().close();
+        addSecondPartition(testTopic.topic());
+
+        assertRefusedForGood("partitions=1 needed=2", "if the lock topic has gained partitions");
     }
 }
