@@ -31,10 +31,13 @@ final class KafkaExaminer {
     static void examine(OpenRequest request, Checkup checkup) {
         checkup.claim(Question.SPACE, Question.DELETION);
         KafkaAddress address = KafkaAddress.of(request.uri(), PasswordSource.of(request));
-        try (KafkaClientFactory clients = new KafkaClientFactory(address, request.requestTimeout(), request.time())) {
+        try (KafkaSharedClients shared =
+                KafkaSharedClients.connect(address, request.requestTimeout(), request.time(), false)) {
+            KafkaClientFactory clients = shared.clients();
             CertificateExaminer.examine(
                     request, address.access().usesTls(), named(address).toList(), checkup);
-            KafkaTopics topics = new KafkaTopics(address, clients, false);
+            shared.appender().begin(); // only a producer tells FirstContact that the brokers are listed
+            KafkaTopics topics = shared.topics();
             List<String> names = List.of(address.topic(), address.snapshots());
             Collection<TopicDescription> found = topics.describe(names).values();
             checkup.sound(Check.CONNECTION, "A broker accepts the login.");

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.spi.Checkup.Result;
 import io.locker.spi.Checkup.Status;
+import io.locker.testsupport.server.KafkaLaunchConfig;
 import io.locker.testsupport.server.KubernetesLaunchConfig;
 import io.locker.testsupport.server.MongoLaunchConfig;
 import io.locker.testsupport.server.RabbitLaunchConfig;
+import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -49,6 +51,17 @@ final class RemedyOnServersTest {
         assertFix(url.replace(":guest@", ":wrong@"), "Check the user name and password.");
         assertFix(url + "nowhere", "rabbitmqctl add_vhost");
         assertFix(url.replace("rabbitmq:", "rabbitmqs:"), "TLS");
+    }
+
+    @Test
+    void onKafkaWithAWrongAdvertisedAddress() throws IOException, InterruptedException {
+        try (Socket closed = new Socket()) {
+            closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            String advertised = "advertised.listeners=PLAINTEXT://127.0.0.1:" + closed.getLocalPort();
+            try (TestServer broker = TestServers.own(KafkaLaunchConfig.PLAIN.with(advertised))) {
+                assertFix(broker.url(), "Check advertised.listeners");
+            }
+        }
     }
 
     @Test
