@@ -72,7 +72,8 @@ public sealed interface ClaimUpdate {
     record Refused(ClaimId id, Reply.Refused refusal) implements ClaimUpdate {
         /** Returns the refusal for a claim that exceeds the limit on waiters in this process. */
         public static Refused tooManyWait(ClaimId id, long limit) {
-            String detail = "Too many claims are waiting in this process. limit=" + limit;
+            String detail = "Too many threads and asynchronous calls of this client wait for the lock; retry later, or"
+                    + " let fewer of them wait for it. limit=" + limit;
             return new Refused(id, new Reply.Refused(Reply.Refusal.LIMIT_REACHED, detail));
         }
     }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class RecordSizeLimit {
     static final Reply.Refused FULL = new Reply.Refused(
             Reply.Refusal.LIMIT_REACHED,
-            "The lock has no room in the store for another claim or a value of this size; try again when fewer clients"
-                    + " wait, or use shorter texts.");
+            "The lock has no room in the store for another claim or a value of this size; try again when fewer threads"
+                    + " hold or await it, or use shorter texts.");
 
     private final int limit;
 

@@ -24,12 +24,27 @@ final class RefusalMessagesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            Too many claims wait. waiting=1 limit=1 | The lock has too many waiters. waiting=1 limit=1
-            The table has too many locks. limit=3   | The table has too many locks. limit=3
-            A refusal of a later release.           | A refusal of a later release.
+            A text is too long. length=2 limit=1  | A field exceeds its maximum length. length=2 limit=1
+            A refusal of a later release. limit=3 | A refusal of a later release. limit=3
+            A refusal of a later release.         | A refusal of a later release.
             """)
     void rewordingKeepsTheFieldsAndAnyUnknownText(String detail, String message) {
         assertThat(RefusalMessages.of(new Reply.Refused(Reply.Refusal.LIMIT_REACHED, detail)))
                 .isEqualTo(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Too many claims wait                            | each thread that waits       | let fewer threads wait
+            The lock has too many claims                    | each thread that holds       | let fewer threads use it
+            The session has too many claims                 | all threads of this client   | several clients
+            The session has too many unacknowledged replies | each recent request          | fewer requests
+            The table has too many locks                    | any client holds             | fewer names
+            The table has too many sessions                 | each lease that each client  | fewer clients
+            """)
+    void aFixedLimitSaysWhatCountsAndWhatTheCallerCanDo(String stored, String counted, String advice) {
+        assertThat(RefusalMessages.of(new Reply.Refused(Reply.Refusal.LIMIT_REACHED, stored + ". count=3")))
+                .containsSubsequence(counted, "; ", advice)
+                .endsWith(". count=3");
     }
 }
