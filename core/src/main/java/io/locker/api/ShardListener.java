@@ -6,6 +6,9 @@ package io.locker.api;
  *
  * <p>A call must return within 30 seconds or one lease, whichever is longer. Otherwise the member releases all its
  * shards, and stays out of the group until the call returns.
+ *
+ * <p>A member that is cut off loses all its shards at once, but calls {@link #lost} for one after the other. So the
+ * work on each shard should watch {@link Hold#remaining()}, and stop by itself before the lease ends.
  */
 public interface ShardListener {
     /**

@@ -1,39 +1,47 @@
 package io.locker.examples;
 
 import io.locker.Locker;
-import io.locker.api.Hold;
 import io.locker.api.OwnedShard;
-import io.locker.api.ShardListener;
 import io.locker.api.ShardMember;
-import java.util.function.BiConsumer;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** A feed with 64 partitions, which the running instances of a program divide among themselves. */
-final class ShardedFeed {
-    private ShardedFeed() {}
+final class ShardedFeed implements AutoCloseable {
+    private final ShardWorkers workers;
+    private final ShardMember member;
+
+    private ShardedFeed(ShardWorkers workers, ShardMember member) {
+        this.workers = workers;
+        this.member = member;
+    }
 
     /**
      * Joins the consumers of the feed.
      *
      * @param locker the client
-     * @param start starts to consume a partition in the background, and writes under the given hold
-     * @param stop stops the consumer of a partition, and waits for it
-     * @return the member, to be closed
+     * @param podName the name of this instance
+     * @param consumeBatch consumes one batch of a partition within two seconds, and handles its own failures
+     * @return this instance's part of the feed, to be closed before the client
      */
-    static ShardMember join(Locker locker, BiConsumer<String, Hold> start, Consumer<String> stop) {
+    static ShardedFeed join(Locker locker, String podName, Consumer<OwnedShard> consumeBatch) {
         // region join
-        ShardMember member = locker.shards("feed", 64).join("node-7", new ShardListener() {
-            @Override
-            public void gained(OwnedShard shard) {
-                start.accept(shard.name(), shard.hold()); // the hold has the shard's fencing token
-            }
-
-            @Override
-            public void lost(OwnedShard shard) {
-                stop.accept(shard.name()); // a hand-over waits until this returns
-            }
-        });
+        ShardWorkers workers = new ShardWorkers(consumeBatch);
+        ShardMember member = locker.shards("feed", 64).join(podName, workers);
         // endregion
-        return member;
+        return new ShardedFeed(workers, member);
+    }
+
+    /** Returns the partitions that this instance consumes now. */
+    List<OwnedShard> owned() {
+        return member.owned();
+    }
+
+    @Override
+    public void close() {
+        // region leave
+        workers.stopAll(); // all threads finish their batches at the same time
+        member.close();
+        // endregion
     }
 }
