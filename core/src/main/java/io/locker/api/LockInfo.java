@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param name the name of the lock
  * @param limit the total number of permits if the lock is in use as a semaphore; 0 for a lock with modes
  * @param holders the holders; empty if the lock is free
- * @param waiters the waiters, in queue order
+ * @param waiters the waiters, in queue order; the lock server reports only the front of a very long queue
  * @param value the attached value, if any
  */
 public record LockInfo(

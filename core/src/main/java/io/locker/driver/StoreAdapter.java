@@ -50,9 +50,6 @@ import java.util.function.Supplier;
 
 /** A store as a backend: one lock client for each lock in use. */
 final class StoreAdapter implements BackendAdapter, SessionObserver {
-    /** The minimum size of a claim in a document, which bounds a lock's waiters by what the store can keep. */
-    private static final int CLAIM_SIZE = 100;
-
     /** A closing client uses one thread per this many locks, up to a limit, because stores commit writes in groups. */
     private static final int LOCKS_PER_THREAD = 100;
 
@@ -95,15 +92,9 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
     }
 
     private static StoreLockSettings settingsFor(StoreBackend store) {
-        StateMachineLimits limits = StateMachineLimits.defaults();
-        int room = store.capabilities().maxDocument() / CLAIM_SIZE;
-        int waiting = Math.max(1, Math.min(limits.lock().waiting(), room / 2));
         StoreLockSettings woken = StoreLockSettings.of(
                         store.capabilities().lookAgain().toNanos(),
-                        limits.with(new StateMachineLimits.LockLimits(
-                                waiting,
-                                Math.min(limits.lock().claims(), Math.max(2, room)),
-                                store.capabilities().maxDocument())))
+                        StateMachineLimits.ofStore(store.capabilities().maxDocument()))
                 .with(store.profile());
         boolean prompt =
                 store.capabilities().has(Capability.PUSH) && !woken.profile().hasLateWakeUps();

@@ -10,6 +10,9 @@ public record StateMachineLimits(LockLimits lock, SessionLimits session, TableLi
             new TableLimits(100_000, 1_000_000, 10_000),
             new SizeLimits(65_536, 1_024, 64));
 
+    /** The minimum size of a claim in a document, which bounds a lock's waiters by what the store can keep. */
+    private static final int CLAIM_SIZE = 100;
+
     /**
      * Limits of one lock.
      *
@@ -56,6 +59,14 @@ public record StateMachineLimits(LockLimits lock, SessionLimits session, TableLi
 
     public static StateMachineLimits defaults() {
         return DEFAULTS;
+    }
+
+    /** Returns the limits of a store whose documents have at most the given number of characters. */
+    public static StateMachineLimits ofStore(int maxDocument) {
+        int room = maxDocument / CLAIM_SIZE;
+        int waiting = Math.max(1, Math.min(DEFAULTS.lock.waiting, room / 2));
+        int claims = Math.min(DEFAULTS.lock.claims, Math.max(2, room));
+        return DEFAULTS.with(new LockLimits(waiting, claims, maxDocument));
     }
 
     public StateMachineLimits with(LockLimits changed) {
