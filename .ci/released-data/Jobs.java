@@ -116,6 +116,11 @@ final class Jobs {
             public Optional<Duration> overdueAfter() {
                 return interval().map(unused -> Duration.ofMinutes(25));
             }
+
+            @Override
+            public boolean isOverdueAfterDefault() {
+                return name.equals("delay");
+            }
         };
         JobHost host = new JobHost(Optional.of("shop, 100% ~ über"), "threads", new RunningCalls(time));
         new ScheduledJob(LockJob.of(locker.job(name)), timetable, host).announce((offer, delay) -> {}, Duration.ZERO);

@@ -20,7 +20,17 @@ class ReleasedDataTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225"})
+            strings = {
+                "f686587",
+                "54d2a9c5",
+                "691226e5",
+                "abba17b7",
+                "5f69d555",
+                "c352309e",
+                "40cde9f6",
+                "d38c6225",
+                "f2aa323e"
+            })
     void lockDocumentsAndInboxesAreRead(String release) throws IOException {
         ReleasedData data = ReleasedData.named(release + "/store");
         Map<LockName, LockRecord> records = new LinkedHashMap<>();
@@ -44,7 +54,17 @@ class ReleasedDataTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225"})
+            strings = {
+                "f686587",
+                "54d2a9c5",
+                "691226e5",
+                "abba17b7",
+                "5f69d555",
+                "c352309e",
+                "40cde9f6",
+                "d38c6225",
+                "f2aa323e"
+            })
     void aLogIsReplayedFromItsSnapshot(String release) throws IOException {
         ReleasedData data = ReleasedData.named(release + "/log");
         List<Section> sections = sections(data, "log.txt");

@@ -31,7 +31,17 @@ class ServerReleasedDataTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225"})
+            strings = {
+                "f686587",
+                "54d2a9c5",
+                "691226e5",
+                "abba17b7",
+                "5f69d555",
+                "c352309e",
+                "40cde9f6",
+                "d38c6225",
+                "f2aa323e"
+            })
     void aBackupIsRead(String release) throws IOException {
         ReleasedData data = ReleasedData.named(release);
 
@@ -40,7 +50,17 @@ class ServerReleasedDataTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225"})
+            strings = {
+                "f686587",
+                "54d2a9c5",
+                "691226e5",
+                "abba17b7",
+                "5f69d555",
+                "c352309e",
+                "40cde9f6",
+                "d38c6225",
+                "f2aa323e"
+            })
     void aSnapshotAndTheLaterEntriesAreRead(String release, @TempDir Path directory) throws IOException {
         ReleasedData data = ReleasedData.named(release);
         Path node = data.extractTo(directory);
@@ -51,7 +71,17 @@ class ServerReleasedDataTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225"})
+            strings = {
+                "f686587",
+                "54d2a9c5",
+                "691226e5",
+                "abba17b7",
+                "5f69d555",
+                "c352309e",
+                "40cde9f6",
+                "d38c6225",
+                "f2aa323e"
+            })
     void aRestoredNodeKeepsTheHoldsAndRaisesTokens(String release, @TempDir Path directory) throws Exception {
         ReleasedData data = ReleasedData.named(release);
         NodeAddress self =
@@ -80,7 +110,9 @@ class ServerReleasedDataTest {
         "40cde9f6, founder, 17432, ''",
         "40cde9f6, restored, 17442, second",
         "d38c6225, founder, 17432, ''",
-        "d38c6225, restored, 17442, second"
+        "d38c6225, restored, 17442, second",
+        "f2aa323e, founder, 17432, ''",
+        "f2aa323e, restored, 17442, second"
     })
     void aNodeKeepsTheIdOfItsCluster(String release, String node, int peerPort, String name, @TempDir Path directory)
             throws Exception {

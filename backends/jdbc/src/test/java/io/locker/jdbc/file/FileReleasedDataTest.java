@@ -21,7 +21,17 @@ class FileReleasedDataTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225"})
+            strings = {
+                "f686587",
+                "54d2a9c5",
+                "691226e5",
+                "abba17b7",
+                "5f69d555",
+                "c352309e",
+                "40cde9f6",
+                "d38c6225",
+                "f2aa323e"
+            })
     void theLocksAreReadAndPassOnWithGreaterTokens(String release, @TempDir Path directory) throws Exception {
         ReleasedData data = ReleasedData.named(release);
         String address = "file:" + data.extractTo(directory);
