@@ -148,6 +148,21 @@ class ReactiveCallerThreadTest {
         assertThat(locks.isLocked("a")).isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOperatorThatExtendsBaseSubscriberDoesNotEndTheChain(boolean awaited) {
+        Hold elsewhere = locks.holdElsewhere("a");
+        Mono<String> call = PassingOperator.after(sell());
+        Mono<String> afterAWait =
+                Flux.merge(call, Mono.fromRunnable(elsewhere::close)).last();
+        inTransaction(() -> {
+            assertThat(awaited ? afterAWait.block(Await.SOON) : subscribeTo(afterAWait))
+                    .isEqualTo("done");
+            assertThat(locks.isLocked("a")).isEqualTo(awaited);
+        });
+        assertThat(locks.isLocked("a")).isFalse();
+    }
+
     /** Subscribes with callbacks, and returns the value or "skipped" after the end. */
     private static String subscribeTo(Mono<String> call) {
         CompletableFuture<String> outcome = new CompletableFuture<>();
