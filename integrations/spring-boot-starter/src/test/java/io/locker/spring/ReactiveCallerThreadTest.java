@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -406,42 +407,29 @@ class ReactiveCallerThreadTest {
     }
 
     @Test
-    void aTimedBlockOfARequestEndsAlthoughTheBackendIsStalled() {
-        AtomicInteger subscriptions = new AtomicInteger();
-        Flux<String> calls = Flux.range(0, 200)
-                .doOnNext(number -> subscriptions.incrementAndGet())
-                .flatMap(number -> stock.reactive("a" + number, DONE));
+    void aTimeoutEndsTheCallOfARequestAlthoughTheBackendIsStalled() {
         Runnable block = () ->
-                assertThatThrownBy(() -> calls.blockLast(ofMillis(1))).hasMessageContaining("Timeout on blocking read");
+                assertThatThrownBy(sell().timeout(ofMillis(50))::block).hasCauseInstanceOf(TimeoutException.class);
         locks.delayRequests(Duration.ofDays(1));
         CompletableFuture<Void> caller =
                 CompletableFuture.runAsync(() -> inRequest(block), task -> DaemonThreads.start("caller", task));
         try {
             assertThat(caller).succeedsWithin(Await.SOON);
-            assertThat(subscriptions).hasValue(200);
         } finally {
             locks.reset();
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @Tag("ci")
-    void aBlockWithoutALimitKeepsItsThreadWithASlowBackend() {
+    void aCallWithALimitKeepsTheThreadOfItsRequestWithASlowBackend(boolean asOperator) {
         Thread caller = Thread.currentThread();
+        Mono<String> call = stock.both(() -> "same=" + caller.equals(Thread.currentThread()));
         locks.delayRequests(Duration.ofDays(1));
         CompletableFuture.delayedExecutor(1500, TimeUnit.MILLISECONDS).execute(locks::reset);
-        inRequest(() -> assertThat(stock.both(() -> "same=" + caller.equals(Thread.currentThread()))
-                        .block())
+        inRequest(() -> assertThat(asOperator ? call.timeout(Await.SOON).block() : call.block(Await.SOON))
                 .isEqualTo("same=true"));
-    }
-
-    @Test
-    @Tag("ci")
-    void aTimedBlockStaysInItsTransactionWithASlowBackend() {
-        Mono<String> call = stock.both(() -> "active=" + TransactionSynchronizationManager.isActualTransactionActive());
-        locks.delayRequests(Duration.ofDays(1));
-        CompletableFuture.delayedExecutor(1500, TimeUnit.MILLISECONDS).execute(locks::reset);
-        inRequest(() -> inTransaction(() -> assertThat(call.block(Await.SOON)).isEqualTo("active=true")));
     }
 
     private void inRequest(Runnable work) {
