@@ -132,24 +132,19 @@ class DefaultShutdownTest {
         }
     }
 
-    @Test
-    @Tag("slow")
-    void aCallThatItsDependencyStopsStillHasTimeToEnd() throws Exception {
-        try (Program program = new Program("its own thread", "time", "a dependency")) {
-            program.shortenDefaultLimit(Duration.ofSeconds(12));
-
-            assertThat(program.closeUntold()).as("the call finishes").isTrue();
-        }
-    }
-
-    @Test
-    @Tag("slow")
-    void aCallThatItsDependencyStopsAfterTheLimitStillHasTimeToEnd() throws Exception {
-        try (Program program = new Program("its own thread", "time", "a dependency")) {
-            program.completeCall();
+    @ParameterizedTest
+    @ValueSource(strings = {"a tick", "its own thread"})
+    void aCallKeepsItsDependenciesAsLongAsItsDataSource(String runsOn) throws Exception {
+        try (Program program = new Program(runsOn, "a dependency", "nothing")) {
+            CompletableFuture<Boolean> databaseClosedFirst =
+                    program.mailer.closed.thenApply(closed -> program.database.isClosed());
             program.shortenDefaultLimit(Duration.ZERO);
+            program.call.run();
+            Await.get(program.started);
 
-            assertThat(program.closeUntold()).as("the call finishes").isTrue();
+            program.context.close();
+
+            assertThat(databaseClosedFirst).isCompletedWithValue(true);
         }
     }
 
@@ -216,24 +211,28 @@ class DefaultShutdownTest {
     record Shipped(AtomicBoolean mailed) {}
 
     static class Mailer {
-        volatile boolean open = true;
+        final CompletableFuture<Boolean> closed = new CompletableFuture<>();
+
+        boolean isOpen() {
+            return !closed.isDone();
+        }
 
         @EventListener
         void on(Shipped event) {
-            event.mailed().set(open);
+            event.mailed().set(isOpen());
         }
 
         @PreDestroy
         void close() {
-            open = false;
+            closed.complete(true);
         }
     }
 
     /** An application whose one call goes on until it is told to end. */
     static class Program implements AutoCloseable {
         /** The stack of a thread that waits for locked calls, or for the tasks of one of Spring's pools. */
-        private static final Pattern WAITING = Pattern.compile(
-                "Unsafe.park .*(RunningCalls.await(After)? |CountDownLatch.await \\S*LifecycleGroup.stop )");
+        private static final Pattern WAITING =
+                Pattern.compile("Unsafe.park .*(RunningCalls.await |CountDownLatch.await \\S*LifecycleGroup.stop )");
 
         private final String address = "memory:" + UUID.randomUUID();
         private final Locker other = Locker.open(address);
@@ -383,6 +382,7 @@ class DefaultShutdownTest {
                 case "a listener" -> () -> NEW_THREAD.execute(() -> context.publishEvent(new Ordered()));
                 case "a call with two locks" -> () -> NEW_THREAD.execute(service()::withTwoLocks);
                 case "a job" -> () -> NEW_THREAD.execute(service()::job);
+                case "a tick" -> () -> NEW_THREAD.execute(context.getBean(ManualScheduler.class)::tick);
                 case "a future" -> () -> assertThat(service().future(null)).isNotNull();
                 case "a subscription" ->
                     () -> service().mono(null).onErrorComplete().subscribe();
@@ -401,14 +401,13 @@ class DefaultShutdownTest {
             return switch (needs) {
                 case "nothing else" -> () -> true;
                 case "its own bean" -> () -> serviceIsOpen;
-                case "a callback" -> () -> mailer.open;
+                case "a callback" -> mailer::isOpen;
                 case "a dependency" -> {
                     context.registerBean("outbox", Object.class);
                     dependsOn("service", "outbox");
                     dependsOn("outbox", "mailer");
-                    yield () -> mailer.open;
+                    yield mailer::isOpen;
                 }
-                case "time" -> this::outlastTheNextWait;
                 case "time, and a dependency" -> {
                     BooleanSupplier dependency = stepThatNeeds("a dependency");
                     yield () -> outlastTheNextWait() && dependency.getAsBoolean();
@@ -544,7 +543,7 @@ class DefaultShutdownTest {
                     .as("a lock is free unless its call outlasts the close")
                     .isEqualTo(waits || Await.get(finished));
             assertThat(hold.isValid()).isFalse();
-            assertThat(mailer.open).isFalse();
+            assertThat(mailer.isOpen()).isFalse();
             return (waits ? "waits, " : "goes on, ") + (Await.get(finished) ? "finishes" : "fails");
         }
 
