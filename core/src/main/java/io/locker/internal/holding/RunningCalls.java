@@ -218,15 +218,6 @@ public final class RunningCalls {
         awaitUntil(withGrace(deadline.getNow(time.nanos())), call -> call.isAwaited(ofBean), destroy);
     }
 
-    /** If a call is awaited, runs the last destroy methods that may stop it, and then waits up to five seconds. */
-    public void awaitAfter(Runnable destroy) {
-        Predicate<Call> awaited = call -> call.needsLock && call.isAwaited(bean -> true);
-        if (!running(awaited).isEmpty()) {
-            destroy.run();
-            awaitUntil(time.nanos() + GRACE, awaited, beans -> false);
-        }
-    }
-
     private long withGrace(long end) {
         long endOfGrace = time.nanos() + GRACE;
         return endOfGrace - end <= 0 || isIdle() ? end : endOfGrace;

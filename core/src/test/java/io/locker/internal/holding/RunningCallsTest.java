@@ -54,7 +54,6 @@ class RunningCallsTest implements TimeSource {
         calls.stop(Duration.ofSeconds(20));
 
         calls.await(bean -> true);
-        calls.awaitAfter(() -> {});
 
         assertThat(calls.finish()).isFalse();
         assertThat(Duration.ofNanos(now)).hasSeconds(1);
@@ -114,7 +113,7 @@ class RunningCallsTest implements TimeSource {
 
     @ParameterizedTest
     @CsvSource({"0, 0, 20", "18, 0, 23", "20, 0, 25", "30, 0, 35", "20, 10, 35"})
-    void aCallGetsFiveSecondsAfterTheDestroyMethods(long spent, long destroying, long firstWait) {
+    void aCallGetsFiveSecondsAfterTheDestroyMethods(long spent, long destroying, long total) {
         begin("import", "earlier").close();
         begin("import", "endless");
         calls.stop(Duration.ofSeconds(20));
@@ -127,13 +126,7 @@ class RunningCallsTest implements TimeSource {
             return isFirst;
         });
         assertThat(destroyed).isTrue();
-        assertThat(Duration.ofNanos(now)).hasSeconds(firstWait);
-
-        destroyed.set(false);
-        calls.awaitAfter(() -> destroyed.set(true));
-
-        assertThat(destroyed).isTrue();
-        assertThat(Duration.ofNanos(now)).hasSeconds(firstWait + 5);
+        assertThat(Duration.ofNanos(now)).hasSeconds(total);
     }
 
     @Test
@@ -143,7 +136,6 @@ class RunningCallsTest implements TimeSource {
 
         calls.await(bean -> false);
         calls.await(bean -> true, beans -> true);
-        calls.awaitAfter(() -> {});
 
         assertThat(Duration.ofNanos(now)).hasSeconds(20);
         assertThat(calls.finish()).isTrue();

@@ -106,9 +106,6 @@ final class GracefulShutdown {
     @PreDestroy
     void close() {
         factory.opened().filter(locker -> !closed.getAndSet(true)).ifPresent(locker -> {
-            if (settings.shutdownTimeout().isEmpty()) {
-                calls.awaitAfter(() -> {}); // the container has run the destroy methods
-            }
             if (calls.finish()) {
                 locker.close();
             } else {

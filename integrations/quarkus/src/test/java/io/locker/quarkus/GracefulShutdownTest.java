@@ -1,6 +1,7 @@
 package io.locker.quarkus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
 import io.locker.api.Hold;
@@ -15,7 +16,6 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanContainer;
 import java.lang.reflect.Proxy;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +39,7 @@ class GracefulShutdownTest {
 
     private final CompletableFuture<Boolean> persistenceClosed = new CompletableFuture<>();
     private final CompletableFuture<Boolean> beansDestroyed = new CompletableFuture<>();
+    private final CompletableFuture<RunningCalls> running = new CompletableFuture<>();
     private boolean inRequest;
     private @Nullable Object earlierTarget;
     private boolean earlierCallIsNested;
@@ -95,6 +96,7 @@ class GracefulShutdownTest {
         });
         Calls calls = new Calls(Service.class, factory.open(), properties);
         calls.holds.findRequestsIn(container());
+        running.complete(calls.holds.runningCalls());
         if (earlierTarget != null) {
             calls.target = earlierTarget;
             if (earlierCallIsNested) {
@@ -155,15 +157,16 @@ class GracefulShutdownTest {
     }
 
     @Test
-    void aLoopGetsMoreThanTheLastSecondAfterItsDestroyMethod() throws Exception {
+    void aCallGetsOnlyTheLastSecondOnceItsBeansAreDestroyed() throws Exception {
         otherBean = Relay.class;
         Thread container = shutDownDuringCall("");
         Await.get(beansDestroyed);
 
-        Await.always(Duration.ofMillis(1500), "the hold is valid", started.join()::isValid);
-        finish.complete(true);
+        Await.until("the shutdown waits or has ended", () -> waitsOrHasEnded(container));
+
+        assertThatThrownBy(() -> running.join().begin("b")).hasMessageContaining("has shut down");
+        assertThat(Await.get(started.join().lost()).reason()).isEqualTo(Loss.Reason.CLOSED);
         container.join();
-        assertThat(other.lock("a").tryAcquire()).isPresent();
     }
 
     @ParameterizedTest
@@ -195,10 +198,12 @@ class GracefulShutdownTest {
         aMethodThatHasEndedOnceKeepsItsLockAndItsBeans(Relay.class);
     }
 
+    private static boolean waitsOrHasEnded(Thread container) {
+        return !container.isAlive() || container.getState() == Thread.State.TIMED_WAITING;
+    }
+
     private void assertThatTheCallEndsFirst(Thread container) throws Exception {
-        Await.until(
-                "the shutdown waits or has ended",
-                () -> !container.isAlive() || container.getState() == Thread.State.TIMED_WAITING);
+        Await.until("the shutdown waits or has ended", () -> waitsOrHasEnded(container));
 
         assertThat(persistenceClosed).isNotDone();
         assertThat(started.join().isValid()).isTrue();
