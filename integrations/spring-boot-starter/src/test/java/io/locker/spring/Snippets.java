@@ -3,6 +3,7 @@ package io.locker.spring;
 import static io.locker.spring.OnBusy.SKIP;
 
 import io.locker.api.Hold;
+import java.time.Duration;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -52,6 +53,12 @@ abstract class Snippets {
         ship(order).block();
     }
     // endregion
+
+    void shipInTime(Order order) {
+        // region limited-block
+        ship(order).timeout(Duration.ofSeconds(5)).block();
+        // endregion
+    }
 
     @SuppressWarnings("ClassCanBeStatic") // the guide shows it as a top-level class
     // region owner
