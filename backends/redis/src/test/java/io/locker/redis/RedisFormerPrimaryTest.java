@@ -1,6 +1,7 @@
 package io.locker.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
@@ -13,6 +14,7 @@ import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,7 +27,7 @@ final class RedisFormerPrimaryTest {
     /** The client recognizes a restarted server without PEXPIRETIME, which the documented permissions lack. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aRenewalAloneDrawsNewClientsToTheSuccessor(boolean restarts) throws InterruptedException {
+    void aRenewalAloneKeepsNewClientsOffTheFormerPrimary(boolean restarts) throws InterruptedException {
         try (TestServer former = TestServers.own(RedisLaunchConfig.PLAIN.with(
                         "--appendonly", "yes", "--appendfsync", "always", "--repl-diskless-sync-delay", "0"));
                 TestServer successor =
@@ -51,14 +53,30 @@ final class RedisFormerPrimaryTest {
             console.ask("PEXPIRE", console.keys("{locker}:s:*").get(0), "3600000");
 
             String both = "redis://127.0.0.1:" + former.port() + ",127.0.0.1:" + successor.port();
-            try (Locker client = Locker.open(both, PATIENT);
-                    Locker witness = Locker.open("redis://127.0.0.1:" + successor.port(), PATIENT);
-                    Hold free = client.lock("free").acquire()) {
-                assertThat(witness.lock("free").tryAcquire()).isEmpty();
-                free.check();
+            try {
+                assertThatThrownBy(() -> Locker.open(both, PATIENT).close()).hasMessageContaining("separate servers");
             } finally {
                 route.thaw();
             }
+            hold.check();
+        }
+    }
+
+    /** The last of many comparisons would have no time for the distant successor, and would accept the first host. */
+    @Test
+    void aRefusedCallDoesNotCompareAgainUntilItsTimeIsUp() throws InterruptedException {
+        try (TestServer former = TestServers.own(RedisLaunchConfig.PLAIN);
+                TestServer successor = TestServers.own(RedisLaunchConfig.PLAIN);
+                FaultProxy distant = new FaultProxy(successor.port());
+                Locker client =
+                        Locker.open("redis://127.0.0.1:" + former.port() + ",127.0.0.1:" + distant.port(), PATIENT);
+                Locker holder = Locker.open(successor.url(), PATIENT);
+                Hold hold = holder.lock("leader").acquire()) {
+            former.kill();
+            former.restart();
+
+            assertThatThrownBy(() -> client.lock("leader").inspect()).hasMessageContaining("separate servers");
+            assertThat(distant.connections()).as("the visits of the successor").isLessThan(10);
             hold.check();
         }
     }

@@ -1,7 +1,6 @@
 package io.locker.internal.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.spi.TimeSource;
@@ -11,12 +10,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The choice among writable hosts, on a clock that skips each short wait. */
 final class WritableHostsTest {
     private static final long DEADLINE = Duration.ofMinutes(1).toNanos();
     private static final List<String> HOSTS = List.of("a", "b");
+    private static final String REFUSES = "refuses";
     private static final boolean ALONE = false;
     private static final boolean REPLICATES = true;
 
@@ -57,7 +61,27 @@ final class WritableHostsTest {
     }
 
     private String reconnect(String last, LiveLocks a, LiveLocks b) {
-        return hosts.choose(HOSTS, last::equals, host -> Optional.of(host.equals("a") ? a : b));
+        return outcome(HOSTS, last, host -> host.equals("a") ? a : b);
+    }
+
+    /** Returns the chosen host, or {@link #REFUSES}. */
+    private String outcome(List<String> writable, String last, Function<String, LiveLocks> reader) {
+        try {
+            return hosts.choose(writable, last::equals, reader.andThen(Optional::of));
+        } catch (BackendUnavailableException e) {
+            assertThat(e.mayPass()).isTrue();
+            assertThat(e).hasMessageEndingWith("make all but the primary read-only. hosts=" + writable);
+            return REFUSES;
+        }
+    }
+
+    /** Each state is "idle" or "used", and a revision. The holder of a used host is unknown to the others. */
+    private String outcomeOfStates(String last, String... states) {
+        List<String> writable = List.of("a", "b", "c").subList(0, states.length);
+        return outcome(writable, last, host -> {
+            String state = states[writable.indexOf(host)];
+            return locks(state.startsWith("used") ? host : "", Long.parseLong(state.substring(5)), ALONE);
+        });
     }
 
     private Map<String, String> visitWithSilent(String silentHost) {
@@ -94,12 +118,52 @@ final class WritableHostsTest {
                 .isEqualTo("a");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # a    | b      | new     | used a  | used b
+            idle 1 | idle 2 | refuses | a       | b
+            idle 1 | used 2 | refuses | refuses | b
+            used 1 | idle 2 | a       | a       | a
+            used 1 | used 2 | refuses | a       | b
+            idle 2 | idle 1 | a       | a       | a
+            idle 2 | used 1 | refuses | refuses | b
+            used 2 | idle 1 | a       | a       | a
+            used 2 | used 1 | a       | a       | a
+            """)
+    void ofTwoHostsAClientTakesTheFirstOrItsOwnOrRefuses(String a, String b, String fresh, String ofA, String ofB) {
+        assertThat(List.of("", "a", "b"))
+                .map(last -> outcomeOfStates(last, a, b))
+                .containsExactly(fresh, ofA, ofB);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # a    | b      | c      | new     | used a  | used b  | used c
+            used 3 | idle 1 | idle 2 | a       | a       | a       | a
+            idle 2 | idle 1 | used 3 | refuses | refuses | refuses | c
+            idle 1 | used 3 | idle 2 | refuses | refuses | b       | refuses
+            idle 1 | used 3 | used 2 | refuses | refuses | b       | c
+            idle 1 | idle 2 | used 3 | refuses | refuses | refuses | c
+            used 1 | used 2 | used 3 | refuses | a       | b       | c
+            """)
+    void eachFurtherHostIsComparedWithTheChosenOne(ArgumentsAccessor row) {
+        List<String> cells = row.toList().stream().map(String::valueOf).toList();
+
+        assertThat(List.of("", "a", "b", "c"))
+                .map(last -> outcomeOfStates(last, cells.get(0), cells.get(1), cells.get(2)))
+                .isEqualTo(cells.subList(3, 7));
+    }
+
     @Test
-    void aHostThatLacksLiveLocksIsPassedOver() {
-        assertThat(choose(locks("", 1, ALONE), locks("s", 2, ALONE))).isEqualTo("b");
-        assertThat(choose(locks("", 1, ALONE), locks("s", 2, REPLICATES))).isEqualTo("b");
-        assertThat(choose(locks("", 1, REPLICATES), locks("s", 2, ALONE))).isEqualTo("b");
-        assertThat(choose(locks("", 3, ALONE), diverged("s", ALONE))).isEqualTo("b");
+    void aHostThatLacksLiveLocksIsRefused() {
+        assertThat(choose(locks("", 1, ALONE), locks("s", 2, REPLICATES))).isEqualTo(REFUSES);
+        assertThat(choose(locks("", 3, ALONE), diverged("s", ALONE))).isEqualTo(REFUSES);
+    }
+
+    @Test
+    void aWritableReplicaThatLacksThePrimarysLocksIsRefused() {
+        assertThat(choose(locks("", 1, REPLICATES), locks("s", 2, ALONE))).isEqualTo(REFUSES);
+        assertThat(choose(locks("s", 1, REPLICATES), locks("s", 2, ALONE))).isEqualTo(REFUSES);
     }
 
     @Test
@@ -109,36 +173,23 @@ final class WritableHostsTest {
         assertThat(choose(first, new LiveLocks(Map.of(), Map.of("", 33L), false, ALONE, 32)))
                 .isEqualTo("a");
         assertThat(choose(first, new LiveLocks(Map.of(), Map.of("", 34L), false, ALONE, 32)))
-                .isEqualTo("b");
+                .isEqualTo(REFUSES);
     }
 
     @Test
     void aLaterHeartbeatOfTheSameSessionCounts() {
         LiveLocks renewed = new LiveLocks(Map.of("s", 2L), Map.of("", 1L), true, ALONE);
 
-        assertThat(choose(locks("s", 1, ALONE), renewed)).isEqualTo("b");
+        assertThat(choose(locks("s", 1, ALONE), renewed)).isEqualTo(REFUSES);
         assertThat(choose(new LiveLocks(Map.of("s", 0L), Map.of("", 1L), false, ALONE), renewed))
-                .isEqualTo("b");
+                .isEqualTo(REFUSES);
     }
 
     @Test
-    void ofTwoIdleHostsOneThatIsOnlyBehindIsPassedOver() {
-        assertThat(choose(locks("", 1, ALONE), locks("", 2, ALONE))).isEqualTo("b");
+    void anIdleFirstHostIsTakenIfItReplicatesOrHasWritesOfItsOwn() {
         assertThat(choose(locks("", 1, REPLICATES), locks("", 2, ALONE))).isEqualTo("a");
         assertThat(choose(locks("", 1, ALONE), new LiveLocks(Map.of(), Map.of("other", 2L), false, ALONE)))
                 .isEqualTo("a");
-    }
-
-    @Test
-    void anIdleHostNeverReplacesOneInUse() {
-        assertThat(choose(locks("s", 1, ALONE), locks("", 2, ALONE))).isEqualTo("a");
-    }
-
-    @Test
-    void twoHostsInUseAreBothRefused() {
-        assertThatThrownBy(() -> choose(locks("s", 1, ALONE), locks("t", 2, ALONE)))
-                .isInstanceOf(BackendUnavailableException.class)
-                .hasMessageEndingWith("hosts=[a, b]");
     }
 
     @Test
@@ -153,19 +204,20 @@ final class WritableHostsTest {
     /** The first host is idle and ahead, and the second has a holder. After a second, they show the given locks. */
     private String chooseInDoubt(LiveLocks a, LiveLocks b) {
         long change = now.get() + Duration.ofSeconds(1).toNanos();
-        return hosts.choose(HOSTS, host -> false, host -> {
+        return outcome(HOSTS, "", host -> {
             if (now.get() < change) {
-                return Optional.of(host.equals("a") ? locks("", 2, ALONE) : locks("s", 1, ALONE));
+                return host.equals("a") ? locks("", 2, ALONE) : locks("s", 1, ALONE);
             }
-            return Optional.of(host.equals("a") ? a : b);
+            return host.equals("a") ? a : b;
         });
     }
 
     @Test
-    void aRenewalOutweighsAStrayWrite() {
+    void aRenewalEndsTheDoubtWithARefusal() {
         LiveLocks renewed = new LiveLocks(Map.of("s", 2L), Map.of("", 1L), true, ALONE);
 
-        assertThat(chooseInDoubt(locks("", 2, ALONE), renewed)).isEqualTo("b");
+        assertThat(chooseInDoubt(locks("", 2, ALONE), renewed)).isEqualTo(REFUSES);
+        assertThat(Duration.ofNanos(now.get())).isLessThan(Duration.ofSeconds(2));
     }
 
     @Test
@@ -176,10 +228,7 @@ final class WritableHostsTest {
 
     @Test
     void aHolderThatStaysInDoubtFailsTheRequestForNow() {
-        assertThatThrownBy(() -> choose(locks("", 2, ALONE), locks("s", 1, ALONE)))
-                .isInstanceOfSatisfying(
-                        BackendUnavailableException.class,
-                        e -> assertThat(e.mayPass()).isTrue());
+        assertThat(choose(locks("", 2, ALONE), locks("s", 1, ALONE))).isEqualTo(REFUSES);
         assertThat(Duration.ofNanos(now.get())).isBetween(Duration.ofSeconds(3), Duration.ofSeconds(4));
     }
 
@@ -187,7 +236,7 @@ final class WritableHostsTest {
     void sessionsFromBeforeARestartDoNotKeepAHostInUse() {
         LiveLocks restarted = new LiveLocks(Map.of("ended", 1L), Map.of("lost", 1L), false, ALONE);
 
-        assertThat(choose(restarted, locks("s", 2, ALONE))).isEqualTo("b");
+        assertThat(reconnect("a", restarted, locks("s", 2, ALONE))).isEqualTo(REFUSES);
         assertThat(choose(locks("s", 2, ALONE), restarted)).isEqualTo("a");
         assertThat(choose(locks("", 2, ALONE), restarted)).isEqualTo("a");
     }
@@ -212,7 +261,7 @@ final class WritableHostsTest {
     }
 
     @Test
-    void aHostThatMayReplicateIsNeverRefused() {
+    void aReplicaIsTakenBesideAnotherOrWithHoldersOfItsOwn() {
         assertThat(choose(locks("", 1, REPLICATES), locks("t", 2, REPLICATES))).isEqualTo("a");
         assertThat(choose(diverged("s", REPLICATES), diverged("t", REPLICATES))).isEqualTo("a");
         assertThat(choose(diverged("s", REPLICATES), diverged("t", ALONE))).isEqualTo("a");

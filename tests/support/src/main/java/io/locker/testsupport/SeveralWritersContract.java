@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,6 +39,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 public abstract class SeveralWritersContract {
     /** A host has to answer soon after another, which on a busy machine may need another try. */
     private static final int TRIES = 3;
+
+    private static final String SEPARATE = "separate servers";
+    private static final String SECOND_HOLDER = "a second client got the held lock";
 
     private static final LockerOptions PATIENT =
             LockerOptions.defaults().withLease(Duration.ofMinutes(5)).withRequestTimeout(Await.SOON);
@@ -79,8 +83,14 @@ public abstract class SeveralWritersContract {
         former = servers.get(0).port();
         primary = servers.get(1).port();
         for (TestServer server : servers) {
-            for (String name :
-                    List.of("locker_between", "locker_new", "locker_stray", "locker_unused", "locker_writers")) {
+            for (String name : List.of(
+                    "locker_between",
+                    "locker_both",
+                    "locker_new",
+                    "locker_restart",
+                    "locker_stray",
+                    "locker_unused",
+                    "locker_writers")) {
                 prepare(server, name);
             }
         }
@@ -129,13 +139,12 @@ public abstract class SeveralWritersContract {
         check.run();
     }
 
-    private void assertUsesThePrimary(String address) {
-        assertPasses(() -> {
-            try (Locker client = open(address, former, primary)) {
-                assertThat(takes(client, "job")).isFalse();
-                assertThat(takes(client, "free")).isTrue();
-            }
-        });
+    private void assertRefused(String address) {
+        assertPasses(() -> assertThatThrownBy(() -> takes(address, "job", former, primary))
+                .isInstanceOfSatisfying(
+                        BackendUnavailableException.class,
+                        e -> assertThat(e.mayPass()).isTrue())
+                .hasMessageContainingAll(SEPARATE, "read-only", ":" + former, ":" + primary));
     }
 
     @ParameterizedTest
@@ -144,18 +153,16 @@ public abstract class SeveralWritersContract {
         assertThat(takes(address, "job", former)).isTrue();
         try (Locker holder = open(address, primary);
                 Hold hold = holder.lock("job").acquire()) {
-            assertUsesThePrimary(address);
+            assertRefused(address);
 
             // Now each server has a write that the other lacks.
             assertThat(takes(address, "job", former)).isTrue();
             assertThat(takes(holder, "free")).isTrue();
-            try {
-                assertUsesThePrimary(address);
-            } catch (BackendUnavailableException primaryIsBehind) {
-                // A revision may follow the server's clock, which the holder knows only to within a round trip.
-                assertThat(primaryIsBehind).hasMessageContaining("separate servers");
-                assertThat(takes(holder, "free")).isTrue();
-                assertUsesThePrimary(address);
+            assertRefused(address);
+
+            try (Locker client = open(address, primary, former)) {
+                assertThat(takes(client, "job")).isFalse();
+                assertThat(takes(client, "free")).isTrue();
             }
             hold.check();
         }
@@ -168,13 +175,7 @@ public abstract class SeveralWritersContract {
         try (Locker holder = open(address, primary);
                 Hold hold = holder.lock("job").acquire()) {
             assertThat(takes(address, "job", former)).isTrue();
-            assertPasses(() -> {
-                try {
-                    assertThat(takes(address, "job", former, primary)).isFalse();
-                } catch (BackendUnavailableException noRenewalInTime) {
-                    assertThat(noRenewalInTime).hasMessageContaining("separate servers");
-                }
-            });
+            assertRefused(address);
             hold.check();
         }
     }
@@ -185,47 +186,50 @@ public abstract class SeveralWritersContract {
         String address = template.replace("NAME", "locker_unused");
         try (Locker holder = open(address, primary);
                 Hold hold = holder.lock("job").acquire()) {
-            assertUsesThePrimary(address);
+            assertPasses(() -> {
+                // A server that lacks the database is not writable, so the client may also be on the primary.
+                try (Locker client = open(address, former, primary)) {
+                    assertThat(takes(client, "job")).as(SECOND_HOLDER).isFalse();
+                } catch (BackendUnavailableException e) {
+                    assertThat(e).hasMessageContaining(SEPARATE);
+                }
+            });
             hold.check();
         }
     }
 
+    /** The first host may be a former primary, or a successor that lost the last writes. Either may have clients. */
     @ParameterizedTest
     @MethodSource("addresses")
-    final void aClientBetweenTwoHoldsKeepsNewOnesOnItsServer(String template) {
+    final void anIdleFirstHostThatIsBehindIsNeitherUsedNorPassedOver(String template) {
         String address = template.replace("NAME", "locker_between");
+        open(address, former).close();
         try (Locker running = open(address, primary)) {
             assertThat(takes(running, "job")).isTrue();
-            try (Locker client = open(address, former, primary);
-                    Hold hold = client.lock("job").tryAcquire().orElseThrow()) {
-                assertThat(takes(running, "job")).isFalse();
-                hold.check();
-            }
+            assertRefused(address);
         }
+        assertRefused(address);
     }
 
     @ParameterizedTest
     @MethodSource("addresses")
-    final void twoServersThatAreBothInUseAreRefused(String address) throws InterruptedException {
+    final void twoServersThatAreBothInUseAreRefused(String template) throws InterruptedException {
+        String address = template.replace("NAME", "locker_both");
         // The other client reads the clock after the first write, so that its revision is the higher one.
         try (Locker one = open(address, former);
                 Hold first = one.lock("report").acquire();
                 Locker other = open(address, primary);
                 Hold second = other.lock("job").acquire()) {
-            assertPasses(() -> assertThatThrownBy(() -> takes(address, "job", former, primary))
-                    .isInstanceOfSatisfying(
-                            BackendUnavailableException.class,
-                            e -> assertThat(e.mayPass()).isTrue())
-                    .hasMessageContainingAll("separate servers", "read-only", ":" + former, ":" + primary));
+            assertRefused(address);
             first.check();
             second.check();
         }
-        assertThat(takes(address, "job", former, primary)).isTrue();
     }
 
     @ParameterizedTest
     @MethodSource("addresses")
-    final void aClientThatReconnectsLeavesARestartedServer(String address) {
+    final void aClientThatReconnectsTakesNoLockOnARestartedServer(String template) {
+        String address = template.replace("NAME", "locker_restart");
         assertPasses(() -> {
             try (Locker client = open(address, former, primary);
                     Locker holder = open(address, primary);
@@ -233,20 +237,27 @@ public abstract class SeveralWritersContract {
                 servers.get(0).kill();
                 servers.get(0).restart();
 
-                Await.until(Await.EVENTUALLY, "the client has reconnected", () -> answers(client));
-                assertThat(takes(client, "job")).isFalse();
+                if (reconnects(client)) {
+                    assertThat(takes(client, "job")).as(SECOND_HOLDER).isFalse();
+                }
                 hold.check();
             }
         });
     }
 
-    private static boolean answers(Locker client) {
-        try {
-            var unused = client.lock("job").inspect();
-            return true;
-        } catch (LockException e) {
-            return false;
-        }
+    /** Waits until a client has a host again, or refuses the hosts. It has one if it saw the former primary down. */
+    private static boolean reconnects(Locker client) {
+        AtomicBoolean refused = new AtomicBoolean();
+        Await.until(Await.EVENTUALLY, "the client has reconnected or refused", () -> {
+            try {
+                var unused = client.lock("job").inspect();
+                return true;
+            } catch (LockException e) {
+                refused.set(String.valueOf(e.getMessage()).contains(SEPARATE));
+                return refused.get();
+            }
+        });
+        return !refused.get();
     }
 
     @ParameterizedTest

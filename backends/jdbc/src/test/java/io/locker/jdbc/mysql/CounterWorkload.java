@@ -70,7 +70,16 @@ final class CounterWorkload implements AutoCloseable {
 
     /** Waits until each client has held the lock several more times. */
     void awaitProgress() {
-        for (int i = 0; i < CLIENTS; i++) {
+        awaitProgressOfFirst(CLIENTS);
+    }
+
+    /** As {@link #awaitProgress}, without the client that opens anew. */
+    void awaitProgressOfRunningClients() {
+        awaitProgressOfFirst(SHORT_LIVED);
+    }
+
+    private void awaitProgressOfFirst(int count) {
+        for (int i = 0; i < count; i++) {
             int client = i;
             int goal = holds.get(client) + 5;
             Await.until(Duration.ofMinutes(3), "client " + client + " counts", () -> holds.get(client) >= goal);

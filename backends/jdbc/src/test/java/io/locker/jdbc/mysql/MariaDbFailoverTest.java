@@ -3,6 +3,7 @@ package io.locker.jdbc.mysql;
 import static io.locker.jdbc.mysql.MysqlTestSchema.PATIENT;
 import static io.locker.jdbc.mysql.MysqlTestSchema.takeOnce;
 import static io.locker.jdbc.mysql.ReplicatedServers.assertExcludes;
+import static io.locker.jdbc.mysql.ReplicatedServers.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
@@ -101,6 +102,10 @@ final class MariaDbFailoverTest {
             servers.get(1).restart();
             load.awaitProgress();
             servers.run(1, "set global read_only = 0");
+            assertRefused(all);
+            load.awaitProgressOfRunningClients();
+
+            servers.run(1, "set global read_only = 1");
             load.awaitProgress();
             assertExcludes(hold, all);
             load.assertExact();

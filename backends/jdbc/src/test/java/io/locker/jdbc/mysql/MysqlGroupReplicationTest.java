@@ -2,6 +2,7 @@ package io.locker.jdbc.mysql;
 
 import static io.locker.jdbc.mysql.MysqlTestSchema.takeOnce;
 import static io.locker.jdbc.mysql.ReplicatedServers.assertExcludes;
+import static io.locker.jdbc.mysql.ReplicatedServers.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
@@ -101,6 +102,10 @@ final class MysqlGroupReplicationTest {
             servers.get(1).restart();
             assertThat(isWritable(1)).isTrue();
             assertThat(servers.examineReplication(1, "root").detail()).contains("outside its replication group");
+            assertRefused(all);
+            load.awaitProgressOfRunningClients();
+
+            servers.run(1, "set global super_read_only = 1");
             load.awaitProgress();
             assertExcludes(hold, all);
             load.assertExact();

@@ -3,10 +3,9 @@ package io.locker.jdbc.mysql;
 import static io.locker.jdbc.mysql.MysqlTestSchema.PATIENT;
 import static io.locker.jdbc.mysql.MysqlTestSchema.takeOnce;
 import static io.locker.jdbc.mysql.ReplicatedServers.assertExcludes;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static io.locker.jdbc.mysql.ReplicatedServers.assertRefused;
 
 import io.locker.Locker;
-import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.MysqlLaunchConfig;
@@ -48,11 +47,10 @@ final class MysqlMutualPrimariesTest {
 
                     servers.run(0, "stop replica");
                     servers.run(1, "stop replica", "reset replica all");
-                    assertThatThrownBy(() -> takeOnce(servers.address(0, 1)))
-                            .isInstanceOf(BackendUnavailableException.class)
-                            .hasMessageContaining("separate servers");
+                    assertRefused(servers.address(0, 1));
                 }
-                assertExcludes(western, servers.address(0, 1));
+                assertRefused(servers.address(0, 1));
+                assertExcludes(western, servers.address(1, 0));
             }
         }
     }

@@ -1,8 +1,10 @@
 package io.locker.jdbc.mysql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup.Result;
@@ -84,6 +86,13 @@ final class ReplicatedServers implements AutoCloseable {
                     .isGreaterThan(hold.token().value());
         }
         hold.check();
+    }
+
+    /** Checks that a new client refuses the hosts of an address. */
+    static void assertRefused(String address) {
+        assertThatThrownBy(() -> MysqlTestSchema.takeOnce(address))
+                .isInstanceOf(BackendUnavailableException.class)
+                .hasMessageContaining("separate servers");
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.failure.Backoff;
+import io.locker.internal.hosts.WritableHosts;
 import io.locker.redis.connection.BrokenConnectionException;
 import io.locker.redis.connection.BrokenConnectionException.DeliveryStatus;
 import io.locker.redis.connection.RedisErrors;
@@ -221,8 +222,12 @@ public final class RedisPrimaryConnection implements AutoCloseable {
         return time.nanos() + pause - deadline >= 0;
     }
 
+    /** The last retry after a refusal would have no time to hear the other hosts, and would accept the stale one. */
     private boolean mayTryAgain(LockException failure) {
-        return !closed && failure instanceof BackendUnavailableException unavailable && unavailable.mayPass();
+        return !closed
+                && failure instanceof BackendUnavailableException unavailable
+                && unavailable.mayPass()
+                && !WritableHosts.isRefusal(unavailable);
     }
 
     private LockException failed(Repeatability effect, BrokenConnectionException fault, FoundPrimary found) {
