@@ -1,13 +1,14 @@
 package io.locker.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.Hold;
 import io.locker.redis.support.RedisConsole;
 import io.locker.testkit.Await;
+import io.locker.testsupport.LateHosts;
 import io.locker.testsupport.server.FaultProxy;
 import io.locker.testsupport.server.RedisLaunchConfig;
 import io.locker.testsupport.server.TestServer;
@@ -54,7 +55,7 @@ final class RedisFormerPrimaryTest {
 
             String both = "redis://127.0.0.1:" + former.port() + ",127.0.0.1:" + successor.port();
             try {
-                assertThatThrownBy(() -> Locker.open(both, PATIENT).close()).hasMessageContaining("separate servers");
+                LateHosts.assertRefused(both, PATIENT);
             } finally {
                 route.thaw();
             }
@@ -64,19 +65,26 @@ final class RedisFormerPrimaryTest {
 
     /** The last of many comparisons would have no time for the distant successor, and would accept the first host. */
     @Test
-    void aRefusedCallDoesNotCompareAgainUntilItsTimeIsUp() throws InterruptedException {
+    void aRefusedCallDoesNotCompareAgainUntilItsTimeIsUp() {
+        LateHosts.repeatWhileLate(RedisFormerPrimaryTest::refuseARestartedServer);
+    }
+
+    private static void refuseARestartedServer(LateHosts late) {
         try (TestServer former = TestServers.own(RedisLaunchConfig.PLAIN);
                 TestServer successor = TestServers.own(RedisLaunchConfig.PLAIN);
                 FaultProxy distant = new FaultProxy(successor.port());
                 Locker client =
                         Locker.open("redis://127.0.0.1:" + former.port() + ",127.0.0.1:" + distant.port(), PATIENT);
                 Locker holder = Locker.open(successor.url(), PATIENT);
-                Hold hold = holder.lock("leader").acquire()) {
+                Hold hold = holder.lock("leader").tryAcquire().orElseThrow()) {
             former.kill();
             former.restart();
 
-            assertThatThrownBy(() -> client.lock("leader").inspect()).hasMessageContaining("separate servers");
+            Throwable refusal = catchThrowable(() -> client.lock("leader").inspect());
+
             assertThat(distant.connections()).as("the visits of the successor").isLessThan(10);
+            late.requireNoneOf(former.url() + ",127.0.0.1:" + distant.port());
+            assertThat(refusal).hasMessageContaining("separate servers");
             hold.check();
         }
     }

@@ -1,7 +1,6 @@
 package io.locker.testsupport;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
@@ -25,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,9 +37,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("ci")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class SeveralWritersContract {
-    /** A host has to answer soon after another, which on a busy machine may need another try. */
-    private static final int TRIES = 3;
-
     private static final String SEPARATE = "separate servers";
     private static final String SECOND_HOLDER = "a second client got the held lock";
 
@@ -68,32 +65,22 @@ public abstract class SeveralWritersContract {
     protected abstract List<String> addresses();
 
     /**
-     * Prepares a server for a set of locks. Does nothing unless overridden.
+     * Starts the server that stands for the new primary. It is a server like the former one unless overridden.
      *
-     * @param server a server that has just started
-     * @param name a value of {@code NAME}
+     * @param formerPrimary a server without locks
+     * @return a writable server that copies nothing from the former primary any more
      * @throws Exception if the server fails
      */
-    protected void prepare(TestServer server, String name) throws Exception {}
+    protected TestServer startSuccessor(TestServer formerPrimary) throws Exception {
+        return TestServers.own(kind());
+    }
 
     @BeforeAll
     final void startServers() throws Exception {
         servers.add(TestServers.own(kind()));
-        servers.add(TestServers.own(kind()));
+        servers.add(startSuccessor(servers.get(0)));
         former = servers.get(0).port();
         primary = servers.get(1).port();
-        for (TestServer server : servers) {
-            for (String name : List.of(
-                    "locker_between",
-                    "locker_both",
-                    "locker_new",
-                    "locker_restart",
-                    "locker_stray",
-                    "locker_unused",
-                    "locker_writers")) {
-                prepare(server, name);
-            }
-        }
     }
 
     @AfterAll
@@ -127,24 +114,18 @@ public abstract class SeveralWritersContract {
         }
     }
 
-    private static void assertPasses(Runnable check) {
-        for (int tries = 1; tries < TRIES; tries++) {
-            try {
-                check.run();
-                return;
-            } catch (AssertionError e) {
-                // The last try reports it.
-            }
-        }
-        check.run();
+    private void assertRefused(String address) {
+        LateHosts.assertRefused(withHosts(address, former, primary), PATIENT);
     }
 
-    private void assertRefused(String address) {
-        assertPasses(() -> assertThatThrownBy(() -> takes(address, "job", former, primary))
-                .isInstanceOfSatisfying(
-                        BackendUnavailableException.class,
-                        e -> assertThat(e.mayPass()).isTrue())
-                .hasMessageContainingAll(SEPARATE, "read-only", ":" + former, ":" + primary));
+    private void assertFindsTheJobHeld(String address, int... ports) {
+        LateHosts.repeatWhileLate(late -> {
+            try (Locker client = open(address, ports)) {
+                late.requireNoneOf(withHosts(address, ports));
+                assertThat(takes(client, "job")).as(SECOND_HOLDER).isFalse();
+                assertThat(takes(client, "free")).isTrue();
+            }
+        });
     }
 
     @ParameterizedTest
@@ -160,10 +141,7 @@ public abstract class SeveralWritersContract {
             assertThat(takes(holder, "free")).isTrue();
             assertRefused(address);
 
-            try (Locker client = open(address, primary, former)) {
-                assertThat(takes(client, "job")).isFalse();
-                assertThat(takes(client, "free")).isTrue();
-            }
+            assertFindsTheJobHeld(address, primary, former);
             hold.check();
         }
     }
@@ -186,14 +164,12 @@ public abstract class SeveralWritersContract {
         String address = template.replace("NAME", "locker_unused");
         try (Locker holder = open(address, primary);
                 Hold hold = holder.lock("job").acquire()) {
-            assertPasses(() -> {
-                // A server that lacks the database is not writable, so the client may also be on the primary.
-                try (Locker client = open(address, former, primary)) {
-                    assertThat(takes(client, "job")).as(SECOND_HOLDER).isFalse();
-                } catch (BackendUnavailableException e) {
-                    assertThat(e).hasMessageContaining(SEPARATE);
-                }
-            });
+            try {
+                // A server that lacks the database is not writable, so the client may be on the primary.
+                assertFindsTheJobHeld(address, former, primary);
+            } catch (BackendUnavailableException e) {
+                assertThat(e).hasMessageContaining(SEPARATE);
+            }
             hold.check();
         }
     }
@@ -229,8 +205,9 @@ public abstract class SeveralWritersContract {
     @ParameterizedTest
     @MethodSource("addresses")
     final void aClientThatReconnectsTakesNoLockOnARestartedServer(String template) {
-        String address = template.replace("NAME", "locker_restart");
-        assertPasses(() -> {
+        AtomicInteger runs = new AtomicInteger();
+        LateHosts.repeatWhileLate(late -> {
+            String address = template.replace("NAME", "locker_restart" + runs.incrementAndGet());
             try (Locker client = open(address, former, primary);
                     Locker holder = open(address, primary);
                     Hold hold = holder.lock("job").tryAcquire().orElseThrow()) {
@@ -238,6 +215,7 @@ public abstract class SeveralWritersContract {
                 servers.get(0).restart();
 
                 if (reconnects(client)) {
+                    late.requireNoneOf(withHosts(address, former, primary));
                     assertThat(takes(client, "job")).as(SECOND_HOLDER).isFalse();
                 }
                 hold.check();

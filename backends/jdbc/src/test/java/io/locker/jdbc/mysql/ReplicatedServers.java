@@ -1,15 +1,14 @@
 package io.locker.jdbc.mysql;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
-import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup.Result;
 import io.locker.testkit.Await;
 import io.locker.testkit.Examination;
+import io.locker.testsupport.LateHosts;
 import io.locker.testsupport.server.ServerLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
@@ -90,9 +89,7 @@ final class ReplicatedServers implements AutoCloseable {
 
     /** Checks that a new client refuses the hosts of an address. */
     static void assertRefused(String address) {
-        assertThatThrownBy(() -> MysqlTestSchema.takeOnce(address))
-                .isInstanceOf(BackendUnavailableException.class)
-                .hasMessageContaining("separate servers");
+        LateHosts.assertRefused(address, MysqlTestSchema.PATIENT);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.locker.internal.hosts.HostRotation.Failure;
 import io.locker.redis.connection.RedisErrors;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
+import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * lost if a stale Sentinel names a frozen server.
  */
 final class PrimarySearch {
+    private static final System.Logger LOG = System.getLogger(PrimarySearch.class.getName());
     private static final long HEAD_START = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final Function<Candidate, Answer> visit;
@@ -112,7 +114,10 @@ final class PrimarySearch {
             } while (!(pending.isEmpty() && untried.isEmpty()) && deadline - time.nanos() > 0);
             throw error();
         } finally {
-            pending.values().forEach(late -> {
+            pending.forEach((slow, late) -> {
+                LOG.log(
+                        Level.DEBUG,
+                        "The search for the primary has ended before a node answered. late=" + slow.node());
                 var unused = late.thenAccept(PrimarySearch::discard);
             });
         }
