@@ -112,9 +112,7 @@ final class FullDiskTest {
             server.restart();
             try (Locker other = Locker.open(server.url())) {
                 assertThat(kept.isValid()).isTrue();
-                Await.until(
-                        "the holder is there again",
-                        () -> other.lock("kept").tryAcquire().isEmpty());
+                assertThat(other.lock("kept").tryAcquire()).isEmpty();
                 long next = other.lock("new").acquire().token().value();
                 assertThat(next).isGreaterThan(last).isGreaterThan(kept.token().value());
             }

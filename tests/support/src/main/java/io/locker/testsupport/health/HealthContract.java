@@ -77,8 +77,7 @@ public abstract class HealthContract {
                 }
             });
         } catch (AssertionError e) {
-            e.addSuppressed(
-                    new AssertionError("The examinations had other outcomes. outcomes=" + Set.copyOf(outcomes)));
+            e.addSuppressed(new Exception("The examinations had other outcomes. outcomes=" + Set.copyOf(outcomes)));
             throw e;
         }
         Checkup last = seen.get(seen.size() - 1);

@@ -27,7 +27,14 @@ final class Timeouts {
     static boolean isTimeout(Throwable failure) {
         return causes(failure).stream().anyMatch(cause -> cause instanceof Await.OutOfTime || isLateResponse(cause))
                 && !indicatesBug(failure)
-                && Arrays.stream(failure.getSuppressed()).noneMatch(Timeouts::indicatesBug);
+                && Arrays.stream(failure.getSuppressed())
+                        .noneMatch(other -> indicatesBug(other) || isFailedAssertion(other));
+    }
+
+    /** A test's thread may have seen two holders, and the wait may have run out only because that thread died. */
+    private static boolean isFailedAssertion(Throwable failure) {
+        return rootCause(failure) instanceof AssertionError
+                && causes(failure).stream().noneMatch(Await.OutOfTime.class::isInstance);
     }
 
     private static boolean isLateResponse(Throwable failure) {

@@ -86,6 +86,9 @@ final class TestRerunPolicyTest {
     static List<Throwable> otherFailures() {
         Throwable threadDied = new Await.OutOfTime("Timed out waiting for a condition.", null);
         threadDied.addSuppressed(new AssertionError("Test threads failed.", new NullPointerException()));
+        Throwable threadSawTwoHolders = new Await.OutOfTime("Timed out waiting for a condition.", null);
+        threadSawTwoHolders.addSuppressed(
+                new AssertionError("Test threads failed.", new AssertionError("Two clients hold the lock.")));
         return List.of(
                 new AssertionError("Two clients hold the lock."),
                 new BackendUnavailableException("It failed.", new NullPointerException()),
@@ -93,7 +96,8 @@ final class TestRerunPolicyTest {
                 new BackendUnavailableException("It failed.", new ConnectException()),
                 new Await.OutOfTime("Timed out waiting for a condition.", new NullPointerException()),
                 new TimeoutException("hangs() timed out after 5 minutes"),
-                threadDied);
+                threadDied,
+                threadSawTwoHolders);
     }
 
     @ParameterizedTest
