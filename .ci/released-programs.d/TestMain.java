@@ -3,6 +3,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -23,7 +24,8 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
  * Runs the test classes that the arguments name, and exchanges files with {@link TestJvm} in its directory.
  *
  * <p>A released test cannot be repaired if it depends on the speed of the machine. So a test that fails runs once more,
- * alone, and the summary names it. A change of behaviour fails both times.
+ * alone, and the summary names it. A failed assertion is final unless a wait ran out, because it may have seen two
+ * holders.
  */
 final class TestMain {
     static final String DIRECTORY = "released.directory";
@@ -34,6 +36,9 @@ final class TestMain {
     static final String FAILURES = "failures.txt";
 
     private static final String PARALLEL = "junit.jupiter.execution.parallel.";
+
+    /** Causes can form a cycle. */
+    private static final int MAX_CAUSES = 50;
 
     private final Path directory = Path.of(System.getProperty(DIRECTORY));
     private final List<String> intended = Files.readAllLines(directory.resolve(INTENDED));
@@ -70,9 +75,7 @@ final class TestMain {
         List<String> failures = new ArrayList<>();
         for (Failure failure : first.getFailures()) {
             failure.getException().printStackTrace();
-            String id = failure.getTestIdentifier().getUniqueId();
-            TestExecutionSummary second = execute(Stream.of(DiscoverySelectors.selectUniqueId(id)), false);
-            if (second.getTotalFailureCount() == 0 && second.getTestsSucceededCount() > 0) {
+            if (!isFailedAssertion(failure.getException()) && passesAlone(failure)) {
                 summary.add("passed only when it ran again, alone: " + describe(failure));
             } else {
                 failures.add(describe(failure));
@@ -81,6 +84,22 @@ final class TestMain {
         Files.write(directory.resolve(MATCHED), matched);
         Files.write(directory.resolve(SUMMARY), summary);
         Files.write(directory.resolve(FAILURES), failures);
+    }
+
+    /** Each release has its own class for a wait that ran out, so only the name is known here. */
+    private static boolean isFailedAssertion(Throwable failure) {
+        List<Throwable> causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .toList();
+        return causes.stream().anyMatch(AssertionError.class::isInstance)
+                && causes.stream()
+                        .noneMatch(cause -> cause.getClass().getSimpleName().matches("OutOfTime|.*TimeoutException"));
+    }
+
+    private boolean passesAlone(Failure failure) {
+        String id = failure.getTestIdentifier().getUniqueId();
+        TestExecutionSummary second = execute(Stream.of(DiscoverySelectors.selectUniqueId(id)), false);
+        return second.getTotalFailureCount() == 0 && second.getTestsSucceededCount() > 0;
     }
 
     private TestExecutionSummary execute(Stream<DiscoverySelector> selectors, boolean parallel) {
