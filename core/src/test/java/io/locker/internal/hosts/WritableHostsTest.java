@@ -1,10 +1,12 @@
 package io.locker.internal.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +69,7 @@ final class WritableHostsTest {
     /** Returns the chosen host, or {@link #REFUSES}. */
     private String outcome(List<String> writable, String last, Function<String, LiveLocks> reader) {
         try {
-            return hosts.choose(writable, last::equals, reader.andThen(Optional::of));
+            return hosts.choose(writable, host -> Optional.empty(), last::equals, reader.andThen(Optional::of));
         } catch (BackendUnavailableException e) {
             assertThat(e.mayPass()).isTrue();
             assertThat(e).hasMessageEndingWith("make all but the primary read-only. hosts=" + writable);
@@ -112,10 +114,41 @@ final class WritableHostsTest {
 
     @Test
     void aSingleWritableHostIsNotRead() {
-        assertThat(hosts.<String>choose(List.of("a"), host -> false, host -> {
+        assertThat(hosts.<String>choose(List.of("a"), Optional::of, host -> false, host -> {
                     throw new AssertionError(host);
                 }))
                 .isEqualTo("a");
+    }
+
+    /** The letter of a host is its server's identity. Server a is idle and behind, and any other is in use. */
+    private String chooseAmongAliases(String last, List<String> read, String... writable) {
+        return hosts.choose(List.of(writable), host -> Optional.of(host.substring(0, 1)), last::equals, host -> {
+            read.add(host);
+            return Optional.of(host.startsWith("a") ? locks("", 1, ALONE) : locks("s", 2, ALONE));
+        });
+    }
+
+    @Test
+    void theHostsOfOneServerAreNotRead() {
+        List<String> read = new ArrayList<>();
+
+        assertThat(chooseAmongAliases("", read, "a1", "a2", "a3")).isEqualTo("a1");
+        assertThat(read).isEmpty();
+    }
+
+    @Test
+    void twoServersAreComparedThroughOneHostEach() {
+        List<String> read = new ArrayList<>();
+
+        assertThatThrownBy(() -> chooseAmongAliases("", read, "a1", "a2", "b1", "b2"))
+                .hasMessageEndingWith("hosts=[a1, b1]");
+        assertThat(read).containsOnly("a1", "b1");
+    }
+
+    @Test
+    void aClientKeepsItsServerThroughAnotherOfItsHosts() {
+        assertThat(chooseAmongAliases("b2", new ArrayList<>(), "a1", "b1", "b2"))
+                .isEqualTo("b1");
     }
 
     @ParameterizedTest
@@ -271,7 +304,7 @@ final class WritableHostsTest {
     void twoNamesOfOneServerAgreeWhileSessionsComeAndGo() {
         AtomicLong reads = new AtomicLong();
 
-        String chosen = hosts.choose(HOSTS, host -> false, host -> {
+        String chosen = hosts.choose(HOSTS, host -> Optional.empty(), host -> false, host -> {
             long read = reads.incrementAndGet();
             return Optional.of(new LiveLocks(
                     Map.of("s" + (read - 1), 0L, "s" + read, 1L, "long", read), Map.of("", read), true, ALONE));

@@ -29,6 +29,9 @@ import org.mariadb.jdbc.Driver;
 
 /** Connects to the writable host of an address, with MariaDB's driver. */
 final class MysqlConnector implements ConnectionOpener {
+    private static final MysqlStatement IDENTITY =
+            MysqlStatement.of("select concat_ws(' ', @@hostname, @@port, @@server_id, @@datadir)");
+
     private final Driver driver = new Driver();
     private final MysqlAddress address;
     private final HostChoice hosts;
@@ -44,7 +47,11 @@ final class MysqlConnector implements ConnectionOpener {
 
     private MysqlConnector(MysqlAddress address, @Nullable LockReader reader) {
         this.address = address;
-        hosts = new HostChoice(new AddressRotation(hostsOf(address), System::nanoTime), MysqlConnector::kind, reader);
+        hosts = new HostChoice(
+                new AddressRotation(hostsOf(address), System::nanoTime),
+                MysqlConnector::kind,
+                MysqlConnector::identify,
+                reader);
     }
 
     static List<HostPort> hostsOf(MysqlAddress address) {
@@ -165,21 +172,24 @@ final class MysqlConnector implements ConnectionOpener {
         hosts.reportDisconnected();
     }
 
-    /** Identifies each writable server by its own name, port, id and directory. */
+    /** Returns the check of the address's writable servers. */
     static SeparateServers<HostAddress> servers(MysqlAddress address, Duration timeout) {
         MysqlConnector connector = new MysqlConnector(address.withoutCreatingDatabase());
-        MysqlStatement identity =
-                MysqlStatement.of("select concat_ws(' ', @@hostname, @@port, @@server_id, @@datadir)");
         return SeparateServers.atEachAddress(hostsOf(address), host -> {
             long deadline = System.nanoTime() + timeout.toNanos();
             try (Connection connection = connector.connect(host, connector.address.properties(), deadline)) {
                 requireOnlyWriter(connection, deadline);
-                return identity.run(connection, Connections.millisUntil(deadline), row -> row.getString(1)).stream()
-                        .findFirst();
+                return identify(connection, deadline);
             } catch (SQLException e) {
                 return Optional.empty();
             }
         });
+    }
+
+    /** Identifies a server by its own name, port, id and directory. */
+    private static Optional<String> identify(Connection connection, long deadline) throws SQLException {
+        return IDENTITY.run(connection, Connections.setDeadline(connection, deadline), row -> row.getString(1)).stream()
+                .findFirst();
     }
 
     private static void requireOnlyWriter(Connection connection, long deadline) throws SQLException {

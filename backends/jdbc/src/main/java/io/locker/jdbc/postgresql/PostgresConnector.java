@@ -56,7 +56,10 @@ final class PostgresConnector implements ConnectionOpener {
                 ? new AddressRotation(address.hosts(), System::nanoTime)
                 : new AddressRotation(address.hosts(), System::nanoTime, host -> List.of(HostAddress.of(host)));
         return new HostChoice(
-                rotation, e -> PostgresErrors.isBroken(e) ? Failure.UNREACHABLE : Failure.REFUSED, reader);
+                rotation,
+                e -> PostgresErrors.isBroken(e) ? Failure.UNREACHABLE : Failure.REFUSED,
+                PostgresConnector::identify,
+                reader);
     }
 
     /** The user's own socket factory decides where it connects. */
@@ -156,18 +159,24 @@ final class PostgresConnector implements ConnectionOpener {
         }
     }
 
-    /** Identifies each primary by the time of its start, which a pooler in front of it does not change. */
+    /** Returns the check of the address's primaries. */
     static SeparateServers<HostAddress> servers(PostgresAddress address, Duration timeout) {
         PostgresConnector connector = new PostgresConnector(address, new Driver());
         return SeparateServers.atEachAddress(address.hosts(), host -> {
-            try (Connection connection = connector.logIn(host, System.nanoTime() + timeout.toNanos(), false);
-                    Statement statement = connection.createStatement();
-                    ResultSet row = statement.executeQuery(
-                            "select extract(epoch from pg_postmaster_start_time()) where not pg_is_in_recovery()")) {
-                return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
+            long deadline = System.nanoTime() + timeout.toNanos();
+            try (Connection connection = connector.logIn(host, deadline, false)) {
+                return identify(connection, deadline);
             } catch (SQLException e) {
                 return Optional.empty();
             }
         });
+    }
+
+    /** Identifies a primary by the time of its start, which a pooler in front of it does not change. */
+    private static Optional<String> identify(Connection connection, long deadline) throws SQLException {
+        Connections.setDeadline(connection, deadline);
+        String start = Connections.queryText(
+                connection, "select extract(epoch from pg_postmaster_start_time()) where not pg_is_in_recovery()");
+        return start.isEmpty() ? Optional.empty() : Optional.of(start);
     }
 }

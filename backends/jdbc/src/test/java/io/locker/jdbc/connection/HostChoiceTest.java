@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.internal.hosts.AddressRotation;
 import io.locker.internal.hosts.HostAddress;
 import io.locker.internal.hosts.HostRotation.Failure;
+import io.locker.jdbc.connection.HostChoice.IdentityReader;
 import io.locker.jdbc.connection.HostChoice.Login;
 import io.locker.spi.HostPort;
 import io.locker.testkit.Await;
@@ -30,6 +31,7 @@ final class HostChoiceTest {
     private final AtomicInteger logins = new AtomicInteger();
     private final AtomicInteger closed = new AtomicInteger();
     private final AtomicInteger reads = new AtomicInteger();
+    private IdentityReader identities = (connection, deadline) -> Optional.empty();
 
     private HostChoice choiceAmong(String... ips) throws UnknownHostException {
         List<HostAddress> all = new ArrayList<>();
@@ -42,7 +44,7 @@ final class HostChoiceTest {
             return rotation.known().order().equals(all);
         });
         return new HostChoice(
-                rotation, e -> e.getErrorCode() > 0 ? Failure.REFUSED : Failure.UNREACHABLE, connection -> {
+                rotation, e -> e.getErrorCode() > 0 ? Failure.REFUSED : Failure.UNREACHABLE, identities, connection -> {
                     reads.incrementAndGet();
                     return Optional.empty();
                 });
@@ -72,6 +74,7 @@ final class HostChoiceTest {
             HostChoice choice = new HostChoice(
                     new AddressRotation(List.of(slow, new HostPort("127.0.0.2", 1)), System::nanoTime),
                     e -> Failure.UNREACHABLE,
+                    (connection, deadline) -> Optional.empty(),
                     connection -> Optional.empty());
 
             String chosen = choice.open(
@@ -92,6 +95,53 @@ final class HostChoiceTest {
 
         assertThat(logins).hasValue(2);
         assertThat(reads).hasValue(0);
+    }
+
+    @Test
+    void threeAddressesOfOneServerAreAskedAtOnceAndNotRead() throws Exception {
+        AtomicInteger asked = new AtomicInteger();
+        identities = (connection, deadline) -> {
+            asked.incrementAndGet();
+            Await.until("all hosts are asked", () -> asked.get() == 3);
+            return Optional.of("server");
+        };
+
+        open(choiceAmong("127.0.0.1", "127.0.0.2", "127.0.0.3"));
+
+        assertThat(asked).hasValue(3);
+        assertThat(reads).hasValue(0);
+    }
+
+    @Test
+    void twoServersBehindOneNameAreCompared() throws Exception {
+        AtomicInteger asked = new AtomicInteger();
+        identities = (connection, deadline) -> Optional.of("server " + asked.incrementAndGet());
+
+        open(choiceAmong("127.0.0.1", "127.0.0.2"));
+
+        assertThat(reads).hasPositiveValue();
+    }
+
+    @Test
+    void serversThatHideTheirIdentityAreCompared() throws Exception {
+        identities = (connection, deadline) -> {
+            throw new SQLException("permission denied", "42501");
+        };
+
+        open(choiceAmong("127.0.0.1", "127.0.0.2"));
+
+        assertThat(reads).hasPositiveValue();
+    }
+
+    @Test
+    void aConnectionThatBreaksAfterTheLoginIsClosedAndNotUsed() throws Exception {
+        identities = (connection, deadline) -> {
+            throw new SQLException("reset", "08006");
+        };
+        HostChoice choice = choiceAmong("127.0.0.1", "127.0.0.2");
+
+        assertThatThrownBy(() -> open(choice)).hasMessage("reset");
+        assertThat(closed).hasValue(2);
     }
 
     @Test

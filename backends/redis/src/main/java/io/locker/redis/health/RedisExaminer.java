@@ -89,12 +89,12 @@ public final class RedisExaminer {
             RedisAddress address, OpenRequest request, RedisServerInfo known) {
         return new SeparateServers<>(address.nodes(), node -> {
             if (node.equals(known.node())) {
-                return Optional.ofNullable(known.facts().get("run_id"));
+                return known.runId();
             }
             try (RedisConnector network = new RedisConnector(address.tls(), ConnectionOverrides.NONE, request.time())) {
                 FoundPrimary found = finder(relaxed(address, List.of(node), true), network, request)
                         .find(request.time().nanos() + request.requestTimeout().toNanos());
-                return Optional.ofNullable(found.server().facts().get("run_id"));
+                return found.server().runId();
             }
         });
     }

@@ -60,6 +60,7 @@ final class PrimaryComparison {
         try {
             HostPort node = comparison.choose(
                     List.copyOf(primaries.keySet()),
+                    host -> Objects.requireNonNull(primaries.get(host)).server().runId(),
                     host -> last != null
                             && last.isSameProcess(
                                     Objects.requireNonNull(primaries.get(host)).server()),

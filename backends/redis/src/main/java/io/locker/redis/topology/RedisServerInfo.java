@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.spi.HostPort;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** A server's description of itself, in the fields of its INFO reply. */
 public record RedisServerInfo(HostPort node, Map<String, String> facts) {
@@ -27,6 +28,11 @@ public record RedisServerInfo(HostPort node, Map<String, String> facts) {
 
     boolean isPrimary() {
         return !fact("role").equals("slave");
+    }
+
+    /** Returns the identity of the server's process, unless the server does not answer INFO. */
+    public Optional<String> runId() {
+        return Optional.ofNullable(facts.get("run_id"));
     }
 
     /** Without INFO there is no run ID, and only the address can be compared. */
