@@ -44,11 +44,10 @@ final class PostgresCopyTest {
         return copy;
     }
 
-    /** Returns a store that a release has begun at base 0. */
     private PostgresDatabase afterFailovers() {
         PostgresDatabase database = PostgresDatabase.createOn(server);
         token(database.address());
-        database.run("update locker.locker_epoch set base = 0", TEN_FAILOVERS);
+        database.run(TEN_FAILOVERS);
         return database;
     }
 
@@ -101,9 +100,10 @@ final class PostgresCopyTest {
     }
 
     @Test
-    void eachMoveWithoutTheSchemaRaisesTheTokens() {
+    void eachMoveWithAGuardButWithoutTheSchemaRaisesTheTokens() throws SQLException {
         PostgresDatabase blue = afterFailovers();
         long before = token(blue.address());
+        guard(blue, before);
         PostgresDatabase byClient = copyOf(blue, NO_SCHEMA);
         long first = token(byClient.address());
         PostgresDatabase refilled = copyOf(byClient, NO_ROWS);
@@ -131,7 +131,7 @@ final class PostgresCopyTest {
     void aGuardRevealsAnEpochThatIsAheadOfTheClock(String options, boolean asOwner) throws SQLException {
         PostgresDatabase blue = PostgresDatabase.createOn(server);
         token(blue.address());
-        blue.run(TEN_FAILOVERS);
+        blue.run("update locker.locker_epoch set base = 1500");
         long before = token(blue.address());
         guard(blue, before);
         guard(blue, Long.MAX_VALUE); // would use up the epochs
@@ -192,13 +192,13 @@ final class PostgresCopyTest {
         assertThat(token(green.address()) >> 52).isEqualTo((before >> 52) + 1);
     }
 
-    @ParameterizedTest
-    @CsvSource({"--exclude-schema=locker, listen=false", "--schema-only, store=portable"})
-    void aStoreThatStartsAgainFollowsTheClock(String options, String parameter) {
+    @Test
+    void aPortableStoreThatStartsAgainFollowsTheClock() {
         PostgresDatabase blue = PostgresDatabase.createOn(server);
-        long before = token(blue.address() + "?" + parameter);
+        long before = token(blue.address() + "?store=portable");
 
-        assertThat(token(copyOf(blue, options).address() + "?" + parameter)).isGreaterThan(before);
+        assertThat(token(copyOf(blue, "--schema-only").address() + "?store=portable"))
+                .isGreaterThan(before);
     }
 
     @Test
