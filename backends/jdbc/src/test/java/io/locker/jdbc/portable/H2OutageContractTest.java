@@ -29,10 +29,10 @@ final class H2OutageContractTest extends OutageContract {
         return server.url() + ";LOCK_TIMEOUT=60000";
     }
 
-    /** After one kill in about thirty, H2 lacks its last commits, even with {@code WRITE_DELAY=0}. */
+    /** A killed H2 2.5 can lack its last commits, even with {@code WRITE_DELAY=0}. */
     @Override
-    protected void stopWithData(TestServer server) {
-        server.terminate();
+    protected boolean keepsWritesWhenKilled() {
+        return false;
     }
 
     /** Four for requests and three for heartbeats, and one that is being closed. */

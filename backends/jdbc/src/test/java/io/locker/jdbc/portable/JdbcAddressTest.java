@@ -253,13 +253,13 @@ final class JdbcAddressTest {
 
     @ParameterizedTest
     @CsvSource({
-        "jdbc:h2:%s/db, false",
-        "jdbc:h2:%s/db;WRITE_DELAY=0, true",
-        "jdbc:hsqldb:file:%s/db;shutdown=true;hsqldb.lock_file=false, false",
-        "jdbc:hsqldb:file:%s/db;shutdown=true;hsqldb.lock_file=false;hsqldb.write_delay=false, true"
+        "jdbc:h2:%s/db, true, false",
+        "jdbc:h2:%s/db;WRITE_DELAY=0, false, false",
+        "jdbc:hsqldb:file:%s/db;shutdown=true;hsqldb.lock_file=false, true, false",
+        "jdbc:hsqldb:file:%s/db;shutdown=true;hsqldb.lock_file=false;hsqldb.write_delay=false, false, true"
     })
-    void delayedCommitsAreReportedAndNotCalledDurable(String form, boolean durable, @TempDir Path folder)
-            throws SQLException {
+    void commitsThatACrashCanUndoAreReportedAndNotCalledDurable(
+            String form, boolean delayed, boolean durable, @TempDir Path folder) throws SQLException {
         String url = form.replace("%s", folder.toString());
         // The last connection closes the database, which must happen before the folder is deleted.
         try (var keeper = TestDatabase.at(url).dataSource().getConnection()) {
@@ -268,8 +268,9 @@ final class JdbcAddressTest {
             }
             assertThat(Examination.of(PROVIDER, url).findings())
                     .anyMatch(finding -> finding.contains("embedded"))
-                    .filteredOn(finding -> finding.contains("TOKENS_INCREASE"))
-                    .hasSize(durable ? 0 : 1);
+                    .filteredOn(finding -> finding.startsWith("DURABILITY"))
+                    .hasSize(durable ? 0 : 1)
+                    .allMatch(finding -> finding.contains(delayed ? "TOKENS_INCREASE" : "when it is killed"));
             keeper.createStatement().execute("shutdown");
         }
     }

@@ -163,12 +163,13 @@ public abstract class OutageContract {
     }
 
     /**
-     * Stops the server as abruptly as it can be stopped without losing a confirmed write. By default, kills it.
+     * Returns whether a killed server keeps each write that it has confirmed. If not, holds need not survive a restart,
+     * but the locks must still pass on with rising tokens.
      *
-     * @param server the running server
+     * @return true by default
      */
-    protected void stopWithData(TestServer server) {
-        server.kill();
+    protected boolean keepsWritesWhenKilled() {
+        return true;
     }
 
     /**
@@ -421,9 +422,10 @@ public abstract class OutageContract {
     protected void clientsSurviveARestart() throws ExecutionException {
         run(serverUse.writeLock(), FULL_LEASE, (server, proxy, clients) -> {
             long killed = System.nanoTime();
-            stopWithData(server);
+            server.kill();
             server.restart();
-            if (System.nanoTime() - killed < FULL_LEASE.dividedBy(2).toNanos()) {
+            if (keepsWritesWhenKilled()
+                    && System.nanoTime() - killed < FULL_LEASE.dividedBy(2).toNanos()) {
                 clients.awaitGrantsOnBackend();
                 // Long enough for a heartbeat, which would reveal a lost session.
                 clients.assertUndisturbedAfter(FULL_LEASE.dividedBy(10));
