@@ -1,18 +1,21 @@
 package io.locker.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.Hold;
 import io.locker.redis.support.RedisConsole;
 import io.locker.testkit.Await;
+import io.locker.testsupport.LateHosts;
 import io.locker.testsupport.server.FaultProxy;
 import io.locker.testsupport.server.RedisLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,7 +28,7 @@ final class RedisFormerPrimaryTest {
     /** The client recognizes a restarted server without PEXPIRETIME, which the documented permissions lack. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aRenewalAloneDrawsNewClientsToTheSuccessor(boolean restarts) throws InterruptedException {
+    void aRenewalAloneKeepsNewClientsOffTheFormerPrimary(boolean restarts) throws InterruptedException {
         try (TestServer former = TestServers.own(RedisLaunchConfig.PLAIN.with(
                         "--appendonly", "yes", "--appendfsync", "always", "--repl-diskless-sync-delay", "0"));
                 TestServer successor =
@@ -51,14 +54,37 @@ final class RedisFormerPrimaryTest {
             console.ask("PEXPIRE", console.keys("{locker}:s:*").get(0), "3600000");
 
             String both = "redis://127.0.0.1:" + former.port() + ",127.0.0.1:" + successor.port();
-            try (Locker client = Locker.open(both, PATIENT);
-                    Locker witness = Locker.open("redis://127.0.0.1:" + successor.port(), PATIENT);
-                    Hold free = client.lock("free").acquire()) {
-                assertThat(witness.lock("free").tryAcquire()).isEmpty();
-                free.check();
+            try {
+                LateHosts.assertRefused(both, PATIENT);
             } finally {
                 route.thaw();
             }
+            hold.check();
+        }
+    }
+
+    /** The last of many comparisons would have no time for the distant successor, and would accept the first host. */
+    @Test
+    void aRefusedCallDoesNotCompareAgainUntilItsTimeIsUp() {
+        LateHosts.repeatWhileLate(RedisFormerPrimaryTest::refuseARestartedServer);
+    }
+
+    private static void refuseARestartedServer(LateHosts late) {
+        try (TestServer former = TestServers.own(RedisLaunchConfig.PLAIN);
+                TestServer successor = TestServers.own(RedisLaunchConfig.PLAIN);
+                FaultProxy distant = new FaultProxy(successor.port());
+                Locker client =
+                        Locker.open("redis://127.0.0.1:" + former.port() + ",127.0.0.1:" + distant.port(), PATIENT);
+                Locker holder = Locker.open(successor.url(), PATIENT);
+                Hold hold = holder.lock("leader").tryAcquire().orElseThrow()) {
+            former.kill();
+            former.restart();
+
+            Throwable refusal = catchThrowable(() -> client.lock("leader").inspect());
+
+            assertThat(distant.connections()).as("the visits of the successor").isLessThan(10);
+            late.requireNoneOf(former.url() + ",127.0.0.1:" + distant.port());
+            assertThat(refusal).hasMessageContaining("separate servers");
             hold.check();
         }
     }

@@ -1,7 +1,6 @@
 package io.locker.testsupport;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
@@ -24,6 +23,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,8 +37,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("ci")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class SeveralWritersContract {
-    /** A host has to answer soon after another, which on a busy machine may need another try. */
-    private static final int TRIES = 3;
+    private static final String SEPARATE = "separate servers";
+    private static final String SECOND_HOLDER = "a second client got the held lock";
 
     private static final LockerOptions PATIENT =
             LockerOptions.defaults().withLease(Duration.ofMinutes(5)).withRequestTimeout(Await.SOON);
@@ -64,26 +65,22 @@ public abstract class SeveralWritersContract {
     protected abstract List<String> addresses();
 
     /**
-     * Prepares a server for a set of locks. Does nothing unless overridden.
+     * Starts the server that stands for the new primary. It is a server like the former one unless overridden.
      *
-     * @param server a server that has just started
-     * @param name a value of {@code NAME}
+     * @param formerPrimary a server without locks
+     * @return a writable server that copies nothing from the former primary any more
      * @throws Exception if the server fails
      */
-    protected void prepare(TestServer server, String name) throws Exception {}
+    protected TestServer startSuccessor(TestServer formerPrimary) throws Exception {
+        return TestServers.own(kind());
+    }
 
     @BeforeAll
     final void startServers() throws Exception {
         servers.add(TestServers.own(kind()));
-        servers.add(TestServers.own(kind()));
+        servers.add(startSuccessor(servers.get(0)));
         former = servers.get(0).port();
         primary = servers.get(1).port();
-        for (TestServer server : servers) {
-            for (String name :
-                    List.of("locker_between", "locker_new", "locker_stray", "locker_unused", "locker_writers")) {
-                prepare(server, name);
-            }
-        }
     }
 
     @AfterAll
@@ -117,22 +114,15 @@ public abstract class SeveralWritersContract {
         }
     }
 
-    private static void assertPasses(Runnable check) {
-        for (int tries = 1; tries < TRIES; tries++) {
-            try {
-                check.run();
-                return;
-            } catch (AssertionError e) {
-                // The last try reports it.
-            }
-        }
-        check.run();
+    private void assertRefused(String address) {
+        LateHosts.assertRefused(withHosts(address, former, primary), PATIENT);
     }
 
-    private void assertUsesThePrimary(String address) {
-        assertPasses(() -> {
-            try (Locker client = open(address, former, primary)) {
-                assertThat(takes(client, "job")).isFalse();
+    private void assertFindsTheJobHeld(String address, int... ports) {
+        LateHosts.repeatWhileLate(late -> {
+            try (Locker client = open(address, ports)) {
+                late.requireNoneOf(withHosts(address, ports));
+                assertThat(takes(client, "job")).as(SECOND_HOLDER).isFalse();
                 assertThat(takes(client, "free")).isTrue();
             }
         });
@@ -144,19 +134,14 @@ public abstract class SeveralWritersContract {
         assertThat(takes(address, "job", former)).isTrue();
         try (Locker holder = open(address, primary);
                 Hold hold = holder.lock("job").acquire()) {
-            assertUsesThePrimary(address);
+            assertRefused(address);
 
             // Now each server has a write that the other lacks.
             assertThat(takes(address, "job", former)).isTrue();
             assertThat(takes(holder, "free")).isTrue();
-            try {
-                assertUsesThePrimary(address);
-            } catch (BackendUnavailableException primaryIsBehind) {
-                // A revision may follow the server's clock, which the holder knows only to within a round trip.
-                assertThat(primaryIsBehind).hasMessageContaining("separate servers");
-                assertThat(takes(holder, "free")).isTrue();
-                assertUsesThePrimary(address);
-            }
+            assertRefused(address);
+
+            assertFindsTheJobHeld(address, primary, former);
             hold.check();
         }
     }
@@ -168,13 +153,7 @@ public abstract class SeveralWritersContract {
         try (Locker holder = open(address, primary);
                 Hold hold = holder.lock("job").acquire()) {
             assertThat(takes(address, "job", former)).isTrue();
-            assertPasses(() -> {
-                try {
-                    assertThat(takes(address, "job", former, primary)).isFalse();
-                } catch (BackendUnavailableException noRenewalInTime) {
-                    assertThat(noRenewalInTime).hasMessageContaining("separate servers");
-                }
-            });
+            assertRefused(address);
             hold.check();
         }
     }
@@ -185,68 +164,78 @@ public abstract class SeveralWritersContract {
         String address = template.replace("NAME", "locker_unused");
         try (Locker holder = open(address, primary);
                 Hold hold = holder.lock("job").acquire()) {
-            assertUsesThePrimary(address);
+            try {
+                // A server that lacks the database is not writable, so the client may be on the primary.
+                assertFindsTheJobHeld(address, former, primary);
+            } catch (BackendUnavailableException e) {
+                assertThat(e).hasMessageContaining(SEPARATE);
+            }
             hold.check();
         }
     }
 
+    /** The first host may be a former primary, or a successor that lost the last writes. Either may have clients. */
     @ParameterizedTest
     @MethodSource("addresses")
-    final void aClientBetweenTwoHoldsKeepsNewOnesOnItsServer(String template) {
+    final void anIdleFirstHostThatIsBehindIsNeitherUsedNorPassedOver(String template) {
         String address = template.replace("NAME", "locker_between");
+        open(address, former).close();
         try (Locker running = open(address, primary)) {
             assertThat(takes(running, "job")).isTrue();
-            try (Locker client = open(address, former, primary);
-                    Hold hold = client.lock("job").tryAcquire().orElseThrow()) {
-                assertThat(takes(running, "job")).isFalse();
-                hold.check();
-            }
+            assertRefused(address);
         }
+        assertRefused(address);
     }
 
     @ParameterizedTest
     @MethodSource("addresses")
-    final void twoServersThatAreBothInUseAreRefused(String address) throws InterruptedException {
+    final void twoServersThatAreBothInUseAreRefused(String template) throws InterruptedException {
+        String address = template.replace("NAME", "locker_both");
         // The other client reads the clock after the first write, so that its revision is the higher one.
         try (Locker one = open(address, former);
                 Hold first = one.lock("report").acquire();
                 Locker other = open(address, primary);
                 Hold second = other.lock("job").acquire()) {
-            assertPasses(() -> assertThatThrownBy(() -> takes(address, "job", former, primary))
-                    .isInstanceOfSatisfying(
-                            BackendUnavailableException.class,
-                            e -> assertThat(e.mayPass()).isTrue())
-                    .hasMessageContainingAll("separate servers", "read-only", ":" + former, ":" + primary));
+            assertRefused(address);
             first.check();
             second.check();
         }
-        assertThat(takes(address, "job", former, primary)).isTrue();
     }
 
     @ParameterizedTest
     @MethodSource("addresses")
-    final void aClientThatReconnectsLeavesARestartedServer(String address) {
-        assertPasses(() -> {
+    final void aClientThatReconnectsTakesNoLockOnARestartedServer(String template) {
+        AtomicInteger runs = new AtomicInteger();
+        LateHosts.repeatWhileLate(late -> {
+            String address = template.replace("NAME", "locker_restart" + runs.incrementAndGet());
             try (Locker client = open(address, former, primary);
                     Locker holder = open(address, primary);
                     Hold hold = holder.lock("job").tryAcquire().orElseThrow()) {
                 servers.get(0).kill();
                 servers.get(0).restart();
 
-                Await.until(Await.EVENTUALLY, "the client has reconnected", () -> answers(client));
-                assertThat(takes(client, "job")).isFalse();
+                if (reconnects(client)) {
+                    late.requireNoneOf(withHosts(address, former, primary));
+                    assertThat(takes(client, "job")).as(SECOND_HOLDER).isFalse();
+                }
                 hold.check();
             }
         });
     }
 
-    private static boolean answers(Locker client) {
-        try {
-            var unused = client.lock("job").inspect();
-            return true;
-        } catch (LockException e) {
-            return false;
-        }
+    /** Waits until a client has a host again, or refuses the hosts. It has one if it saw the former primary down. */
+    private static boolean reconnects(Locker client) {
+        AtomicBoolean refused = new AtomicBoolean();
+        Await.until(Await.EVENTUALLY, "the client has reconnected or refused", () -> {
+            try {
+                var unused = client.lock("job").inspect();
+                return true;
+            } catch (LockException e) {
+                refused.set(String.valueOf(e.getMessage()).contains(SEPARATE));
+                return refused.get();
+            }
+        });
+        return !refused.get();
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import io.locker.spi.Check;
 import io.locker.spi.Checkup.Result;
 import io.locker.testkit.Await;
 import io.locker.testkit.Examination;
+import io.locker.testsupport.LateHosts;
 import io.locker.testsupport.server.ServerLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
@@ -84,6 +85,11 @@ final class ReplicatedServers implements AutoCloseable {
                     .isGreaterThan(hold.token().value());
         }
         hold.check();
+    }
+
+    /** Checks that a new client refuses the hosts of an address. */
+    static void assertRefused(String address) {
+        LateHosts.assertRefused(address, MysqlTestSchema.PATIENT);
     }
 
     @Override
