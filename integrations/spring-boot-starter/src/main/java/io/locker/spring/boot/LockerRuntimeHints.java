@@ -10,6 +10,8 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.aot.hint.TypeReference;
+import org.springframework.util.ClassUtils;
 
 /** Declares the resources, proxies and reflection that the starter and its backends use, for Spring's AOT engine. */
 final class LockerRuntimeHints implements RuntimeHintsRegistrar {
@@ -30,6 +32,10 @@ final class LockerRuntimeHints implements RuntimeHintsRegistrar {
             "org.springframework.web.context.request.async.WebAsyncManager",
             "reactor.core.publisher.Hooks");
 
+    /** A guarded R2DBC transaction has a proxy for each of these. */
+    private static final List<String> R2DBC_TYPES =
+            List.of("io.r2dbc.spi.Connection", "io.r2dbc.spi.Statement", "io.r2dbc.spi.Batch");
+
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
         hints.resources()
@@ -49,5 +55,16 @@ final class LockerRuntimeHints implements RuntimeHintsRegistrar {
                 hints.reflection().registerTypeIfPresent(loader, owner, type -> type.withField(field)));
         REFLECTED_TYPES.forEach(
                 type -> hints.reflection().registerTypeIfPresent(loader, type, MemberCategory.INVOKE_PUBLIC_METHODS));
+        for (String type : R2DBC_TYPES) {
+            if (ClassUtils.isPresent(type, loader)) {
+                hints.proxies().registerJdkProxy(TypeReference.of(type));
+                hints.reflection().registerType(TypeReference.of(type), MemberCategory.INVOKE_PUBLIC_METHODS);
+            }
+        }
+        hints.reflection()
+                .registerTypeIfPresent(
+                        loader,
+                        "org.springframework.r2dbc.connection.ConnectionHolder",
+                        MemberCategory.INVOKE_DECLARED_METHODS);
     }
 }
