@@ -8,6 +8,8 @@ import io.locker.LockerOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.api.MultiHold;
+import io.locker.api.MultiLock;
+import io.locker.api.Release;
 import io.locker.memory.MemoryLog;
 import io.locker.spi.LogBackend;
 import io.locker.spi.PartitionedLog;
@@ -17,7 +19,10 @@ import io.locker.testkit.fault.FaultyLog;
 import io.locker.testkit.fault.PausableTime;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -121,13 +126,33 @@ final class LogPartitionsTest {
     }
 
     @Test
-    void onlyLocksOfOnePartitionAreTakenInOneStep() throws Exception {
+    void aMultiLockWithinOnePartitionDoesNotDeadlockWithOneThatSpansTwo() throws Exception {
         Locker client = client();
-        List<String> same = names(2).subList(0, 2);
+        List<String> same = names(2).stream().sorted().toList();
+        String first = same.get(0);
+        String second = same.get(1);
+        Hold blocker = client.lock(first).acquire();
+        Future<Release> spanning = takeAndRelease(client().all(first, second, Collections.max(names(0))));
+        Await.until("one waits", () -> client.lock(first).inspect().waiters().size() == 1);
+        Future<Release> within = takeAndRelease(client().all(first, second));
+        Await.until("both wait", () -> client.lock(first).inspect().waiters().size() == 2);
 
-        try (MultiHold hold = client.all(same.get(0), same.get(1)).acquire()) {
-            assertThat(hold.token(same.get(0))).isEqualTo(hold.token(same.get(1)));
-        }
+        blocker.release();
+
+        assertThat(Await.get(spanning)).isEqualTo(Release.RELEASED);
+        assertThat(Await.get(within)).isEqualTo(Release.RELEASED);
+    }
+
+    private static Future<Release> takeAndRelease(MultiLock locks) {
+        FutureTask<Release> task = new FutureTask<>(() -> locks.acquire().release());
+        new Thread(task).start();
+        return task;
+    }
+
+    @Test
+    void aMultiLockTakesItsLocksInAllPartitions() throws Exception {
+        Locker client = client();
+
         try (MultiHold hold = client.all(in(0), in(1), in(2)).acquire()) {
             assertThat(hold.isValid()).isTrue();
             assertThat(client().lock(in(1)).tryAcquire()).isEmpty();
