@@ -3,6 +3,7 @@ package io.locker.rabbitmq;
 import io.locker.internal.credentials.Authority;
 import io.locker.internal.credentials.Credentials;
 import io.locker.internal.credentials.PasswordSource;
+import io.locker.internal.provider.MultiLockSetting;
 import io.locker.internal.tls.TlsOptions;
 import io.locker.internal.tls.UnenforcedTls;
 import io.locker.spi.BackendUri;
@@ -25,7 +26,8 @@ record RabbitAddress(
         String vhost,
         String stream,
         long maxBytes,
-        @Nullable TlsOptions tls) {
+        @Nullable TlsOptions tls,
+        MultiLockSetting multiLocks) {
     /** The minimum retention of a stream: more than a typical snapshot plus the entries until the next one. */
     static final long LEAST_BYTES = 100_000_000L;
 
@@ -33,7 +35,7 @@ record RabbitAddress(
     private static final int PORT = 5672;
     private static final int TLS_PORT = 5671;
     private static final Set<String> PARAMETERS =
-            Set.of("stream", "maxBytes", "ca", "cert", "key", PasswordSource.PARAMETER);
+            Set.of("stream", "maxBytes", "ca", "cert", "key", PasswordSource.PARAMETER, MultiLockSetting.PARAMETER);
 
     /** Reads an address whose password comes from the given source, unless that is null. */
     static RabbitAddress of(BackendUri uri, @Nullable PasswordSource password) {
@@ -48,7 +50,8 @@ record RabbitAddress(
                 vhost.isEmpty() ? "/" : vhost,
                 stream(parameters.getOrDefault("stream", "locker")),
                 maxBytes(parameters.get("maxBytes")),
-                TlsOptions.toleratingCa(uri, tls, "rabbitmqs"));
+                TlsOptions.toleratingCa(uri, tls, "rabbitmqs"),
+                MultiLockSetting.of(uri));
         if (!tls) {
             UnenforcedTls.warn(uri, parameters, "rabbitmqs://");
         }
