@@ -30,7 +30,8 @@ public record LockInfo(
         Objects.requireNonNull(name, "name");
         Objects.requireNonNull(holders, "holders");
         holders = holders instanceof ElectionHolders ? holders : List.copyOf(holders);
-        waiters = List.copyOf(Objects.requireNonNull(waiters, "waiters"));
+        Objects.requireNonNull(waiters, "waiters");
+        waiters = waiters instanceof ReservingWaiters ? waiters : List.copyOf(waiters);
         Objects.requireNonNull(value, "value");
     }
 
@@ -60,6 +61,25 @@ public record LockInfo(
      */
     public LockInfo asElection() {
         return new LockInfo(name, limit, new ElectionHolders(holders), waiters, value);
+    }
+
+    /**
+     * Returns whether nobody holds the lock, and yet nobody can get it, because its first waiter is a {@link MultiLock}
+     * that waits for another of its locks. The mark does not affect equality.
+     *
+     * @return true if callers must wait behind a multi-lock although the lock is free
+     */
+    public boolean isReservedForMultiLock() {
+        return waiters instanceof ReservingWaiters;
+    }
+
+    /**
+     * Returns an equal snapshot that is marked as reserved for a multi-lock.
+     *
+     * @return a snapshot for which {@link #isReservedForMultiLock} is true
+     */
+    public LockInfo asReservedForMultiLock() {
+        return new LockInfo(name, limit, holders, new ReservingWaiters(waiters), value);
     }
 
     /**

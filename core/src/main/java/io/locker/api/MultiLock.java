@@ -8,9 +8,22 @@ import java.util.Optional;
 /**
  * A set of locks that are acquired together: either all of them or none.
  *
- * <p>Callers that acquire their locks this way cannot deadlock with each other. On a backend without
- * {@code ATOMIC_MULTI} the locks are taken one after the other in the order of their names, and those taken first are
- * held while waiting for the next.
+ * <p>Callers that acquire all their locks this way cannot deadlock with each other, provided that all clients use the
+ * same one of these two methods:
+ *
+ * <ul>
+ *   <li><b>In order.</b> A client without the capability {@code ATOMIC_MULTI} takes the locks one after the other in
+ *       the order of their names, and holds the earlier ones while it waits for the next. Each lock has its own token.
+ *       Other callers may nest the same locks, if they also take them in the order of their names.
+ *   <li><b>In one step.</b> A client with that capability gets all the locks at once, with one token, and holds none
+ *       while it waits. This is the default on {@code locker:}, on {@code rabbitmq:}, and on {@code kafka:} with one
+ *       partition. Acquiring more than 64 names fails with a {@link LimitReachedException}.
+ * </ul>
+ *
+ * <p>A multi-lock that waits to be granted in one step queues at each of its locks, even at the free ones. It therefore
+ * deadlocks with a caller that holds one of them and asks for another, in whatever order. On those backends, either
+ * never nest a name that any multi-lock uses, or add {@code multiLocks=ordered} to the address of all clients. A client
+ * with that parameter takes its multi-locks in order, and lacks {@code ATOMIC_MULTI}.
  */
 public interface MultiLock {
 

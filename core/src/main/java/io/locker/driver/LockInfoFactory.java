@@ -49,9 +49,10 @@ public final class LockInfoFactory {
         return ids;
     }
 
-    /** Takes the holders from one view and the waiters from another, at a backend time in microseconds. */
+    /** Takes the holders from one view of a table's lock and the waiters from another, at a time in microseconds. */
     public static LockInfo of(LockView written, LockView coming, long now) {
-        return of(new Views(written, coming, now), grant -> true);
+        LockInfo info = of(new Views(written, coming, now), grant -> true);
+        return reservingClaim(written).isPresent() ? info.asReservedForMultiLock() : info;
     }
 
     /** Returns the other claims in a record that was read some nanoseconds ago, with ages adjusted to the present. */
@@ -64,7 +65,21 @@ public final class LockInfoFactory {
 
     /** Returns the other claims, as {@link #of(LockView, LockView, long)} shows them. */
     static LockInfo without(ClaimId own, LockView lock, long now) {
-        return of(new Views(lock, lock, now), grant -> !grant.claim().id().equals(own));
+        LockInfo info =
+                of(new Views(lock, lock, now), grant -> !grant.claim().id().equals(own));
+        return reservingClaim(lock).filter(first -> !first.equals(own)).isPresent()
+                ? info.asReservedForMultiLock()
+                : info;
+    }
+
+    /**
+     * Returns the first waiter of a table's lock that has no grant. A table leaves only a multi-lock waiting there. The
+     * claim itself may not show that, because a server hides the other names from a user who may not inspect them.
+     */
+    private static Optional<ClaimId> reservingClaim(LockView lock) {
+        return lock.grants().isEmpty() && lock.lingering().isEmpty()
+                ? lock.queue().stream().findFirst().map(Claim::id)
+                : Optional.empty();
     }
 
     /** Returns a snapshot with the given claim as the only holder, based on a snapshot that omits that claim. */

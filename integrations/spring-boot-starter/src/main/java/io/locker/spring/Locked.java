@@ -57,7 +57,8 @@ public @interface Locked {
 
     /**
      * Names several locks, instead of {@link #value()}. An expression that returns an iterable or an array yields one
-     * lock for each element. The locks are acquired in the order of their names, within one {@link #waitTime()}.
+     * lock for each element. The locks are acquired in the order of their names, within one {@link #waitTime()}. They
+     * are acquired one by one on every backend, so they count as nested locks beside a {@link io.locker.api.MultiLock}.
      *
      * @return the templates of the names
      */
