@@ -15,7 +15,9 @@ import io.locker.tableclient.ServiceMessageTranslator;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** Handles the HTTP requests that list, show, watch and break locks. */
@@ -32,19 +34,22 @@ final class LockAdministrationController {
     }
 
     static void list(Exchange exchange, EngineConnection connection, ApiRequest.ListLocks wanted) {
-        connection
-                .ask(
-                        exchange.loop(),
-                        id -> new ServiceCall.ListNames(id, wanted.prefix(), wanted.after(), wanted.limit() + 1),
-                        false)
-                .thenApply(NamesListed.class::cast)
-                .whenComplete(exchange.then(listed -> exchange.answer(page(listed, wanted.limit()))));
+        BiFunction<String, Integer, CompletableFuture<List<String>>> listAfter = (after, limit) -> connection
+                .ask(exchange.loop(), id -> new ServiceCall.ListNames(id, wanted.prefix(), after, limit), false)
+                .thenApply(listed -> ((NamesListed) listed)
+                        .names().stream().map(LockName::value).toList());
+        // The largest page is all that the engine lists at once, so a second call looks for a further name.
+        listAfter
+                .apply(wanted.after(), wanted.limit())
+                .thenCompose(names -> names.size() < wanted.limit()
+                        ? CompletableFuture.completedFuture(page(names, false))
+                        : listAfter
+                                .apply(names.get(names.size() - 1), 1)
+                                .thenApply(more -> page(names, !more.isEmpty())))
+                .whenComplete(exchange.then(exchange::answer));
     }
 
-    private static Response page(NamesListed listed, int limit) {
-        List<String> names =
-                listed.names().stream().map(LockName::value).limit(limit).toList();
-        boolean more = listed.names().size() > limit;
+    private static Response page(List<String> names, boolean more) {
         return Response.json(
                 200,
                 new Json.Fields()

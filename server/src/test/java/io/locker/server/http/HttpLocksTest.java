@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -325,6 +326,24 @@ class HttpLocksTest {
                 after = page.path("next").asText();
             }
             assertThat(all).hasSize(5).isSorted().allMatch(one -> one.startsWith(name + "-page-"));
+        }
+
+        @Test
+        @Tag("ci")
+        void theLargestPageSaysWhetherAnotherFollows() {
+            String largest = "/v1/locks?limit=1000&prefix=" + name + "-";
+            for (int number = 1_000; number <= 2_000; number++) {
+                client.acquire(name + "-" + number, PERMANENT);
+            }
+
+            JsonNode first = client.get(largest).with(200).json();
+            JsonNode last =
+                    client.get(largest + "&after=" + name + "-1000").with(200).json();
+
+            assertThat(first.path("names")).hasSize(1_000);
+            assertThat(first.path("next").asText()).isEqualTo(name + "-1999");
+            assertThat(last.path("names")).hasSize(1_000);
+            assertThat(last.has("next")).isFalse();
         }
     }
 
