@@ -447,8 +447,10 @@ public final class Locker implements AutoCloseable {
     }
 
     /**
-     * Lists one page of the locks that have a holder, a waiter or an attached value. A page that continues the previous
-     * one may be as old as the first page.
+     * Lists one page of the locks that have a holder, a waiter or an attached value. On every backend, a page with
+     * fewer names than the limit is the last one. A page is not an atomic snapshot, and one that continues the previous
+     * one may be as old as the first page. A large page may take several requests, each of which blocks for at most the
+     * request timeout.
      *
      * @param prefix the prefix of the names; empty for all names
      * @param after the name after which the page starts; empty for the first page

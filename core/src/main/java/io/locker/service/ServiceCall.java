@@ -39,5 +39,11 @@ public sealed interface ServiceCall {
     record InspectLock(long id, LockName name) implements ServiceCall {}
 
     /** A call that lists at most {@code limit} names in use that have the prefix and are greater than {@code after}. */
-    record ListNames(long id, String prefix, String after, int limit) implements ServiceCall {}
+    record ListNames(long id, String prefix, String after, int limit) implements ServiceCall {
+        /**
+         * The greatest limit that a service honours. Up to it, a page with fewer names than the limit is the last one.
+         * Clients rely on this number with servers of every version.
+         */
+        public static final int MAX_LIMIT = 1_000;
+    }
 }

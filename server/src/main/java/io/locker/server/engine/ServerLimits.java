@@ -1,5 +1,6 @@
 package io.locker.server.engine;
 
+import io.locker.service.ServiceCall;
 import io.locker.statemachine.StateMachineLimits;
 import io.locker.statemachine.StateMachineLimits.TableLimits;
 
@@ -60,7 +61,7 @@ public record ServerLimits(
     /** Returns the limits for a heap size. Half of the heap is reserved for snapshots, pending calls and garbage. */
     static ServerLimits of(long heap) {
         return new ServerLimits(
-                new ConnectionLimits(20_000, 16L << 20, 200_000, 1_000),
+                new ConnectionLimits(20_000, 16L << 20, 200_000, ServiceCall.ListNames.MAX_LIMIT),
                 new EntryLimits(256, 256 << 10, 1 << 20, 4),
                 (int) Math.min(MOST_CALLS, heap / CALL_BYTES),
                 64L << 20,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
+import io.locker.api.LockName;
 import io.locker.api.Release;
 import io.locker.api.Ticket;
 import io.locker.testkit.Await;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,9 @@ abstract class ScaleContract extends ContractPart {
     private static final Duration FOR_ALL_NAMES = Duration.ofMinutes(14);
     private static final int CLIENTS = 100;
     private static final int MANY_WAITERS = 10_000;
+
+    /** So many claims are all answered within the request timeout, even by a slow store. */
+    private static final int AT_ONCE = 25;
 
     /** On a log or a change feed, the server has work for each client whenever any of them sends a heartbeat. */
     private static final Duration CROWD_LEASE = Duration.ofMinutes(10);
@@ -162,6 +167,34 @@ abstract class ScaleContract extends ContractPart {
     void veryManyNamesLeaveNothing() throws Exception {
         // A versioned store needs several durable writes for each name, and cannot combine those of different threads.
         takeAndForget(fixture().isVersionedStore() ? 2_500 : 20_000, 8);
+    }
+
+    /** A server may answer with at most 1,000 names, whatever the limit of the request is. */
+    @Test
+    @Tag("ci")
+    @RunsOnEveryBackend
+    @Timeout(900)
+    void aPageOfNamesIsShortOnlyIfItIsTheLast() throws Exception {
+        Client client = fixture().client("a", CROWD_LEASE);
+        String base = fixture().name() + "/";
+        List<LockName> names = IntStream.range(1_000, 2_050)
+                .mapToObj(number -> new LockName(base + number))
+                .toList();
+        List<CompletableFuture<Hold>> holds = new ArrayList<>();
+        for (int from = 0; from < names.size(); from += AT_ONCE) {
+            for (LockName name : names.subList(from, from + AT_ONCE)) {
+                holds.add(client.lock(name.value()).acquireAsync());
+            }
+            Await.get(CompletableFuture.allOf(holds.toArray(CompletableFuture<?>[]::new)), LONG);
+        }
+
+        for (int limit : new int[] {1_000, 1_001, names.size()}) {
+            assertThat(client.locker().names(base, "", limit)).isEqualTo(names.subList(0, limit));
+        }
+        assertThat(client.locker().names(base, "", Integer.MAX_VALUE)).isEqualTo(names);
+        assertThat(client.locker().names(base, names.get(49).value(), 2_000))
+                .isEqualTo(names.subList(50, names.size()));
+        holds.forEach(hold -> hold.join().close());
     }
 
     private void takeAndForget(int names, int threads) throws Exception {

@@ -118,7 +118,8 @@ final class MemoryServiceEngine {
             } else if (call instanceof InspectLock look) {
                 say(connection, words.looked(look.id(), look.name(), MOST_SHOWN, Math.max(table.time(), micros())));
             } else if (call instanceof ListNames list) {
-                say(connection, words.listed(list.id(), list.prefix(), list.after(), list.limit()));
+                int limit = Math.min(list.limit(), ListNames.MAX_LIMIT);
+                say(connection, words.listed(list.id(), list.prefix(), list.after(), limit));
             }
         }
         watch();

@@ -35,6 +35,7 @@ final class ServiceInspectionTest {
     private final List<Long> sent = new CopyOnWriteArrayList<>();
 
     private final List<LockName> asked = new CopyOnWriteArrayList<>();
+    private final List<Integer> listLimits = new CopyOnWriteArrayList<>();
     private volatile String denied = "";
     private volatile boolean isSilent;
     private volatile boolean hasLargeLocks;
@@ -84,6 +85,16 @@ final class ServiceInspectionTest {
         }
     }
 
+    /** With a greater limit, a server that filters by a user's rules may leave gaps in its page. */
+    @Test
+    void aListingNeverAsksForMoreNamesThanAServiceListsAtOnce() {
+        try (Locker locker = client(Await.EVENTUALLY)) {
+            assertThat(locker.names("", "", 5_000)).isEmpty();
+
+            assertThat(listLimits).containsExactly(1_000);
+        }
+    }
+
     @Test
     void theFirstUnansweredRequestEndsTheCall() {
         try (Locker hasty = client(Duration.ofMillis(200))) {
@@ -128,6 +139,8 @@ final class ServiceInspectionTest {
         private void forward(ServiceCall call, ServiceConnection connection, ServiceListener listener) {
             if (call instanceof InspectLock look) {
                 asked.add(look.name());
+            } else if (call instanceof ServiceCall.ListNames list) {
+                listLimits.add(list.limit());
             }
             if (call instanceof InspectLock look && look.name().value().equals(denied)) {
                 listener.heard(List.of(new ServiceMessage.Failed(look.id(), new NotPermittedException("No.", null))));
