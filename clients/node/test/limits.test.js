@@ -18,6 +18,7 @@ const TTL = 30_000;
 const ROUND_TRIP = 2;
 const PLACES = 1_000;
 const LINES = 250;
+const OF_ONE_LOCK = 50;
 const HELD = { session: '1', state: 'held', expiresInMillis: TTL };
 const NEVER = /** @type {AbortSignal} */ (/** @type {unknown} */ (
     { aborted: false, throwIfAborted() {}, addEventListener() {}, removeEventListener() {} }));
@@ -271,6 +272,21 @@ test('an unlimited wait is served beside limited ones', async () => {
     }
 });
 
+test('a long wait keeps its place beside newer short waits', () => simulate(async () => {
+    const client = new Client();
+    list(4, () => client.server.takeTurns('busy', 3_500));
+    await sleep(1_000, {});
+    list(320, async index => {
+        client.server.enter(`held${index}`);
+        await sleep(20 * index, {});
+        while (true) {
+            await client.call(`held${index}`, 6_000);
+        }
+    });
+    const waited = await client.call('busy', 25_000);
+    assert.ok(Math.abs(Number(waited) - 13_000) < 100, String(waited));
+}));
+
 test('readers with a short wait take the places of long waits', async () => {
     for (const [each, wait] of [[1, Infinity], [2, Infinity], [2, 600_000]]) {
         const results = await simulate(async () => {
@@ -305,9 +321,23 @@ test('a ticket is renewed as often as a hold', () => simulate(async () => {
 }));
 
 test('an error says whether the call has lacked a place', async () => {
-    const errors = await simulate(() => Promise.all(new Client().standBy(list(PLACES + 100, () => 'stuck'), 1_000)));
+    const names = list(OF_ONE_LOCK + 100, () => 'stuck');
+    const errors = await simulate(() => Promise.all(new Client().standBy(names, 1_000)));
     const lacked = errors.map(error => String(error).includes(NO_PLACE));
-    assert.deepEqual(lacked, list(PLACES + 100, index => index > PLACES));
+    assert.deepEqual(lacked, list(names.length, index => index >= OF_ONE_LOCK));
+});
+
+test('another process waits behind only a part of a batch', async () => {
+    /** @param {string} mode */
+    const queued = mode => simulate(async () => {
+        const client = new Client();
+        client.server.enter('stuck');
+        list(600, () => client.call('stuck', 60_000, { mode }));
+        await sleep(5_000, {});
+        return client.server.mostTickets;
+    });
+    assert.equal(await queued('exclusive'), OF_ONE_LOCK);
+    assert.equal(await queued('shared'), 600);
 });
 
 test('a renewal passes the requests that await a connection', () => simulate(async () => {
