@@ -126,7 +126,7 @@ final class LogPartitionsTest {
     }
 
     @Test
-    void aMultiLockWithinOnePartitionDoesNotDeadlockWithOneThatSpansTwo() throws Exception {
+    void multiLocksWithinAndAcrossPartitionsDoNotDeadlock() throws Exception {
         Locker client = client();
         List<String> same = names(2).stream().sorted().toList();
         String first = same.get(0);
