@@ -296,6 +296,11 @@ public final class Locker implements AutoCloseable {
      * Returns a multi-lock, without acquiring it. Its methods acquire either all of the named locks or none of them. No
      * I/O.
      *
+     * <p>On {@code locker:}, on {@code rabbitmq:}, and on {@code kafka:} with one partition, a multi-lock has at most
+     * 64 names, and can deadlock with a caller that nests its locks. There, never nest a name that any multi-lock uses,
+     * or add {@code multiLocks=ordered} to the address of all clients, which also lifts that limit. {@link MultiLock}
+     * explains why.
+     *
      * @param names at least one name; a name given twice counts once
      * @return the multi-lock
      * @throws IllegalArgumentException if no name is given, or a name is not a valid {@link LockName}
@@ -442,8 +447,10 @@ public final class Locker implements AutoCloseable {
     }
 
     /**
-     * Lists one page of the locks that have a holder, a waiter or an attached value. A page that continues the previous
-     * one may be as old as the first page.
+     * Lists one page of the locks that have a holder, a waiter or an attached value. On every backend, a page with
+     * fewer names than the limit is the last one. A page is not an atomic snapshot, and one that continues the previous
+     * one may be as old as the first page. A large page may take several requests, each of which blocks for at most the
+     * request timeout.
      *
      * @param prefix the prefix of the names; empty for all names
      * @param after the name after which the page starts; empty for the first page
