@@ -141,6 +141,21 @@ class StoreLockClientTest {
     }
 
     @Nested
+    class AReleaseWithinTheMinimumHoldTime {
+
+        @Test
+        void wakesOnlyTheNextWaiter() {
+            wants(OWN);
+            asks();
+            isAnswered(true, record(5, OWN, OTHER, new ClaimId("last", 1)));
+
+            lockClient.want(new LockOperation.Release(OWN, 100_000), now);
+
+            assertThat(writes().wake()).containsExactly(OTHER.session());
+        }
+    }
+
+    @Nested
     class ATicket {
 
         @Test
