@@ -503,6 +503,15 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         }
     }
 
+    /** Does the same, and also ensures that the release is queued if another thread is just ending the hold. */
+    public void endBeforeNextClaim(Executor sender) {
+        endBy(sender);
+        if (phase() == Phase.RELEASED) {
+            context.deadlocks().ended(actor, this);
+            handle.release(lingerMicros()); // the handle admits only the first release
+        }
+    }
+
     /** Ends the hold and queues the release; returns false if the hold was not valid. */
     private boolean beginRelease() {
         if (apply(hold -> hold.release(session.deadline(), time.nanos()))) {

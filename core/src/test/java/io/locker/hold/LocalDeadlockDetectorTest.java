@@ -10,10 +10,13 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.DeadlockException;
 import io.locker.api.Hold;
 import io.locker.api.LockTimeoutException;
+import io.locker.api.Release;
 import io.locker.api.Ticket;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,10 +26,10 @@ class LocalDeadlockDetectorTest {
     private static final AcquireOptions ONE = AcquireOptions.defaults().actor("one");
     private static final AcquireOptions TWO = AcquireOptions.defaults().actor("two");
     private static final AcquireOptions THREE = AcquireOptions.defaults().actor("three");
+    private static final LockerOptions PATIENT =
+            LockerOptions.defaults().withLease(Duration.ofHours(1)).withRequestTimeout(Duration.ofMinutes(5));
 
-    private final Locker locker = Locker.open(
-            "memory:",
-            LockerOptions.defaults().withLease(Duration.ofHours(1)).withRequestTimeout(Duration.ofMinutes(5)));
+    private final Locker locker = Locker.open("memory:", PATIENT);
 
     @AfterEach
     void close() {
@@ -85,6 +88,39 @@ class LocalDeadlockDetectorTest {
         locker.lock("b").acquire(ONE).release();
         a.release();
         waits.await().release();
+    }
+
+    @Test
+    void aGrantThatIsCancelledBeforeItsDeliveryIsInNoCycle() throws Exception {
+        Hold gate = locker.lock("gate").acquire();
+        CompletableFuture<Boolean> occupied = new CompletableFuture<>();
+        CompletableFuture<Boolean> resume = new CompletableFuture<>();
+        CompletableFuture<?> unused = locker.lock("gate").acquireAsync().thenRun(() -> {
+            occupied.complete(true); // the callback thread now delivers no grant
+            resume.join();
+        });
+        gate.release();
+        occupied.join();
+        try {
+            locker.lock("a").takeTicket(ONE).cancel();
+
+            assertThat(locker.lock("a").acquire(ONE).isValid()).isTrue();
+        } finally {
+            resume.complete(true);
+        }
+    }
+
+    /** The callback thread also ends such a grant, and a log looks for cycles itself. */
+    @Test
+    @Tag("ci")
+    void aCancellationThatRacesWithTheDeliveryLeavesNoCycleOnALog() throws Exception {
+        try (Locker log = Locker.open("memory-log:", PATIENT)) {
+            for (int round = 0; round < 20_000; round++) {
+                log.lock("a").takeTicket(ONE).cancel();
+
+                assertThat(log.lock("a").acquire(ONE).release()).isEqualTo(Release.RELEASED);
+            }
+        }
     }
 
     @Test
