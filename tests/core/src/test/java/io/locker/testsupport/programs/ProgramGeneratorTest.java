@@ -1,0 +1,95 @@
+package io.locker.testsupport.programs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.testsupport.programs.Failure.Symptom;
+import io.locker.testsupport.programs.Step.Extra;
+import io.locker.testsupport.programs.Step.Kind;
+import io.locker.testsupport.programs.Step.Wait;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The generated programs are correct and varied, and stay correct when they are shrunk. */
+final class ProgramGeneratorTest {
+
+    private static List<Program> programs(boolean nestsMultiLockNames) {
+        Repertoire repertoire = new Repertoire(EnumSet.allOf(Feature.class), nestsMultiLockNames, 8);
+        return LongStream.range(0, 100)
+                .mapToObj(seed -> ProgramGenerator.generate(seed, repertoire))
+                .toList();
+    }
+
+    private static Stream<Step> steps(Program program) {
+        return program.chains().stream().flatMap(chain -> chain.steps().stream());
+    }
+
+    private static boolean nests(Program program) {
+        return program.chains().stream().anyMatch(chain -> chain.steps().size() > 1);
+    }
+
+    private static boolean nestsANameOfAMultiLock(Program program) {
+        List<String> names = steps(program)
+                .filter(step -> step.kind() == Kind.ALL)
+                .flatMap(step -> step.names().stream())
+                .toList();
+        return program.chains().stream()
+                .filter(chain -> chain.steps().size() > 1)
+                .flatMap(chain -> chain.steps().stream())
+                .anyMatch(step -> step.names().stream().anyMatch(names::contains));
+    }
+
+    @Test
+    void aSeedFixesTheProgram() {
+        assertThat(programs(true)).isEqualTo(programs(true));
+    }
+
+    @Test
+    void aThreadWaitsWithoutALimitOnlyForHigherNames() {
+        assertThat(programs(true)).flatMap(Program::chains).allMatch(Chain::isInOrder);
+        assertThat(Chain.of(Step.of(Kind.ALL, "0lock", "2lock"), Step.of(Kind.LOCK, "1lock")).isInOrder())
+                .isFalse();
+    }
+
+    @Test
+    void theNamesOfMultiLocksAreNestedOnlyWhereThatIsAllowed() {
+        assertThat(programs(true)).anyMatch(ProgramGeneratorTest::nestsANameOfAMultiLock);
+        assertThat(programs(false))
+                .noneMatch(ProgramGeneratorTest::nestsANameOfAMultiLock)
+                .anyMatch(program -> nests(program) && steps(program).anyMatch(step -> step.kind() == Kind.ALL));
+    }
+
+    @Test
+    void aHundredProgramsUseEveryKindOfStep() {
+        List<Step> steps = programs(false).stream().flatMap(ProgramGeneratorTest::steps).toList();
+
+        assertThat(steps).map(Step::kind).containsOnly(Kind.values());
+        assertThat(steps).map(Step::waiting).containsOnly(Wait.values());
+        assertThat(steps).flatMap(Step::extras).containsOnly(Extra.values());
+    }
+
+    @Test
+    void shrinkingLeavesOnlyWhatTheFailureNeeds() throws InterruptedException {
+        Shrinker.Trial failsOutOfOrder = program -> Optional.of(new Failure(program, Symptom.HANG, "", null))
+                .filter(failure -> program.chains().stream().anyMatch(ProgramGeneratorTest::goesBackward));
+        Program large = programs(true).stream()
+                .filter(program -> program.chains().stream().anyMatch(ProgramGeneratorTest::goesBackward))
+                .findFirst()
+                .orElseThrow();
+
+        Failure shrunk = Shrinker.shrink(failsOutOfOrder.run(large).orElseThrow(), failsOutOfOrder, () -> true);
+
+        assertThat(shrunk.program().chains()).singleElement().satisfies(chain -> {
+            assertThat(chain.steps()).hasSize(2).flatMap(Step::extras).isEmpty();
+            assertThat(chain.isInOrder()).as("the last step has kept its limit").isTrue();
+        });
+    }
+
+    private static boolean goesBackward(Chain chain) {
+        List<String> names = chain.steps().stream().map(Step::name).toList();
+        return !names.equals(names.stream().sorted().toList());
+    }
+}
