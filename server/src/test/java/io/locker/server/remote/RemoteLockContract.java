@@ -35,7 +35,7 @@ abstract class RemoteLockContract extends LockContract {
     }
 
     /** The server as seen by clients, including those in other processes. */
-    private static final class Subject extends ServiceLockSubject {
+    static final class Subject extends ServiceLockSubject {
         private final TestCluster cluster;
 
         Subject(TestCluster cluster) {

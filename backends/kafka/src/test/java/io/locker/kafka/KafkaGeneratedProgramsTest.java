@@ -1,0 +1,14 @@
+package io.locker.kafka;
+
+import io.locker.testkit.contract.LockSubject;
+import io.locker.testsupport.programs.AtomicMultiLockProgramsContract;
+import org.junit.jupiter.api.Tag;
+
+/** Generated programs on a topic with one partition. */
+@Tag("slow")
+final class KafkaGeneratedProgramsTest extends AtomicMultiLockProgramsContract {
+    @Override
+    protected LockSubject newSubject() {
+        return new KafkaLockSubject(KafkaTestTopic.onSharedBroker(""));
+    }
+}

@@ -1,0 +1,15 @@
+package io.locker.rabbitmq;
+
+import io.locker.testkit.contract.LockSubject;
+import io.locker.testsupport.programs.AtomicMultiLockProgramsContract;
+import org.junit.jupiter.api.Tag;
+
+/** Generated programs on RabbitMQ. */
+@Tag("slow")
+final class RabbitGeneratedProgramsTest extends AtomicMultiLockProgramsContract {
+
+    @Override
+    protected LockSubject newSubject() {
+        return new RabbitLockSubject(RabbitTestStream.shared());
+    }
+}
