@@ -11,7 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads many locks with few requests, and each of them once. This class is thread-safe. */
+/**
+ * Reads many locks with few requests, and each of them once. This class is thread-safe.
+ *
+ * <p>A full listing downloads a lock a second time only if one of its holders or waiters is dead.
+ */
 final class LockListing implements RecordListing {
     private static final int MAX_PAGE = 1_000;
 

@@ -156,7 +156,12 @@ final class MongoConnection implements AutoCloseable {
         });
     }
 
-    /** Kills the session of a command in progress, which needs no privilege. Returns false if there is none. */
+    /**
+     * Kills the session of a command in progress, which needs no privilege. Returns false if there is none.
+     *
+     * <p>Atlas Flex and a strict Stable API refuse {@code killSessions}. The command then keeps its connection, so a
+     * blocked lock occupies two.
+     */
     boolean abort(Object key, Duration timeout) {
         BsonDocument id = abortable.remove(key);
         if (id != null) {

@@ -40,6 +40,9 @@ import java.util.regex.Pattern;
  * <p>The tables stay in the database of the address, although migration tools notice them. Anywhere else, they would
  * not exclude clients of earlier releases. An empty database is not refused, because that is also what a database of
  * Locker's own looks like.
+ *
+ * <p>A new client can still collide with a restore that creates Locker's first objects in an empty database at the same
+ * moment, that creates all tables before it loads any, or that loads a table without {@code LOCK TABLES}.
  */
 final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
     private static final System.Logger LOG = System.getLogger(MysqlSchema.class.getName());

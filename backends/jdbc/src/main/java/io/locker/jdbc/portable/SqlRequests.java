@@ -26,6 +26,8 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Errors are classified by state and code together, without knowing the product, which a failed login does not
  * reveal. An unknown error of a write is an unknown outcome.
+ *
+ * <p>If a login times out, H2's driver leaves its socket open until the next garbage collection.
  */
 final class SqlRequests {
     /** Two more than heartbeats need, because one can be stuck on a dead connection. */
