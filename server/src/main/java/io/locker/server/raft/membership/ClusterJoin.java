@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A node that would found a log alone knows no other nodes. If it lost its disk after its cluster had grown, that
  * cluster still calls it. It therefore listens first, and queries the latest caller.
+ *
+ * <p>The node misses that call if the other nodes are down or cannot reach it, if their election timeout is very long,
+ * or if its name was qualified with a domain after the cluster was founded. On a loopback address it does not listen.
  */
 public final class ClusterJoin implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ClusterJoin.class.getName());
