@@ -1,5 +1,6 @@
 package io.locker.testsupport.programs;
 
+import io.locker.LockerOptions;
 import io.locker.memory.MemoryBackendProvider;
 import io.locker.memory.MemoryLog;
 import io.locker.spi.Backend;
@@ -9,7 +10,6 @@ import io.locker.spi.LogBackend;
 import io.locker.spi.PartitionedLog;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
-import io.locker.LockerOptions;
 import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.LogLockSubject;
 import io.locker.testkit.contract.ServiceLockSubject;

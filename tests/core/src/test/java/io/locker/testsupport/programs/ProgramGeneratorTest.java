@@ -50,7 +50,8 @@ final class ProgramGeneratorTest {
     @Test
     void aThreadWaitsWithoutALimitOnlyForHigherNames() {
         assertThat(programs(true)).flatMap(Program::chains).allMatch(Chain::isInOrder);
-        assertThat(Chain.of(Step.of(Kind.ALL, "0lock", "2lock"), Step.of(Kind.LOCK, "1lock")).isInOrder())
+        assertThat(Chain.of(Step.of(Kind.ALL, "0lock", "2lock"), Step.of(Kind.LOCK, "1lock"))
+                        .isInOrder())
                 .isFalse();
     }
 
@@ -64,7 +65,8 @@ final class ProgramGeneratorTest {
 
     @Test
     void aHundredProgramsUseEveryKindOfStep() {
-        List<Step> steps = programs(false).stream().flatMap(ProgramGeneratorTest::steps).toList();
+        List<Step> steps =
+                programs(false).stream().flatMap(ProgramGeneratorTest::steps).toList();
 
         assertThat(steps).map(Step::kind).containsOnly(Kind.values());
         assertThat(steps).map(Step::waiting).containsOnly(Wait.values());

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 final class ProgramRunTest {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final Chain LOCK = Chain.of(Step.of(Kind.LOCK, "0lock"));
-    private static final Program RIVALS = new Program(
-            0, Set.of(Feature.REPEAT), List.of(new Script(1, List.of(LOCK)), new Script(2, List.of(LOCK))));
+    private static final Program RIVALS =
+            new Program(0, Set.of(Feature.REPEAT), List.of(new Script(1, List.of(LOCK)), new Script(2, List.of(LOCK))));
 
     private final String address = "memory:" + UUID.randomUUID();
 

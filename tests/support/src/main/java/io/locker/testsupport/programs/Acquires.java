@@ -32,16 +32,15 @@ final class Acquires {
     Optional<Held> acquire(Step step) throws Exception {
         String name = stage.qualify(step.name());
         AcquireOptions options = options(step);
-        Optional<?> handle =
-                switch (step.kind()) {
-                    case LOCK, BURST -> lock(step, options);
-                    case SEMAPHORE -> permits(step, options);
-                    case ALL -> all(step, options);
-                    case JUC_VIEW -> Waits.lock(step, view(step).asJucLock(options));
-                    case REENTRANT -> Waits.lock(step, locker.reentrantLock(name, options));
-                    case READ_WRITE -> Waits.lock(step, side(step, locker.readWriteLock(name, options)));
-                    case MERGE, FLIGHT -> throw new IllegalArgumentException("Only a worker holds this. step=" + step);
-                };
+        Optional<?> handle = switch (step.kind()) {
+            case LOCK, BURST -> lock(step, options);
+            case SEMAPHORE -> permits(step, options);
+            case ALL -> all(step, options);
+            case JUC_VIEW -> Waits.lock(step, view(step).asJucLock(options));
+            case REENTRANT -> Waits.lock(step, locker.reentrantLock(name, options));
+            case READ_WRITE -> Waits.lock(step, side(step, locker.readWriteLock(name, options)));
+            case MERGE, FLIGHT -> throw new IllegalArgumentException("Only a worker holds this. step=" + step);
+        };
         return handle.map(acquired -> new Held(stage, step, acquired));
     }
 

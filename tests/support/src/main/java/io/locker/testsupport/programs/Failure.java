@@ -10,7 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param scene what the threads were doing, and who held and awaited each lock
  * @param cause what a thread threw; null if none did
  */
-record Failure(Program program, Symptom symptom, String scene, @Nullable Throwable cause) {
+record Failure(
+        Program program,
+        Symptom symptom,
+        String scene,
+        @Nullable Throwable cause) {
 
     enum Symptom {
         HANG("A correct program stopped making progress."),

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 /**
  * Checks that generated programs end, exclude each other's holds, starve no caller, and leave no lock behind.
  *
- * <p>Each test runs for {@code -Dlocker.programs.seconds}. A failure shows a shrunk program and a seed, which {@code
- * -Dlocker.programs.seed} replays. The seed fixes the program, but not the order of its threads.
+ * <p>Each test runs for {@code -Dlocker.programs.seconds}. A failure shows a shrunk program and a seed, which
+ * {@code -Dlocker.programs.seed} replays. The seed fixes the program, but not the order of its threads.
  */
 @Tag("scales")
 public abstract class GeneratedProgramsContract {
@@ -30,7 +30,10 @@ public abstract class GeneratedProgramsContract {
     @Test
     final void everyCorrectProgramFinishes() throws Exception {
         try (LockSubject subject = newSubject()) {
-            run(getClass().getSimpleName(), subject, options -> subject.open(options).locker());
+            run(
+                    getClass().getSimpleName(),
+                    subject,
+                    options -> subject.open(options).locker());
         }
     }
 

@@ -35,7 +35,11 @@ final class Held {
     void reenter() {
         if (step.has(Extra.REENTER) && handle instanceof Lock lock) {
             lock.lock();
-            lock.unlock();
+            try {
+                Waits.pause(step, 100);
+            } finally {
+                lock.unlock();
+            }
         }
     }
 
@@ -85,7 +89,9 @@ final class Held {
         if (step.has(Extra.RELEASE_INTERRUPTED)) {
             Thread.currentThread().interrupt();
             releaseHandle();
-            assertThat(Thread.interrupted()).as("the interrupt outlasts the release").isTrue();
+            assertThat(Thread.interrupted())
+                    .as("the interrupt outlasts the release")
+                    .isTrue();
         } else {
             releaseHandle();
         }

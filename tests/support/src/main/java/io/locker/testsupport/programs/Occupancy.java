@@ -30,8 +30,9 @@ final class Occupancy {
 
     /** Enters with some permits of a semaphore, or else in a mode. */
     synchronized void enter(LockMode mode, int permits) {
-        boolean conflicts =
-                permits > 0 ? permitsInUse + permits > Step.PERMITS : modes.stream().anyMatch(mode::conflictsWith);
+        boolean conflicts = permits > 0
+                ? permitsInUse + permits > Step.PERMITS
+                : modes.stream().anyMatch(mode::conflictsWith);
         if (conflicts) {
             throw new Conflict("name=" + name + " mode=" + mode + " others=" + modes + " permits=" + permits
                     + " permitsInUse=" + permitsInUse);

@@ -42,7 +42,7 @@ record Program(long seed, Set<Feature> features, List<Script> scripts) {
         for (int thread = 0; thread < scripts.size(); thread++) {
             Script script = scripts.get(thread);
             text.append("\n  thread " + thread + " of client " + script.client() + ":");
-            script.chains().forEach(chain -> text.append("\n    ").append(chain));
+            script.chains().forEach(chain -> text.append("\n    - ").append(chain));
         }
         return text.toString();
     }

@@ -137,7 +137,10 @@ final class ProgramGenerator {
         Kind kind = kind(name);
         List<String> taken = new ArrayList<>(List.of(name));
         for (String other : names) {
-            if (kind == Kind.ALL && other.compareTo(name) > 0 && multiLockNames.contains(other) && random.nextBoolean()) {
+            if (kind == Kind.ALL
+                    && other.compareTo(name) > 0
+                    && multiLockNames.contains(other)
+                    && random.nextBoolean()) {
                 taken.add(other);
             }
         }
@@ -190,19 +193,18 @@ final class ProgramGenerator {
     private Set<Extra> extras(Kind kind, LockMode mode, Wait waiting) {
         Set<Extra> extras = EnumSet.noneOf(Extra.class);
         for (Extra extra : Extra.values()) {
-            boolean isChosen =
-                    switch (extra) {
-                        case CONVERT ->
-                            (kind == Kind.LOCK || kind == Kind.READ_WRITE)
-                                    && mode != LockMode.SHARED
-                                    && may(Feature.CONVERT, 2);
-                        case REENTER -> kind.isJuc() && random.nextBoolean();
-                        case AT_LEAST -> waiting != Wait.TRY && may(Feature.AT_LEAST, 5);
-                        case OTHER_LEASE -> may(Feature.LEASES, 3);
-                        case RELEASE_OUTER -> may(Feature.HAND_OVER_HAND, 2);
-                        case RELEASE_ASYNC -> !kind.isJuc() && may(Feature.RELEASE_ASYNC, 2);
-                        case RELEASE_INTERRUPTED -> may(Feature.INTERRUPT, 6);
-                    };
+            boolean isChosen = switch (extra) {
+                case CONVERT ->
+                    (kind == Kind.LOCK || kind == Kind.READ_WRITE)
+                            && mode != LockMode.SHARED
+                            && may(Feature.CONVERT, 2);
+                case REENTER -> kind.isJuc() && random.nextBoolean();
+                case AT_LEAST -> waiting != Wait.TRY && may(Feature.AT_LEAST, 5);
+                case OTHER_LEASE -> may(Feature.LEASES, 3);
+                case RELEASE_OUTER -> may(Feature.HAND_OVER_HAND, 2);
+                case RELEASE_ASYNC -> !kind.isJuc() && may(Feature.RELEASE_ASYNC, 2);
+                case RELEASE_INTERRUPTED -> may(Feature.INTERRUPT, 6);
+            };
             if (isChosen) {
                 extras.add(extra);
             }
