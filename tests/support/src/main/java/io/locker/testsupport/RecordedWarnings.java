@@ -18,19 +18,32 @@ public final class RecordedWarnings extends Handler implements AutoCloseable {
         this.text = text;
     }
 
-    /** Starts to record the warnings that contain a text, such as the name of a test's own lock. */
+    /**
+     * Starts to record.
+     *
+     * @param text what a warning must contain, such as the name of a test's own lock
+     * @return the recording, which the caller must close
+     */
     public static RecordedWarnings containing(String text) {
         RecordedWarnings recorded = new RecordedWarnings(text);
         recorded.logger.addHandler(recorded);
         return recorded;
     }
 
-    /** Returns the warnings so far, the oldest first. */
+    /**
+     * Returns the warnings so far.
+     *
+     * @return their messages, the oldest first
+     */
     public List<String> all() {
         return List.copyOf(warnings);
     }
 
-    /** Waits for a warning, and returns the first. */
+    /**
+     * Waits for a warning.
+     *
+     * @return the message of the first
+     */
     public String awaitFirst() {
         Await.until(Await.EVENTUALLY, "a warning contains " + text, () -> !warnings.isEmpty());
         return warnings.get(0);
