@@ -13,6 +13,7 @@ import io.locker.driver.SessionPool;
 import io.locker.hold.LockFailureTranslator;
 import io.locker.internal.failure.ColdCall;
 import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.failure.RetryPolicy;
 import io.locker.internal.failure.SlowStart;
 import io.locker.internal.store.ValueSwap;
 import io.locker.protocol.ClaimUpdate;
@@ -161,7 +162,8 @@ final class ClientBackend {
 
     /** Logs a failure that a waiter retries. All waiters of the client share one rate limit. */
     void logRetry(RuntimeException failure) {
-        if (throttle.tryAcquire(client.time().nanos())) {
+        if (!RetryPolicy.isInterrupt(failure)
+                && throttle.tryAcquire(client.time().nanos())) {
             String message = "A lock request failed; the caller keeps waiting while the client retries. cause="
                     + failure.getMessage();
             client.threads().log(() -> System.getLogger(LOGGER).log(Level.WARNING, message));

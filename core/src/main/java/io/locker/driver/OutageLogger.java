@@ -2,15 +2,13 @@ package io.locker.driver;
 
 import io.locker.api.LockException;
 import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.failure.RetryPolicy;
 import java.lang.System.Logger.Level;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 
 /** Logs, at a bounded rate, why a client cannot open or renew its sessions, and when it can again. */
 final class OutageLogger {
     private static final String LOGGER = "io.locker.sessions";
-    private static final int MAX_CAUSES = 10;
 
     private final ClientContext client;
     private final LogThrottle throttle = new LogThrottle();
@@ -22,7 +20,7 @@ final class OutageLogger {
 
     void failed(LockException failure) {
         if (!client.isClosed()
-                && !isInterrupt(failure)
+                && !RetryPolicy.isInterrupt(failure)
                 && throttle.tryAcquire(client.time().nanos())) {
             warned.set(true);
             log(
@@ -30,13 +28,6 @@ final class OutageLogger {
                     "The client cannot open or renew its session; its holds will be lost if their lease expires first.",
                     " detail=" + failure.getMessage());
         }
-    }
-
-    /** A library may fail the request that an interrupted caller sends, which says nothing about the backend. */
-    private static boolean isInterrupt(LockException failure) {
-        return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
-                .anyMatch(InterruptedException.class::isInstance);
     }
 
     void succeeded() {

@@ -1,10 +1,12 @@
 package io.locker.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.AcquireOptions;
+import io.locker.api.ClaimObserver;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.testsupport.RecordedWarnings;
@@ -35,6 +37,26 @@ final class KafkaInterruptTest {
                 }
 
                 assertThat(hold.isValid()).isTrue();
+            }
+            assertThat(warnings.all()).isEmpty();
+        }
+    }
+
+    @Test
+    void aWaiterWhoseRequestIsInterruptedIsNotSaidToKeepWaiting() {
+        String address = KafkaTestTopic.onSharedBroker("").address();
+        try (RecordedWarnings warnings = RecordedWarnings.containing("name=interrupted-waiter")) {
+            try (Locker client = Locker.open(address)) {
+                client.lock("first").tryAcquire().orElseThrow().close();
+                // An observer runs on the caller's thread, after the acquire has checked for an interrupt.
+                client.addObserver((name, mode) -> {
+                    Thread.currentThread().interrupt();
+                    return new ClaimObserver() {};
+                });
+                AcquireOptions otherLease = AcquireOptions.defaults().lease(Duration.ofMinutes(7));
+
+                assertThatThrownBy(() -> client.lock("interrupted-waiter").acquire(otherLease))
+                        .isInstanceOf(InterruptedException.class);
             }
             assertThat(warnings.all()).isEmpty();
         }

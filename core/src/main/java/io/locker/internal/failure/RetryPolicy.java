@@ -6,11 +6,15 @@ import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Distinguishes outages from refusals, which a retry would only repeat. */
 public final class RetryPolicy {
     /** How long a background task waits after a refusal. It does not give up, because an operator may fix the cause. */
     public static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(10);
+
+    private static final int MAX_CAUSES = 10;
 
     private RetryPolicy() {}
 
@@ -20,6 +24,13 @@ public final class RetryPolicy {
                 || failure instanceof LimitReachedException
                 || (failure instanceof OutcomeUnknownException && !mayPass(failure))
                 || (failure instanceof BackendUnavailableException unavailable && !unavailable.mayPass());
+    }
+
+    /** Returns whether a library failed the request of an interrupted thread, which says nothing of the backend. */
+    public static boolean isInterrupt(RuntimeException failure) {
+        return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .anyMatch(InterruptedException.class::isInstance);
     }
 
     /** Returns whether a failure is an outage, which may end by itself. */
