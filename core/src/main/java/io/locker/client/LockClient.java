@@ -25,6 +25,7 @@ import io.locker.election.LockElection;
 import io.locker.hold.ClaimWaits;
 import io.locker.hold.ClientHold;
 import io.locker.hold.HoldContext;
+import io.locker.hold.LeakDetectingHold;
 import io.locker.hold.LocalDeadlockDetector;
 import io.locker.hold.LockFailureTranslator;
 import io.locker.hold.UnicodeValidation;
@@ -173,7 +174,8 @@ public final class LockClient implements AutoCloseable {
                 .toList();
         return router.grantsAtomically(names)
                 ? new AtomicMultiLock(acquirer, names)
-                : new OrderedMultiLock(names, name -> lock(name, LockMode.EXCLUSIVE), context.time());
+                : new OrderedMultiLock(
+                        names, name -> lock(name, LockMode.EXCLUSIVE), LeakDetectingHold::waiveMinimum, context.time());
     }
 
     /** Returns an election. No I/O. */

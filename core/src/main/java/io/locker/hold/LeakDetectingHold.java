@@ -48,6 +48,13 @@ public final class LeakDetectingHold implements AcquiredHold, ForwardingHold {
         return of(hold, taker);
     }
 
+    /** Lets the release of a hold that the program never received free the lock at once. Kept holds always do. */
+    public static void waiveMinimum(Hold undelivered) {
+        if (undelivered instanceof LeakDetectingHold owned) {
+            owned.hold.apply(state -> state.withoutMinimum());
+        }
+    }
+
     @Override
     public Hold delegate() {
         return hold;

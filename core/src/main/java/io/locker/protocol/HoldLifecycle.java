@@ -82,6 +82,11 @@ public record HoldLifecycle(
         return Math.max(0, (least - (now - grantedAt)) / 1_000);
     }
 
+    /** Returns this hold without a minimum hold time. */
+    public HoldLifecycle withoutMinimum() {
+        return new HoldLifecycle(name, token, grantedAt, longest, 0, phase, loss);
+    }
+
     /** Counts new hold times from now. Has no effect on a hold that is not valid, whose lock may have passed on. */
     public HoldLifecycle extend(long maxHold, long holdAtLeast, long sessionDeadline, long now) {
         long held = now - grantedAt;

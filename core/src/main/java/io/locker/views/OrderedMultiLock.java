@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -28,12 +29,22 @@ import java.util.function.Function;
  */
 public final class OrderedMultiLock implements MultiLock {
     private final Function<LockName, DistributedLock> lock;
+    private final Consumer<Hold> waiveMinimum;
     private final TimeSource time;
     private final List<LockName> names;
 
-    /** Creates a multi-lock of distinct, sorted names. The clock measures the total wait. */
-    public OrderedMultiLock(List<LockName> names, Function<LockName, DistributedLock> lock, TimeSource time) {
+    /**
+     * Creates a multi-lock of distinct, sorted names. The clock measures the total wait.
+     *
+     * @param waiveMinimum drops the minimum hold time of a hold that the caller will not receive
+     */
+    public OrderedMultiLock(
+            List<LockName> names,
+            Function<LockName, DistributedLock> lock,
+            Consumer<Hold> waiveMinimum,
+            TimeSource time) {
         this.lock = lock;
+        this.waiveMinimum = waiveMinimum;
         this.time = time;
         this.names = names;
     }
@@ -56,6 +67,7 @@ public final class OrderedMultiLock implements MultiLock {
                 holds.add(lock.apply(names.get(holds.size())).acquire(left(options, giveUpAt)));
                 // A wait survives the loss of its session, but the locks acquired before it do not.
                 if (holds.size() == names.size() && mustStartOver(holds, options, ++rounds)) {
+                    holds.forEach(waiveMinimum);
                     closeAll(holds);
                     holds.clear();
                 }
@@ -63,11 +75,13 @@ public final class OrderedMultiLock implements MultiLock {
             all = true;
             return new OrderedMultiHold(holds);
         } catch (BackendUnavailableException | OutcomeUnknownException e) {
+            holds.forEach(waiveMinimum);
             releaseInBackground(holds);
             holds.clear();
             throw e;
         } finally {
             if (!all) {
+                holds.forEach(waiveMinimum);
                 closeAll(holds);
             }
         }
