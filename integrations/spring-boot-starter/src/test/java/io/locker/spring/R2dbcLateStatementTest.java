@@ -42,6 +42,7 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.r2dbc.connection.ConnectionFactoryUtils;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.TransactionDefinition;
@@ -175,6 +176,19 @@ class R2dbcLateStatementTest {
                 .block(Await.SOON);
 
         assertThat(sent).containsExactly(INSERT, INSERT);
+    }
+
+    @Test
+    void theConnectionOfAGuardedTransactionEqualsItself() {
+        Ledger ledger = start(true, Pause.NOWHERE);
+        List<Connection> used = new CopyOnWriteArrayList<>();
+        Mono<Void> use = ConnectionFactoryUtils.getConnection(context.getBean(ConnectionFactory.class))
+                .doOnNext(used::add)
+                .then();
+
+        ledger.mono(use.then(use)).block(Await.SOON);
+
+        assertThat(used.get(0).equals(used.get(1))).isTrue();
     }
 
     /** MySQL and MariaDB forget a savepoint when another gets its name. */
