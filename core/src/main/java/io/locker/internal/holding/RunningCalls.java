@@ -131,7 +131,7 @@ public final class RunningCalls {
      * @throws BackendUnavailableException if the client is being closed, which may release the lock
      */
     public Call begin(String name) {
-        Call call = register(name);
+        Call call = register(name, Object.class);
         if (finished) {
             call.close();
             throw new BackendUnavailableException(
@@ -141,8 +141,8 @@ public final class RunningCalls {
     }
 
     /** Begins an attempt to run a tick, or returns nothing if the tick must be left to the other instances. */
-    public Optional<Call> beginTick(String name) {
-        Call call = register(name);
+    public Optional<Call> beginTick(String name, Class<?> bean) {
+        Call call = register(name, bean);
         call.markAsJobOrRequest();
         if (isStopping()) {
             call.close();
@@ -152,8 +152,9 @@ public final class RunningCalls {
     }
 
     /** A call is registered before it reads the state, so either it sees the shutdown, or the shutdown sees it. */
-    private Call register(String name) {
+    private Call register(String name, Class<?> bean) {
         Call call = new Call(name);
+        call.setBean(bean);
         calls.add(call);
         return call;
     }

@@ -43,6 +43,7 @@ public final class ScheduledJob {
     private final LockJob job;
     private final Timetable timetable;
     private final RunningCalls calls;
+    private final Class<?> bean;
     private final Hindrances hindrances;
     private final JobLog log;
     private final ScheduleAnnouncer announcer;
@@ -54,6 +55,7 @@ public final class ScheduledJob {
     /** Creates the job. Its holds get a purpose, by which the instances tell each other from other holders. No I/O. */
     public ScheduledJob(LockJob job, Timetable timetable, JobHost host) {
         calls = host.calls();
+        bean = host.bean();
         this.job = job.options().purpose().isEmpty()
                 ? job.withOptions(job.options().purpose("scheduled job"))
                 : job;
@@ -113,7 +115,7 @@ public final class ScheduledJob {
     }
 
     Optional<RunningCalls.Call> beginCall() {
-        return calls.beginTick(job.name().value());
+        return calls.beginTick(job.name().value(), bean);
     }
 
     /** Must precede the end of the attempt's call. */

@@ -38,7 +38,7 @@ class RunningCallsTest implements TimeSource {
 
     @Test
     void aWaitOfOverASecondSaysOnceWhatItWaitsFor() {
-        calls.beginTick("report").orElseThrow().detach();
+        calls.beginTick("report", Object.class).orElseThrow().detach();
         calls.begin("outbox").detach();
         calls.stop(Duration.ofSeconds(20));
 

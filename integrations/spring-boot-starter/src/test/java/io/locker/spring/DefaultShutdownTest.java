@@ -149,6 +149,15 @@ class DefaultShutdownTest {
     }
 
     @Test
+    void aTickIsStoppedByItsOwnBeanAlthoughAnIdleBeanUsesThat() throws Exception {
+        try (Program program = new Program("a tick", "time, and an idle user", "its own bean")) {
+            program.shortenDefaultLimit(Duration.ZERO);
+
+            assertThat(program.closeUntold()).as("the call finishes").isTrue();
+        }
+    }
+
+    @Test
     void aCallThatGotOnlySomeOfItsLocksDoesNotCountAsEnded() throws Exception {
         try (Program program = new Program("a call with two locks", "nothing else", "its own bean")) {
             try (Hold held = program.other.lock("b").acquire()) {
@@ -411,6 +420,11 @@ class DefaultShutdownTest {
                 case "time, and a dependency" -> {
                     BooleanSupplier dependency = stepThatNeeds("a dependency");
                     yield () -> outlastTheNextWait() && dependency.getAsBoolean();
+                }
+                case "time, and an idle user" -> {
+                    context.registerBean("relay", Relay.class);
+                    dependsOn("relay", "service");
+                    yield this::outlastTheNextWait;
                 }
                 case "an event" -> this::publishShipment;
                 case "Redis", "Redis at first" -> {

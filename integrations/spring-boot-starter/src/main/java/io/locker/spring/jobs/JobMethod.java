@@ -47,6 +47,7 @@ public final class JobMethod {
     private static final Pattern PROXY_SUFFIX = Pattern.compile("\\$\\$SpringCGLIB\\$\\$\\d+");
 
     private final Method method;
+    private final Class<?> beanClass;
     private final Locked annotation;
     private final JobName name;
     private final AcquireOptions options;
@@ -62,7 +63,7 @@ public final class JobMethod {
     public JobMethod(LockedMethod locked, CallContext context, ConfigurableListableBeanFactory beans) {
         method = locked.method();
         annotation = locked.annotation();
-        Class<?> beanClass = locked.beanClass();
+        beanClass = locked.beanClass();
         LockedMethod.require(!method.isAnnotationPresent(Locked.class), "A job must not also be @Locked.");
         LockedMethod.require(
                 locked.returnKind() != ReturnKind.FUTURE && !ReturnKind.isAsync(method, beanClass),
@@ -163,7 +164,8 @@ public final class JobMethod {
                         Optional.ofNullable(beans.resolveEmbeddedValue("${spring.application.name:}"))
                                 .filter(application -> !application.startsWith("${")),
                         poolSetting(),
-                        context.threads().runningCalls()));
+                        context.threads().runningCalls(),
+                        beanClass));
         return new BeanJob(this, jobName, timetable, SingletonSupplier.of(scheduled)::obtain);
     }
 
