@@ -45,7 +45,7 @@
     <module>integrations/spring-boot-starter</module>
     <module>integrations/quarkus</module>
     <module>build-support/bom</module>
-    <!-- More in the profile "programs". -->
+    <!-- More in the profiles "programs" and "ci". -->
   </modules>
 
   <properties>
@@ -1233,8 +1233,11 @@
       </properties>
     </profile>
     <profile>
-      <!-- All gates, the tests tagged "ci", and more repetitions. -->
+      <!-- All gates, the tests tagged "ci", more repetitions, and the modules whose programs only scripts run. -->
       <id>ci</id>
+      <modules>
+        <module>tests/schedules</module>
+      </modules>
       <properties>
         <test.excludedGroups>slow</test.excludedGroups>
         <test.ci>true</test.ci>
@@ -1246,6 +1249,9 @@
     <profile>
       <!-- Also the tests tagged "ci" and "slow", and the whole contract on each backend. -->
       <id>full</id>
+      <modules>
+        <module>tests/schedules</module>
+      </modules>
       <properties>
         <!-- A tag that no test has. An empty value would count as unset, and exclude the tests tagged "alone". -->
         <test.excludedGroups>none</test.excludedGroups>

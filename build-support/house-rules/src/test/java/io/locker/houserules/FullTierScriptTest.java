@@ -42,7 +42,6 @@ final class FullTierScriptTest {
         script(".ci/full", Files.readString(Path.of("../../.ci/full")));
         script(".ci/provision", "");
         script(".ci/jvm.config", "");
-        script(".ci/schedules", "echo '1 passed, 0 failed'");
         script("mvnw", "case $* in *' test') eval \"$TESTS\" ;; esac");
         bash("git init && git add . && git -c user.name=test -c user.email=test commit -m test")
                 .run()

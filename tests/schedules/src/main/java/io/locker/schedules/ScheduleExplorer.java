@@ -41,7 +41,8 @@ public final class ScheduleExplorer {
             System.exit(64);
         }
         long firstSeed = Long.parseLong(args[1]);
-        long end = System.nanoTime() + Duration.ofSeconds(Long.parseLong(args[2])).toNanos();
+        long end =
+                System.nanoTime() + Duration.ofSeconds(Long.parseLong(args[2])).toNanos();
         OUT.println("Exploring schedules. scenarios=" + scenarios.size() + " seed=" + firstSeed);
         System.setOut(new PrintStream(OutputStream.nullOutputStream())); // Fray clears the screen for each schedule
         LogManager.getLogManager().reset();
@@ -70,7 +71,7 @@ public final class ScheduleExplorer {
             return Outcome.PASSED;
         }
         Outcome outcome = isCrashOfFray(fault) ? Outcome.ABORTED : Outcome.FAILED;
-        OUT.println(outcome + "; replay with: .ci/schedules --seconds 0 --seed " + seed + " " + scenario);
+        OUT.println(outcome + "; replay with: tests/schedules/explore --seconds 0 --seed " + seed + " " + scenario);
         fault.printStackTrace(OUT);
         return outcome;
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 import org.pastalab.fray.core.ThreadContext;
 import org.pastalab.fray.core.randomness.ControlledRandom;
 import org.pastalab.fray.core.randomness.Randomness;
@@ -35,7 +36,7 @@ final class PriorityScheduler extends Scheduler implements Interleaver {
     private final long seed;
     private final Map<Integer, Long> demoted = new HashMap<>();
     private final Map<Long, Integer> visits = new HashMap<>();
-    private ThreadContext running;
+    private @Nullable ThreadContext running;
     private boolean racing;
     private long lastSite;
     private int streak;
@@ -64,8 +65,8 @@ final class PriorityScheduler extends Scheduler implements Interleaver {
         }
         if (running != null && running.getThread() == Thread.currentThread() && ready.contains(running)) {
             if (++streak > MAX_STREAK) {
-                demote();
-            } else if (!racing || ready.size() == 1 || !visitSite()) {
+                demote(running);
+            } else if (!racing || ready.size() == 1 || !visitSite(running)) {
                 return running;
             }
         }
@@ -76,16 +77,16 @@ final class PriorityScheduler extends Scheduler implements Interleaver {
     }
 
     /** Returns whether the running thread has reached another site, where it may have been demoted. */
-    private boolean visitSite() {
-        long site = hash(running.getIndex(), callSite());
+    private boolean visitSite(ThreadContext thread) {
+        long site = hash(thread.getIndex(), callSite());
         if (site == lastSite) {
             return false;
         }
         lastSite = site;
         long visit = visits.merge(site, 1, Integer::sum);
-        int odds = SITES_PER_DEMOTION[(int) (hash(running.getIndex(), 1) % SITES_PER_DEMOTION.length)];
+        int odds = SITES_PER_DEMOTION[(int) (hash(thread.getIndex(), 1) % SITES_PER_DEMOTION.length)];
         if (hash(site, visit) % (odds * visit) == 0) {
-            demote();
+            demote(thread);
         }
         return true;
     }
@@ -102,8 +103,8 @@ final class PriorityScheduler extends Scheduler implements Interleaver {
         return type.startsWith("io.locker.") && !type.startsWith("io.locker.schedules.");
     }
 
-    private void demote() {
-        demoted.put(running.getIndex(), -steps);
+    private void demote(ThreadContext thread) {
+        demoted.put(thread.getIndex(), -steps);
     }
 
     private long priority(ThreadContext thread) {
