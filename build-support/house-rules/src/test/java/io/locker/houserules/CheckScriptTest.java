@@ -23,7 +23,7 @@ final class CheckScriptTest {
     private static final String TOOLS =
             "bin/shellcheck bin/actionlint bin/npm bin/redis-server bin/initdb bin/localedef"
                     + " .ci/provision .ci/web .ci/python .ci/released-programs"
-                    + " tests/schedules/explore examples/applications/check"
+                    + " examples/applications/check"
                     + " locker deploy/release deploy/install site/build";
     private static final String CLI_FAILS = "case $* in *'-pl cli '*) echo '[ERROR] Tests run: 2, Failures: 1' ;; esac";
 
@@ -34,7 +34,7 @@ final class CheckScriptTest {
     void createCheckout() throws IOException {
         Programs.need("flock", "flock");
         script(".ci/check", Files.readString(Path.of("../../.ci/check")));
-        script(".ci/linkage", "true");
+        script("tests/linkage/check", "true");
         script(".ci/watchdog", "shift; exec \"$@\"");
         script("mvnw", "echo \"$*\" >>\"$CALLS\"; eval \"$MAVEN\"");
         for (String tool : TOOLS.split(" ", -1)) {

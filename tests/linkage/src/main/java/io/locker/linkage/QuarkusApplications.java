@@ -1,0 +1,82 @@
+package io.locker.linkage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Builds an application for each style, with only what that needs, and runs all styles that fit it. Quarkus wires its
+ * beans in the build, so a jar must be absent from there on. A build takes seconds, so each lacks all the optional
+ * libraries that its style can do without, rather than one.
+ */
+final class QuarkusApplications {
+    private static final String VERSION = System.getProperty("linkage.quarkus");
+    private static final Library CONTAINER = Library.parse("io.quarkus:quarkus-arc");
+
+    private final Subject subject;
+    private final Report report;
+    private final Map<Style, Path> projects = new LinkedHashMap<>();
+
+    QuarkusApplications(Subject subject, Report report) {
+        this.subject = subject;
+        this.report = report;
+    }
+
+    void run() throws IOException, InterruptedException {
+        Maven maven = new Maven(Linkage.WORK.resolve("quarkus"));
+        for (Style style : subject.styles()) {
+            List<Library> libraries = new ArrayList<>(List.of(subject.product(), CONTAINER));
+            subject.libraries().stream()
+                    .filter(library -> style.artifacts().contains(library.artifact()))
+                    .forEach(libraries::add);
+            Path project = maven.add(style.name(), new Library("io.quarkus", "quarkus-bom", VERSION), libraries);
+            projects.put(style, project);
+            Path sources = Files.createDirectories(project.resolve("src/main/java/program"));
+            Files.copy(Linkage.SOURCES.resolve("common/program/Expect.java"), sources.resolve("Expect.java"));
+            for (String name : Stream.concat(Stream.of("Main"), namesFor(style)).toList()) {
+                Files.copy(Linkage.SOURCES.resolve("quarkus/" + name + ".java"), sources.resolve(name + ".java"));
+            }
+        }
+        maven.build(
+                "-Dmaven.compiler.release=17",
+                "-Dmaven.compiler.parameters",
+                "-Dquarkus.analytics.disabled=true",
+                "org.apache.maven.plugins:maven-compiler-plugin:3.16.0:compile",
+                "io.quarkus:quarkus-maven-plugin:" + VERSION + ":build");
+        for (Map.Entry<Style, Path> project : projects.entrySet()) {
+            run(project.getKey(), project.getValue().resolve("target/quarkus-app"));
+        }
+    }
+
+    private Stream<String> namesFor(Style style) {
+        return subject.styles().stream()
+                .filter(other -> other.runsWith(style.artifacts()))
+                .map(Style::name);
+    }
+
+    private void run(Style style, Path application) throws IOException {
+        List<String> jars;
+        try (Stream<Path> files = Files.walk(application.resolve("lib"))) {
+            jars = files.map(file -> file.getFileName().toString()).toList();
+        }
+        List<String> absent = subject.optional().stream()
+                .map(Library::artifact)
+                .filter(artifact -> jars.stream().noneMatch(jar -> jar.contains("." + artifact + "-")))
+                .toList();
+        List<String> names = namesFor(style).toList();
+        report.check(
+                "quarkus without " + absent + ": " + String.join(", ", names),
+                () -> Commands.java(
+                        names.contains("OnDataSource") ? "-Dlocker.use=data-source" : "-Dlocker.at=memory:",
+                        "-Dlocker.request-timeout=1m",
+                        "-Dh2.dataSourceTraceLevel=0",
+                        "-jar",
+                        application.resolve("quarkus-run.jar").toString(),
+                        "" + names.size()));
+    }
+}
