@@ -36,7 +36,8 @@ public class Application {
                         "--locker.at=memory:",
                         "--spring.data.mongodb.uri=mongodb://127.0.0.1:" + mongo.getLocalPort())) {
             for (String name : context.getBeanDefinitionNames()) {
-                facts.add("bean " + name + " from " + origin(context.getBeanFactory().getBeanDefinition(name)));
+                facts.add("bean " + name + " from "
+                        + origin(context.getBeanFactory().getBeanDefinition(name)));
             }
             facts.add("logging " + LoggerFactory.getILoggerFactory().getClass().getName());
             facts.add("plain client " + requestsOf(RestClient.builder()));
@@ -68,7 +69,9 @@ public class Application {
         });
         server.start();
         try {
-            RestClient client = builder.baseUrl("http://127.0.0.1:" + server.getAddress().getPort()).build();
+            RestClient client = builder.baseUrl(
+                            "http://127.0.0.1:" + server.getAddress().getPort())
+                    .build();
             for (int amount = 1; amount <= 2; amount++) {
                 client.post().body(new Payment(amount, null)).exchange((request, response) -> response.getStatusCode());
             }
