@@ -1236,6 +1236,7 @@
       <!-- All gates, the tests tagged "ci", more repetitions, and the modules whose programs only scripts run. -->
       <id>ci</id>
       <modules>
+        <module>tests/compatibility</module>
         <module>tests/linkage</module>
         <module>tests/schedules</module>
       </modules>
@@ -1251,6 +1252,7 @@
       <!-- Also the tests tagged "ci" and "slow", and the whole contract on each backend. -->
       <id>full</id>
       <modules>
+        <module>tests/compatibility</module>
         <module>tests/linkage</module>
         <module>tests/schedules</module>
       </modules>

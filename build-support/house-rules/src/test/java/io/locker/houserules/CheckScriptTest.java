@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class CheckScriptTest {
     private static final String TOOLS =
             "bin/shellcheck bin/actionlint bin/npm bin/redis-server bin/initdb bin/localedef"
-                    + " .ci/provision .ci/web .ci/python .ci/released-programs"
+                    + " .ci/provision .ci/web .ci/python tests/compatibility/released-programs"
                     + " examples/applications/check"
                     + " locker deploy/release deploy/install site/build";
     private static final String CLI_FAILS = "case $* in *'-pl cli '*) echo '[ERROR] Tests run: 2, Failures: 1' ;; esac";

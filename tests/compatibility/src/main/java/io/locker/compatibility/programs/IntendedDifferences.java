@@ -1,3 +1,5 @@
+package io.locker.compatibility.programs;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,7 +9,7 @@ import java.util.Set;
 
 /** The list of differences from a release that are intended. The file's first paragraph describes its format. */
 final class IntendedDifferences {
-    static final Path FILE = Path.of(".ci/released-programs.d/intended-differences.txt");
+    static final Path FILE = Path.of("tests/compatibility/intended-differences.txt");
 
     private final Set<String> entries = new LinkedHashSet<>();
     private final Set<String> used = new LinkedHashSet<>();

@@ -1,3 +1,7 @@
+package io.locker.compatibility.programs;
+
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -68,7 +72,8 @@ final class Release {
         arguments.addAll(List.of("-proc:none", "-nowarn", "-Xlint:none", "-Xprefer:source", "-XDsuppressNotes"));
         arguments.addAll(List.of("-cp", classPath, "-d", classes().toString()));
         arguments.addAll(List.of("-sourcepath", Checkout.join(sourceRoots.stream())));
-        apiTypes.forEach(type -> arguments.add(mainSources.get(type).toString()));
+        apiTypes.forEach(
+                type -> arguments.add(requireNonNull(mainSources.get(type)).toString()));
         for (Suite suite : suites()) {
             typesIn(suite.roots("java")).values().forEach(file -> arguments.add(file.toString()));
         }

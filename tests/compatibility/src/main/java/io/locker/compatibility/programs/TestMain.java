@@ -1,3 +1,5 @@
+package io.locker.compatibility.programs;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,15 +50,14 @@ final class TestMain {
     private TestMain() throws IOException {}
 
     public static void main(String[] classes) {
-        int status = 1;
+        // A failed test may have left threads behind.
         try {
             new TestMain().run(classes);
-            status = 0;
+            System.exit(0);
         } catch (IOException | RuntimeException | Error e) {
             e.printStackTrace();
+            System.exit(1);
         }
-        // A failed test may have left threads behind.
-        System.exit(status);
     }
 
     private void run(String[] classes) throws IOException {

@@ -1,3 +1,7 @@
+package io.locker.compatibility.programs;
+
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -46,9 +50,12 @@ final class TestMethods {
         reached.add(test);
         Set<String> types = new TreeSet<>();
         for (Deque<String> unread = new ArrayDeque<>(reached); !unread.isEmpty(); ) {
-            Uses uses = methods.get(unread.remove());
+            Uses uses = requireNonNull(methods.get(unread.remove()));
             types.addAll(uses.types);
-            uses.methods.stream().filter(methods::containsKey).filter(reached::add).forEach(unread::add);
+            uses.methods.stream()
+                    .filter(methods::containsKey)
+                    .filter(reached::add)
+                    .forEach(unread::add);
         }
         return types;
     }

@@ -1,3 +1,5 @@
+package io.locker.compatibility.programs;
+
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -54,7 +56,8 @@ final class TestJvm {
     private void copyClasses(TestSelection selection) throws IOException {
         for (String type : selection.types()) {
             for (Path file : release.classFiles(type)) {
-                Path copy = directory.resolve("classes").resolve(release.classes().relativize(file));
+                Path copy =
+                        directory.resolve("classes").resolve(release.classes().relativize(file));
                 Files.createDirectories(copy.getParent());
                 Files.copy(file, copy);
             }
@@ -78,12 +81,13 @@ final class TestJvm {
                 "-D" + TestMain.DIRECTORY + "=" + directory,
                 "-cp",
                 Checkout.join(Stream.concat(own.stream(), jars)),
-                "TestMain"));
+                TestMain.class.getName()));
         command.addAll(selection.classes());
         return command;
     }
 
     private static Path locationOf(Class<?> type) {
-        return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
+        return Path.of(URI.create(
+                type.getProtectionDomain().getCodeSource().getLocation().toString()));
     }
 }

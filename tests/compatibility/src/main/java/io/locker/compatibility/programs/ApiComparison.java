@@ -1,3 +1,5 @@
+package io.locker.compatibility.programs;
+
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -38,7 +40,8 @@ final class ApiComparison {
 
     private static List<JApiClass> compareJars(Release release, Checkout today) throws IOException {
         Path jar = release.directory().resolve("release.jar");
-        release.runTool("jar", List.of("-c0f", jar.toString(), "-C", release.classes().toString(), "."));
+        release.runTool(
+                "jar", List.of("-c0f", jar.toString(), "-C", release.classes().toString(), "."));
 
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.setAccessModifier(AccessModifier.PROTECTED);

@@ -1,3 +1,5 @@
+package io.locker.compatibility.programs;
+
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,9 +52,8 @@ final class TestSelection {
             if (!type.endsWith("Test") || type.equals(TOO_SLOW) || type.equals(OF_SOURCES)) {
                 continue;
             }
-            List<String> used = closure(Set.of(type), "").stream()
-                    .filter(this::isHelper)
-                    .toList();
+            List<String> used =
+                    closure(Set.of(type), "").stream().filter(this::isHelper).toList();
             if (!seen.add(textOf(type, used))) {
                 repeated++;
             } else if (selectMethods(type)) {

@@ -1,3 +1,5 @@
+package io.locker.compatibility.programs;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

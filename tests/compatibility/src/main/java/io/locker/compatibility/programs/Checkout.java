@@ -1,3 +1,5 @@
+package io.locker.compatibility.programs;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

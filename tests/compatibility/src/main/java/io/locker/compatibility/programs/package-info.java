@@ -1,0 +1,5 @@
+/** Compares the API of each release with today's, and runs the release's tests against today's jars. */
+@NullMarked
+package io.locker.compatibility.programs;
+
+import org.jspecify.annotations.NullMarked;
