@@ -1,0 +1,5 @@
+/** Lets clients of a release and today's client share locks and jobs. */
+@NullMarked
+package io.locker.compatibility.clients;
+
+import org.jspecify.annotations.NullMarked;
