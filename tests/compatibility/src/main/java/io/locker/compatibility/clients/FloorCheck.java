@@ -1,10 +1,12 @@
+package io.locker.compatibility.clients;
+
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Filters;
-import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
+import io.locker.testsupport.server.MongoLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,23 +55,17 @@ public final class FloorCheck {
         address = server + "/locker?collection=" + name;
     }
 
-    /** Takes the server, the folder of {@code LockerClient}, and the checkouts of the release and of today. */
+    /** Takes the checkouts of the release and of today. */
     public static void main(String[] args) throws Exception {
-        try (MongoClient console = MongoClients.create(args[0]);
-                URLClassLoader released = loader(Path.of(args[1]), Path.of(args[2]));
-                URLClassLoader today = loader(Path.of(args[1]), Path.of(args[3]))) {
-            System.out.println("resident=today risingTokens=" + new FloorCheck(console, args[0]).run(today, released));
+        try (TestServer server = TestServers.own(MongoLaunchConfig.PLAIN);
+                MongoClient console = MongoClients.create(server.url());
+                VersionLoader released = new VersionLoader(Path.of(args[0]));
+                VersionLoader today = new VersionLoader(Path.of(args[1]))) {
             System.out.println(
-                    "resident=released risingTokens=" + new FloorCheck(console, args[0]).run(released, today));
+                    "resident=today risingTokens=" + new FloorCheck(console, server.url()).run(today, released));
+            System.out.println(
+                    "resident=released risingTokens=" + new FloorCheck(console, server.url()).run(released, today));
         }
-    }
-
-    private static URLClassLoader loader(Path client, Path checkout) throws IOException {
-        List<URL> urls = new ArrayList<>(List.of(client.toUri().toURL()));
-        for (String module : List.of("core", "backends/mongodb")) {
-            urls.add(checkout.resolve(module + "/target/classes").toUri().toURL());
-        }
-        return new URLClassLoader(urls.toArray(URL[]::new), FloorCheck.class.getClassLoader());
     }
 
     /** Returns how many tokens followed the deletion of their key. */
@@ -106,8 +102,9 @@ public final class FloorCheck {
 
     private Client open(ClassLoader version) throws ReflectiveOperationException {
         Thread.currentThread().setContextClassLoader(version);
-        return (Client)
-                version.loadClass("LockerClient").getConstructor(String.class).newInstance(address);
+        return (Client) version.loadClass(LockerClient.class.getName())
+                .getConstructor(String.class)
+                .newInstance(address);
     }
 
     private void takeAtOnce(Client client, List<String> names) throws Exception {

@@ -1,3 +1,5 @@
+package io.locker.compatibility.clients;
+
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.AcquireOptions;
