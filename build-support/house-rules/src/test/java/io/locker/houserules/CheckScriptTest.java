@@ -23,7 +23,7 @@ final class CheckScriptTest {
     private static final String TOOLS =
             "bin/shellcheck bin/actionlint bin/npm bin/redis-server bin/initdb bin/localedef"
                     + " .ci/provision .ci/web .ci/python tests/compatibility/released-programs"
-                    + " examples/applications/check"
+                    + " tests/compatibility/released-clients examples/applications/check"
                     + " locker deploy/release deploy/install site/build";
     private static final String CLI_FAILS = "case $* in *'-pl cli '*) echo '[ERROR] Tests run: 2, Failures: 1' ;; esac";
 

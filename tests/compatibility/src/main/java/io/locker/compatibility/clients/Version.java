@@ -1,0 +1,45 @@
+package io.locker.compatibility.clients;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A version of Locker.
+ *
+ * @param name a release's commit, or "today"
+ * @param checkout its sources, in which the command has been built
+ */
+record Version(String name, Path checkout) {
+
+    /** Returns whether this version has the backend of an address. */
+    boolean knows(String address) {
+        String ofLaterReleases = "jdbc:(?!postgresql|m[ya])|dynamodb|kubernetes|mongodb";
+        return switch (name) {
+            case "f686587" -> !address.matches("(zookeeper|etcd|nis|m[ya]|" + ofLaterReleases + ").*");
+            case "54d2a9c5" -> !address.matches("(m[ya]|" + ofLaterReleases + ").*");
+            case "691226e5" -> !address.matches("(" + ofLaterReleases + ").*");
+            default -> true;
+        };
+    }
+
+    /** Returns the class path of a {@link Contender} of this version. */
+    String classPath() throws IOException {
+        Path programs = Path.of(URI.create(Contender.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString()));
+        try (Stream<Path> files = Files.walk(checkout.resolve("cli/target/lib"))) {
+            return Stream.concat(
+                            Stream.of(programs),
+                            files.filter(file -> file.toString().endsWith(".jar")))
+                    .map(Path::toString)
+                    .collect(Collectors.joining(File.pathSeparator));
+        }
+    }
+}
