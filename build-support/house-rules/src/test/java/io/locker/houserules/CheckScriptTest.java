@@ -24,7 +24,7 @@ final class CheckScriptTest {
             "bin/shellcheck bin/actionlint bin/npm bin/redis-server bin/initdb bin/localedef"
                     + " .ci/provision .ci/web .ci/python tests/compatibility/released-programs"
                     + " tests/compatibility/released-clients examples/applications/check"
-                    + " locker deploy/release deploy/install site/build";
+                    + " locker deploy/release deploy/install deploy/stage-jars site/build";
     private static final String CLI_FAILS = "case $* in *'-pl cli '*) echo '[ERROR] Tests run: 2, Failures: 1' ;; esac";
 
     @TempDir
