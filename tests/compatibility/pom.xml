@@ -42,6 +42,16 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>io.locker</groupId>
+      <artifactId>locker-nis</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.lettuce</groupId>
+      <artifactId>lettuce-core</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.mongodb</groupId>
       <artifactId>mongodb-driver-sync</artifactId>
       <scope>provided</scope>

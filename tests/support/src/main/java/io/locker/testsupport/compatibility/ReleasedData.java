@@ -40,7 +40,7 @@ import java.util.zip.ZipInputStream;
 
 /**
  * A fixture written by a released version, together with that version's report of its locks in {@code locks.txt}.
- * {@code .ci/released-data} creates the fixtures.
+ * {@code tests/compatibility/write-released-data} creates the fixtures.
  *
  * <p>The checks compare what is stored, and ignore expiry, so they do not depend on today's date.
  *

@@ -1,3 +1,5 @@
+package io.locker.compatibility.data;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lettuce.core.RedisClient;

@@ -1,3 +1,5 @@
+package io.locker.compatibility.data;
+
 import io.locker.Locker;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
@@ -23,8 +25,8 @@ final class ServerScenario {
         scenario.queueAndAttach();
         scenario.report(out);
         Class<?> client = Class.forName(args[2]);
-        Object admin = client.getMethod("open", String.class, Duration.class)
-                .invoke(null, address, Duration.ofMinutes(1));
+        Object admin =
+                client.getMethod("open", String.class, Duration.class).invoke(null, address, Duration.ofMinutes(1));
         client.getMethod("backup", Path.class).invoke(admin, out.resolve("locks.backup"));
         Runtime.getRuntime().halt(0);
     }

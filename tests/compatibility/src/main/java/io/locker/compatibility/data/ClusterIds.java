@@ -1,3 +1,5 @@
+package io.locker.compatibility.data;
+
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.ServerConfig;

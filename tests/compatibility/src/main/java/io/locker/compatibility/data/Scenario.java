@@ -1,3 +1,5 @@
+package io.locker.compatibility.data;
+
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.AcquireOptions;
@@ -76,7 +78,9 @@ final class Scenario {
         hold.attach("line 1\nline 2\t% ; ✓", keepsTime ? Duration.ofDays(3_000) : Duration.ZERO);
         if (keepsTime) {
             hold.close();
-            bob.lock("job").acquire(AcquireOptions.defaults().holdAtLeast(Duration.ofMinutes(20))).close();
+            bob.lock("job")
+                    .acquire(AcquireOptions.defaults().holdAtLeast(Duration.ofMinutes(20)))
+                    .close();
         }
     }
 
@@ -90,19 +94,23 @@ final class Scenario {
         for (LockName name : ann.names("", "", 100)) {
             LockInfo lock = ann.lock(name.value()).inspect();
             String head = name.value() + " limit=" + lock.limit();
-            lock.holders().forEach(holder -> lines.add(head + (holder.grant().released() ? " lingers " : " held ")
-                    + claim(holder.holder(), holder.session(), holder.purpose(), holder.share())
-                    + " token=" + holder.token().value()));
-            lock.waiters().forEach(waiter -> lines.add(
-                    head + " waits " + claim(waiter.holder(), waiter.session(), waiter.purpose(), waiter.share())));
-            lock.value().ifPresent(value -> lines.add(head + " value=" + value.text().replace("\n", "\\n")));
+            lock.holders()
+                    .forEach(holder -> lines.add(head + (holder.grant().released() ? " lingers " : " held ")
+                            + claim(holder.holder(), holder.session(), holder.purpose(), holder.share())
+                            + " token=" + holder.token().value()));
+            lock.waiters()
+                    .forEach(waiter -> lines.add(head + " waits "
+                            + claim(waiter.holder(), waiter.session(), waiter.purpose(), waiter.share())));
+            lock.value()
+                    .ifPresent(
+                            value -> lines.add(head + " value=" + value.text().replace("\n", "\\n")));
         }
         Files.write(out.resolve("locks.txt"), lines);
     }
 
     private static String claim(String holder, String session, String purpose, LockInfo.Share share) {
-        return "holder=" + holder + " session=" + session + " purpose=" + purpose + " mode=" + share.mode().name()
-                + " permits=" + share.permits();
+        return "holder=" + holder + " session=" + session + " purpose=" + purpose + " mode="
+                + share.mode().name() + " permits=" + share.permits();
     }
 
     /** Acquires and releases a lock, so that a log grows. */

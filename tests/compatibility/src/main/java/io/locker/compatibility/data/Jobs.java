@@ -1,3 +1,5 @@
+package io.locker.compatibility.data;
+
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.DistributedJob;
@@ -22,8 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Leaves jobs with runs, announced and missed ticks, intervals and pauses. Writes their records to
- * {@code records.txt}, and what the release reads from those to {@code jobs.txt}.
+ * Leaves jobs with runs, announced and missed ticks, intervals and pauses. Writes their records to {@code records.txt},
+ * and what the release reads from those to {@code jobs.txt}.
  */
 final class Jobs {
     private static final List<String> NAMES =
@@ -57,8 +59,8 @@ final class Jobs {
 
     private Map<String, String> run() throws Exception {
         try (Locker locker = open()) {
-            announce(locker, "missed", null);
-            announce(locker, "exempt", null);
+            announce(locker, "missed", Optional.empty());
+            announce(locker, "exempt", Optional.empty());
             locker.job("exempt").pause();
         }
         time.advance(Duration.ofDays(3).plusHours(2));
@@ -67,7 +69,7 @@ final class Jobs {
             // A pause writes down the ticks that were missed until then.
             locker.job("missed").pause();
             locker.job("missed").resume();
-            announce(locker, "paused", null);
+            announce(locker, "paused", Optional.empty());
             locker.job("paused").runOnceFor(now(), hold -> {});
             locker.job("paused").pause();
             runAtInterval(locker, "rate", false);
@@ -88,13 +90,13 @@ final class Jobs {
 
     private void runAtInterval(Locker locker, String name, boolean fromEnd) throws InterruptedException {
         Duration length = Duration.ofMinutes(10);
-        announce(locker, name, new Timetable.Interval(length, fromEnd, now()));
+        announce(locker, name, Optional.of(new Timetable.Interval(length, fromEnd, now())));
         LockJob job = LockJob.of(locker.job(name));
         job.runIf(job.every(length, fromEnd), Optional::empty, hold -> {});
     }
 
-    /** Announces an interval, or a tick at each midnight if that is null. */
-    private void announce(Locker locker, String name, Timetable.Interval interval) {
+    /** Announces an interval, or a tick at each midnight if there is none. */
+    private void announce(Locker locker, String name, Optional<Timetable.Interval> interval) {
         Timetable timetable = new Timetable() {
             @Override
             public Instant now() {
@@ -104,12 +106,12 @@ final class Jobs {
             @Override
             public Optional<Instant> timeAfter(Instant after) {
                 return Optional.of(after.truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(1)))
-                        .filter(midnight -> interval == null);
+                        .filter(midnight -> interval.isEmpty());
             }
 
             @Override
             public Optional<Interval> interval() {
-                return Optional.ofNullable(interval);
+                return interval;
             }
 
             @Override

@@ -1,3 +1,5 @@
+package io.locker.compatibility.data;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.locker.testsupport.server.EtcdLaunchConfig;
@@ -40,7 +42,8 @@ final class Capture {
     /** Runs the scenario in a process of its own. */
     static void run(String address, Path out) throws Exception {
         String classPath = System.getProperty("java.class.path");
-        Process scenario = new ProcessBuilder("java", "-cp", classPath, "Scenario", address, out.toString())
+        Process scenario = new ProcessBuilder(
+                        "java", "-cp", classPath, Scenario.class.getName(), address, out.toString())
                 .inheritIO()
                 .start();
         if (scenario.waitFor() != 0) {
@@ -48,6 +51,7 @@ final class Capture {
         }
     }
 
+    @SuppressWarnings("try") // ZooKeeper's close() can be interrupted, which would only end this program.
     private static void zooKeeper(Path out) throws Exception {
         try (TestServer server = TestServers.own(ZooKeeperLaunchConfig.PLAIN);
                 ZooKeeper client = new ZooKeeper("127.0.0.1:" + server.port(), 30_000, event -> {})) {
@@ -74,8 +78,12 @@ final class Capture {
                     .POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"AA==\",\"range_end\":\"AA==\","
                             + "\"sort_order\":\"ASCEND\",\"sort_target\":\"CREATE\"}"))
                     .build();
-            String json = HttpClient.newHttpClient().send(all, HttpResponse.BodyHandlers.ofString()).body();
-            List<String> lines = Pattern.compile("\\{\"key\":[^}]*}").matcher(json).results()
+            String json = HttpClient.newHttpClient()
+                    .send(all, HttpResponse.BodyHandlers.ofString())
+                    .body();
+            List<String> lines = Pattern.compile("\\{\"key\":[^}]*}")
+                    .matcher(json)
+                    .results()
                     .map(match -> line(
                             Long.parseLong(field(match.group(), "mod_revision")),
                             new String(Base64.getDecoder().decode(field(match.group(), "key")), UTF_8),
@@ -86,14 +94,17 @@ final class Capture {
     }
 
     private static String field(String json, String name) {
-        return Pattern.compile('"' + name + "\":\"([^\"]*)").matcher(json).results()
+        return Pattern.compile('"' + name + "\":\"([^\"]*)")
+                .matcher(json)
+                .results()
                 .map(match -> match.group(1))
                 .findFirst()
                 .orElse("");
     }
 
     private static String line(long revision, String key, String value) {
-        return revision + " " + URLEncoder.encode(key.substring(ROOT.length()), UTF_8).replace("%2F", "/") + " "
+        return revision + " "
+                + URLEncoder.encode(key.substring(ROOT.length()), UTF_8).replace("%2F", "/") + " "
                 + URLEncoder.encode(value, UTF_8);
     }
 
@@ -102,7 +113,8 @@ final class Capture {
         List<String> accounts = io.locker.nis.NisAccounts.passwdLines(secret, 59_999, Instant.now());
         try (TestServer server = TestServers.own(NisLaunchConfig.master(accounts, List.of()))) {
             run(server.url() + "?secretFile=" + secret, out);
-            Files.write(out.resolve("passwd"), Files.readAllLines(server.directory().resolve("source/passwd")));
+            Files.write(
+                    out.resolve("passwd"), Files.readAllLines(server.directory().resolve("source/passwd")));
         }
     }
 }
