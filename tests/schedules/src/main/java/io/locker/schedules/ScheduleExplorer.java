@@ -38,7 +38,7 @@ public final class ScheduleExplorer {
                 .toList();
         if (scenarios.isEmpty()) {
             System.err.println("No scenario matches; a name looks like upgrade/close/store. pattern=" + wanted);
-            System.exit(64);
+            exit(64);
         }
         long firstSeed = Long.parseLong(args[1]);
         long end =
@@ -57,7 +57,12 @@ public final class ScheduleExplorer {
             failed += outcome == Outcome.FAILED ? 1 : 0;
         }
         OUT.println(passed + " passed, " + failed + " failed");
-        System.exit(failed == 0 && passed > 0 ? 0 : 1);
+        exit(failed == 0 && passed > 0 ? 0 : 1);
+    }
+
+    /** On the JDK that Fray has instrumented, {@code System.exit} ends the process with 0, whatever it is given. */
+    private static void exit(int status) {
+        Runtime.getRuntime().exit(status);
     }
 
     private static Outcome explore(Scenario scenario, long seed, Path files) {
