@@ -31,6 +31,9 @@ public abstract class OrderedMultiLockContract {
     private final List<Locker> clients = new ArrayList<>();
     private String address = "";
 
+    /** Constructor for subclasses to call. */
+    protected OrderedMultiLockContract() {}
+
     /** {@return the address of a backend in which no lock is in use} */
     protected abstract String newAddress();
 
