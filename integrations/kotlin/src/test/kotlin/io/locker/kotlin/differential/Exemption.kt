@@ -19,7 +19,7 @@ enum class Exemption(val row: String, val example: String?) {
             else -> false
         }
     },
-    LEAVES_THE_THREAD("is reactive, and a plain thread subscribes", "MONO SECURITY NO_TRANSACTION BEAN") {
+    LEAVES_THE_THREAD("is reactive", "MONO SECURITY NO_TRANSACTION BEAN") {
         override fun Combination.allows(it: Difference) = when (style) {
             Style.MONO, Style.FLUX -> caller == Caller.BEAN && neighbour != Neighbour.PROPAGATION &&
                 (it.isLostThreadLocal || it.locked == "AuthenticationCredentialsNotFoundException")
@@ -28,12 +28,15 @@ enum class Exemption(val row: String, val example: String?) {
             else -> false
         }
     },
-    SEES_THE_CONTEXT("is reactive, under automatic context propagation", "MONO PROPAGATION NO_TRANSACTION LISTENER") {
+    SEES_THE_CONTEXT(
+        "is reactive, and automatic context propagation is on",
+        "MONO PROPAGATION NO_TRANSACTION LISTENER",
+    ) {
         override fun Combination.allows(it: Difference) =
             style.isReactive && neighbour == Neighbour.PROPAGATION && it.isLostThreadLocal &&
                 (caller == Caller.LISTENER || caller == Caller.JOB || (caller == Caller.MVC && style == Style.FLOW))
     },
-    STARTS_AFTER_THE_GUARD("is reactive, and has a guard", "MONO OBSERVED GUARDED REACTIVE_BEAN") {
+    STARTS_AFTER_THE_GUARD("is reactive, and has `guard = true`", "MONO OBSERVED GUARDED REACTIVE_BEAN") {
         override fun Combination.allows(it: Difference) =
             style.isReactive && !style.suspends && transaction == Transaction.GUARDED && it.isLostThreadLocal
     },
@@ -46,7 +49,10 @@ enum class Exemption(val row: String, val example: String?) {
             else -> false
         }
     },
-    WAITS_FOR_ITS_GUARD("begins a guarded transaction inside another of the same lock", null) {
+    WAITS_FOR_ITS_GUARD(
+        "has `guard = true`, and begins a new transaction inside a guarded transaction of the same lock",
+        null,
+    ) {
         override fun Combination.neverEnds(scenario: Scenario) =
             scenario == Scenario.FAILING && "$this" == "FUTURE RESILIENCE4J GUARDED JDBC_TRANSACTION"
     },
@@ -56,10 +62,10 @@ enum class Exemption(val row: String, val example: String?) {
     },
 
     /** See `LockedJpaDifferentialTest`. */
-    CHECKS_ENTITIES("uses a JPA entity that is older than the lock", null),
+    CHECKS_ENTITIES("uses a JPA entity that was loaded before the lock was taken", null),
 
     /** See `LockedMisuseTest`. */
-    IS_REFUSED("cannot be locked", null),
+    IS_REFUSED("has the annotation where it [cannot work](#limits)", null),
     ;
 
     protected open fun Combination.allows(it: Difference) = false
