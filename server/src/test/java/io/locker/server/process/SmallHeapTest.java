@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.api.LimitReachedException;
 import io.locker.server.NodeAddress;
@@ -129,8 +130,11 @@ final class SmallHeapTest {
             List<Hold> holds = takeAll(server.url());
             assertThat(holds).hasSizeBetween(10_000, 40_000);
 
-            lockers.get(0).close();
             try (Locker other = Locker.open(server.url(), PATIENT)) {
+                assertThat(isTaken(other))
+                        .as("a new client's lock on the full node")
+                        .isFalse();
+                lockers.get(0).close();
                 Await.until("there is room again", () -> isTaken(other));
             }
             assertThat(server.isAlive()).isTrue();
@@ -157,7 +161,10 @@ final class SmallHeapTest {
     private static boolean isTaken(Locker locker) {
         try {
             return locker.lock("another").tryAcquire().isPresent();
-        } catch (LimitReachedException e) {
+        } catch (LimitReachedException claimRefused) {
+            return false;
+        } catch (BackendUnavailableException sessionRefused) {
+            assertThat(sessionRefused).hasRootCauseInstanceOf(LimitReachedException.class);
             return false;
         }
     }
