@@ -177,9 +177,24 @@ final class RabbitFailureTest {
         }
     }
 
+    /**
+     * A broker creates its stream coordinator with its first stream, and saves the coordinator's name about half a
+     * second later. If it is killed before that, it never serves the stream again. An orderly restart saves the name.
+     */
+    private void saveStreamCoordinator() {
+        try (LogBackend log = testStream.open()) {
+            log.append("first");
+            server().terminate();
+            server().restart();
+            Await.until("the log is there after an orderly restart", () -> works(log));
+        }
+        testStream.delete();
+    }
+
     @Test
     @Tag("slow")
     void nothingThatWasAppendedIsLostWhenTheBrokerIsKilled() {
+        saveStreamCoordinator();
         try (LogBackend log = testStream.open()) {
             RecordingLogFollower before = new RecordingLogFollower();
             long made = log.madeAt();
@@ -209,6 +224,7 @@ final class RabbitFailureTest {
     @Test
     @Tag("slow")
     void aHoldOutlivesTheRestartOfTheBroker() throws Exception {
+        saveStreamCoordinator();
         try (Locker alice = Locker.open(testStream.uri());
                 Locker bob = Locker.open(testStream.uri())) {
             Hold hold = alice.lock("orders/42").acquire(within(Await.SOON).lease(Duration.ofMinutes(10)));
