@@ -29,7 +29,8 @@ class ReleasedDataTest {
                 "c352309e",
                 "40cde9f6",
                 "d38c6225",
-                "f2aa323e"
+                "f2aa323e",
+                "31ed0bea"
             })
     void lockDocumentsAndInboxesAreRead(String release) throws IOException {
         ReleasedData data = ReleasedData.named(release + "/store");
@@ -63,7 +64,8 @@ class ReleasedDataTest {
                 "c352309e",
                 "40cde9f6",
                 "d38c6225",
-                "f2aa323e"
+                "f2aa323e",
+                "31ed0bea"
             })
     void aLogIsReplayedFromItsSnapshot(String release) throws IOException {
         ReleasedData data = ReleasedData.named(release + "/log");

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads and changes the records of the jobs of each release, on a clock that stands still. */
 @ParameterizedClass
-@ValueSource(strings = {"c352309e", "40cde9f6", "d38c6225", "f2aa323e"})
+@ValueSource(strings = {"c352309e", "40cde9f6", "d38c6225", "f2aa323e", "31ed0bea"})
 final class ReleasedJobsTest {
     @AutoClose
     private final Locker locker =

@@ -14,7 +14,17 @@ class EtcdReleasedDataTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225", "f2aa323e"})
+            strings = {
+                "54d2a9c5",
+                "691226e5",
+                "abba17b7",
+                "5f69d555",
+                "c352309e",
+                "40cde9f6",
+                "d38c6225",
+                "f2aa323e",
+                "31ed0bea"
+            })
     void theLocksAreRead(String release) throws IOException {
         ReleasedData data = ReleasedData.named(release);
         try (EtcdTestStore etcd = EtcdTestStore.shared()) {

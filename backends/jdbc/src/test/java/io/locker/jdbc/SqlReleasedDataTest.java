@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SqlReleasedDataTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225", "f2aa323e"})
+    @ValueSource(
+            strings = {"691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225", "f2aa323e", "31ed0bea"})
     @Tag("ci")
     void theLocksInPostgresqlAreReadAndPassOn(String release) throws Exception {
         ReleasedData data = ReleasedData.named(release + "/postgresql");
@@ -34,7 +35,8 @@ class SqlReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225", "f2aa323e"})
+    @ValueSource(
+            strings = {"691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225", "f2aa323e", "31ed0bea"})
     @Tag("ci")
     void theLocksInMariaDbAreReadAndPassOn(String release) throws Exception {
         ReleasedData data = ReleasedData.named(release + "/mysql");
@@ -50,7 +52,7 @@ class SqlReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225", "f2aa323e"})
+    @ValueSource(strings = {"abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225", "f2aa323e", "31ed0bea"})
     void theLocksInAVersionedStoreAreReadAndPassOn(String release) throws Exception {
         ReleasedData data = ReleasedData.named(release + "/h2");
         String address = "jdbc:h2:mem:released_" + release;

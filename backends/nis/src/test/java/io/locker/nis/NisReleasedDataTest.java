@@ -19,7 +19,17 @@ class NisReleasedDataTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"54d2a9c5", "691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225", "f2aa323e"})
+            strings = {
+                "54d2a9c5",
+                "691226e5",
+                "abba17b7",
+                "5f69d555",
+                "c352309e",
+                "40cde9f6",
+                "d38c6225",
+                "f2aa323e",
+                "31ed0bea"
+            })
     void theLocksAreReadAndTheAccountsAcceptWrites(String release, @TempDir Path folder) throws Exception {
         ReleasedData data = ReleasedData.named(release);
         List<String> passwd = Files.readAllLines(data.directory().resolve("passwd"));

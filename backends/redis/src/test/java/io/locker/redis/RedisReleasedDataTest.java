@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RedisReleasedDataTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225", "f2aa323e"})
+    @ValueSource(
+            strings = {"691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225", "f2aa323e", "31ed0bea"})
     void theLocksAreReadAndPassOnWithGreaterTokens(String release) throws Exception {
         ReleasedData data = ReleasedData.named(release);
         try (TestServer server = TestServers.own(RedisLaunchConfig.PLAIN)) {

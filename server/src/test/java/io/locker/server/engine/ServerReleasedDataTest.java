@@ -40,7 +40,8 @@ class ServerReleasedDataTest {
                 "c352309e",
                 "40cde9f6",
                 "d38c6225",
-                "f2aa323e"
+                "f2aa323e",
+                "31ed0bea"
             })
     void aBackupIsRead(String release) throws IOException {
         ReleasedData data = ReleasedData.named(release);
@@ -59,7 +60,8 @@ class ServerReleasedDataTest {
                 "c352309e",
                 "40cde9f6",
                 "d38c6225",
-                "f2aa323e"
+                "f2aa323e",
+                "31ed0bea"
             })
     void aSnapshotAndTheLaterEntriesAreRead(String release, @TempDir Path directory) throws IOException {
         ReleasedData data = ReleasedData.named(release);
@@ -80,7 +82,8 @@ class ServerReleasedDataTest {
                 "c352309e",
                 "40cde9f6",
                 "d38c6225",
-                "f2aa323e"
+                "f2aa323e",
+                "31ed0bea"
             })
     void aRestoredNodeKeepsTheHoldsAndRaisesTokens(String release, @TempDir Path directory) throws Exception {
         ReleasedData data = ReleasedData.named(release);
@@ -112,7 +115,9 @@ class ServerReleasedDataTest {
         "d38c6225, founder, 17432, ''",
         "d38c6225, restored, 17442, second",
         "f2aa323e, founder, 17432, ''",
-        "f2aa323e, restored, 17442, second"
+        "f2aa323e, restored, 17442, second",
+        "31ed0bea, founder, 17432, ''",
+        "31ed0bea, restored, 17442, second"
     })
     void aNodeKeepsTheIdOfItsCluster(String release, String node, int peerPort, String name, @TempDir Path directory)
             throws Exception {

@@ -30,7 +30,8 @@ class FileReleasedDataTest {
                 "c352309e",
                 "40cde9f6",
                 "d38c6225",
-                "f2aa323e"
+                "f2aa323e",
+                "31ed0bea"
             })
     void theLocksAreReadAndPassOnWithGreaterTokens(String release, @TempDir Path directory) throws Exception {
         ReleasedData data = ReleasedData.named(release);

@@ -1,6 +1,7 @@
 package io.locker.compatibility.data;
 
 import io.locker.Locker;
+import io.locker.remote.ClusterAdminClient;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.ServerConfig;
@@ -12,7 +13,7 @@ final class ServerScenario {
 
     private ServerScenario() {}
 
-    /** Takes the output directory, the node's data directory, and the name of the release's administration client. */
+    /** Takes the output directory and the node's data directory. */
     public static void main(String[] args) throws Exception {
         Path out = Path.of(args[0]);
         NodeAddress node = new NodeAddress("127.0.0.1", 17_422, 17_420, 17_421);
@@ -24,10 +25,7 @@ final class ServerScenario {
         server.log().snapshot().get();
         scenario.queueAndAttach();
         scenario.report(out);
-        Class<?> client = Class.forName(args[2]);
-        Object admin =
-                client.getMethod("open", String.class, Duration.class).invoke(null, address, Duration.ofMinutes(1));
-        client.getMethod("backup", Path.class).invoke(admin, out.resolve("locks.backup"));
+        ClusterAdminClient.open(address, Duration.ofMinutes(1)).backup(out.resolve("locks.backup"));
         Runtime.getRuntime().halt(0);
     }
 }
