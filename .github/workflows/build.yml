@@ -50,7 +50,7 @@ jobs:
       - run: apt-get update -q && apt-get install -qy bzip2 ca-certificates curl git unzip xz-utils
       - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # The releases come from the history.
+          fetch-depth: 0 # The last release comes from the history.
           persist-credentials: false
       - run: git config --system --add safe.directory '*'
       - uses: mamba-org/setup-micromamba@v2

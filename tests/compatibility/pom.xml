@@ -12,7 +12,7 @@
 
   <artifactId>locker-compatibility</artifactId>
   <name>Locker compatibility checks</name>
-  <description>The programs of the scripts in this directory, which put releases beside today's code.</description>
+  <description>The programs of the scripts in this directory, which put the last release beside today's code.</description>
 
   <properties>
     <module.name>io.locker.compatibility</module.name>
@@ -49,11 +49,6 @@
     <dependency>
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.mongodb</groupId>
-      <artifactId>mongodb-driver-sync</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -2,6 +2,7 @@ package io.locker.server.process;
 
 import io.locker.testkit.ChildJvm;
 import io.locker.testkit.TestProcess;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * The server and the command of a release, built once from Git's history in {@code target}.
+ * The server and the command of the last release, built once from Git's history in {@code target}.
  *
  * @param root the release's checkout
  */
@@ -23,8 +24,10 @@ record ReleasedBuild(Path root) {
             touch built
             """;
 
-    /** Returns the build of a commit, or skips the test if the history lacks it. */
-    static ReleasedBuild of(String commit) {
+    /** Returns the build, or skips the test if the history lacks the release. */
+    static ReleasedBuild last() throws IOException {
+        String commit = Files.readString(Path.of("../tests/compatibility/last-release.txt"))
+                .strip();
         Path root = Path.of("target", "released", commit).toAbsolutePath();
         if (Files.notExists(root.resolve("built"))) {
             int missing =

@@ -16,6 +16,7 @@ import io.locker.server.engine.ServerLimits;
 import io.locker.server.remote.TestCluster;
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,17 +27,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades a cluster of the last release without cluster ids, while clients of both versions hold locks. */
+/** Upgrades a cluster of the last release, while clients of both versions hold locks. */
 @OneAtATime
 @Timeout(1_200)
 @Tag("slow")
 final class RollingUpgradeTest {
-    private final ReleasedBuild release = ReleasedBuild.of("5f69d555");
+    private final ReleasedBuild release = ReleasedBuild.last();
     private final List<NodeAddress> names =
             List.of(TestCluster.freeAddress(), TestCluster.freeAddress(), TestCluster.freeAddress());
 
     @TempDir
     Path root;
+
+    RollingUpgradeTest() throws IOException {}
 
     private NodeLaunchConfig upgraded(int node) {
         return new NodeLaunchConfig(names.get(node), names).with("--data=" + root.resolve("node-" + node));
@@ -49,7 +52,7 @@ final class RollingUpgradeTest {
     }
 
     @Test
-    void aFoundedClusterGetsOneIdAndKeepsItsHolds() throws Exception {
+    void aFoundedClusterKeepsItsIdAndItsHolds() throws Exception {
         try (ProcessCluster nodes = startReleased()) {
             awaitHealthy(nodes);
             // A member that has replaced its disk is no founder, and has to learn the id.
@@ -62,7 +65,7 @@ final class RollingUpgradeTest {
     }
 
     @Test
-    void aClusterWithoutFoundersGetsOneIdAndKeepsItsHolds() throws Exception {
+    void aClusterWithoutFoundersKeepsItsIdAndItsHolds() throws Exception {
         try (TestCluster first = TestCluster.start(root.resolve("first"), 1);
                 ClusterAdminClient admin = ClusterAdminClient.open(first.uri(), Await.SOON)) {
             admin.backup(root.resolve("backup"));
@@ -81,6 +84,10 @@ final class RollingUpgradeTest {
     /** Upgrades each node and lets it lead, then rolls one back and lets it lead. Returns the cluster's id. */
     private String upgradeUnderHolds(ProcessCluster nodes) throws InterruptedException {
         awaitHealthy(nodes);
+        Await.until(
+                "all nodes have one id",
+                () -> ids(nodes).size() == 1 && !ids(nodes).contains(""));
+        String id = ids(nodes).get(0);
         try (Locker locker = Locker.open(nodes.uri(), LockerOptions.defaults().withLease(Duration.ofMinutes(5)));
                 TestProcess old = release.command(
                         "run",
@@ -99,10 +106,7 @@ final class RollingUpgradeTest {
                 nodes.replace(node, upgraded(node));
                 assertHeldWithLeader(nodes, node);
             }
-            Await.until(
-                    "all nodes have one id",
-                    () -> ids(nodes).size() == 1 && !ids(nodes).contains(""));
-            String id = ids(nodes).get(0);
+            assertThat(ids(nodes)).containsExactly(id);
 
             nodes.replace(1, release.node(upgraded(1)));
             assertHeldWithLeader(nodes, 1);

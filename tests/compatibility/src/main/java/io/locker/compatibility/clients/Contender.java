@@ -19,7 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Takes turns with other processes, and checks each turn against files. Uses only the API of the first release. */
+/** Takes turns with other processes, and checks each turn against files. */
 public final class Contender {
     private static final int THREADS = 4;
     private static final int NAMES = 12;
@@ -29,23 +29,18 @@ public final class Contender {
     private final Locker locker;
     private final Path folder;
     private final String version;
-    private final boolean callsAll;
     private final AtomicInteger afterOthers = new AtomicInteger();
 
-    private Contender(Locker locker, Path folder, String version, boolean callsAll) {
+    private Contender(Locker locker, Path folder, String version) {
         this.locker = locker;
         this.folder = folder;
         this.version = version;
-        this.callsAll = callsAll;
     }
 
-    /**
-     * Takes the address, the folder that all contenders share, the name of this version, and whether to call
-     * {@code all}.
-     */
+    /** Takes the address, the folder that all contenders share, and the name of this version. */
     public static void main(String[] args) throws Exception {
         try (Locker locker = Locker.open(args[0])) {
-            new Contender(locker, Path.of(args[1]), args[2], Boolean.parseBoolean(args[3])).run();
+            new Contender(locker, Path.of(args[1]), args[2]).run();
         }
     }
 
@@ -68,14 +63,14 @@ public final class Contender {
         } finally {
             threads.shutdown();
         }
-        System.out.println("version=" + version + " turns=" + THREADS * TURNS_PER_THREAD + " afterAnotherVersion="
-                + afterOthers + " callsAll=" + callsAll);
+        System.out.println(
+                "version=" + version + " turns=" + THREADS * TURNS_PER_THREAD + " afterAnotherVersion=" + afterOthers);
     }
 
     private boolean takeTurns(Random random) throws IOException, InterruptedException {
         for (int turn = 0; turn < TURNS_PER_THREAD; turn++) {
             int name = random.nextInt(NAMES);
-            if (callsAll && turn % 4 == 0) {
+            if (turn % 4 == 0) {
                 takeBoth("name-" + name, "name-" + (name + 1 + random.nextInt(NAMES - 1)) % NAMES);
             } else {
                 takeOne("name-" + name);

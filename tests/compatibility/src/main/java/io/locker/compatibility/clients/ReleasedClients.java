@@ -31,26 +31,28 @@ final class ReleasedClients {
     private static final Duration PATIENCE = Duration.ofMinutes(15);
 
     private final Path work;
-    private final List<Version> versions = new ArrayList<>();
+    private final List<Version> versions;
     private int passed;
     private int failed;
 
-    private ReleasedClients(Path work, List<String> releases) {
+    private ReleasedClients(Path work, String release) {
         this.work = work;
-        releases.forEach(release -> versions.add(new Version(release, work.resolve(release))));
-        versions.add(new Version("today", Path.of("").toAbsolutePath()));
+        versions = List.of(
+                new Version(release, work.resolve(release)),
+                new Version("today", Path.of("").toAbsolutePath()));
     }
 
-    /** Takes the directory of the built releases, their names, the tier, and any addresses of running servers. */
+    /** Takes the directory that contains the built release, the release's name, and the script's arguments. */
     public static void main(String[] args) throws IOException {
-        ReleasedClients check = new ReleasedClients(Path.of(args[0]), List.of(args[1].split(" ", -1)));
-        for (String address : List.of(args).subList(3, args.length)) {
-            check.share(address);
-        }
-        if (args.length == 3) {
+        ReleasedClients check = new ReleasedClients(Path.of(args[0]), args[1]);
+        List<String> selection = List.of(args).subList(2, args.length);
+        if (selection.isEmpty()) {
             check.shareOneOfEachKind();
-            if (args[2].equals("full")) {
-                check.shareTheOthers();
+        } else if (selection.equals(List.of("others"))) {
+            check.shareTheOthers();
+        } else {
+            for (String address : selection) {
+                check.share(address);
             }
         }
         System.out.println(check.passed + " passed, " + check.failed + " failed");
@@ -89,14 +91,8 @@ final class ReleasedClients {
 
     private void share(String address) throws IOException {
         String scheme = address.substring(0, address.indexOf(':') + 1);
-        List<Version> knowing =
-                versions.stream().filter(version -> version.knows(address)).toList();
-        if (knowing.size() == 1) {
-            System.out.println("SKIPPED No selected release has this backend. scheme=" + scheme);
-            return;
-        }
         System.out.println("== " + scheme);
-        if (contend(address, knowing)) {
+        if (contend(address)) {
             passed++;
         } else {
             failed++;
@@ -105,11 +101,11 @@ final class ReleasedClients {
     }
 
     /** Starts one contender after the other, lets all of them take turns, and returns whether all have succeeded. */
-    private boolean contend(String address, List<Version> knowing) throws IOException {
+    private boolean contend(String address) throws IOException {
         Path turns = Files.createTempDirectory(work, "turns");
         List<TestProcess> contenders = new ArrayList<>();
         try {
-            for (Version version : knowing) {
+            for (Version version : versions) {
                 TestProcess contender = start(version, address, turns);
                 contenders.add(contender);
                 Path ready = turns.resolve("ready-" + version.name());
@@ -129,14 +125,9 @@ final class ReleasedClients {
 
     private static TestProcess start(Version version, String address, Path turns) throws IOException {
         List<String> command = ChildJvm.command("-cp", version.classPath(), Contender.class.getName());
-        command.addAll(List.of(address, turns.toString(), version.name(), Boolean.toString(mayCallAll(address))));
+        command.addAll(List.of(address, turns.toString(), version.name()));
         return TestProcess.command(command)
                 .environment("AWS_EC2_METADATA_DISABLED", "true")
                 .start();
-    }
-
-    /** On Kafka with several partitions, a released client's {@code all} can deadlock with that of today's client. */
-    private static boolean mayCallAll(String address) {
-        return !address.startsWith("kafka") || address.matches(".*[?&]partitions=1(&.*)?");
     }
 }

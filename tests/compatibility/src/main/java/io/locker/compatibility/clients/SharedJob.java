@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Shares a job between today's client and a process of a release. Arguments: an address, the release's class path. */
+/**
+ * Shares a job between today's client and a process of the release. Arguments: an address, the release's class path.
+ */
 final class SharedJob {
     private static final Duration HOUR = Duration.ofHours(1);
 
@@ -86,13 +88,13 @@ final class SharedJob {
         }
     }
 
-    /** The release ignores a pause, but does not end it. */
+    /** Both versions obey a pause. */
     private void pause() throws Exception {
         job.pause();
-        expect("true SUCCEEDED", askRelease(90), 90);
+        expect(true, askRelease(90).startsWith("false"), 90);
         expect(false, offer(job, 91), 91);
         job.resume();
-        expect(true, offer(job, 92), 92);
+        expect("true SUCCEEDED", askRelease(92), 92);
     }
 
     private static void expect(Object expected, Object found, int tick) {

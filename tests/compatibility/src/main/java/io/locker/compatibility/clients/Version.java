@@ -16,17 +16,6 @@ import java.util.stream.Stream;
  */
 record Version(String name, Path checkout) {
 
-    /** Returns whether this version has the backend of an address. */
-    boolean knows(String address) {
-        String ofLaterReleases = "jdbc:(?!postgresql|m[ya])|dynamodb|kubernetes|mongodb";
-        return switch (name) {
-            case "f686587" -> !address.matches("(zookeeper|etcd|nis|m[ya]|" + ofLaterReleases + ").*");
-            case "54d2a9c5" -> !address.matches("(m[ya]|" + ofLaterReleases + ").*");
-            case "691226e5" -> !address.matches("(" + ofLaterReleases + ").*");
-            default -> true;
-        };
-    }
-
     /** Returns the class path of a {@link Contender} of this version. */
     String classPath() throws IOException {
         Path programs = Path.of(URI.create(Contender.class

@@ -1,4 +1,4 @@
-/** Lets clients of a release and today's client share locks and jobs. */
+/** Lets clients of the last release and today's client share locks and jobs. */
 @NullMarked
 package io.locker.compatibility.clients;
 

@@ -39,10 +39,7 @@ final class ApiComparison {
     }
 
     private static List<JApiClass> compareJars(Release release, Checkout today) throws IOException {
-        Path jar = release.directory().resolve("release.jar");
-        release.runTool(
-                "jar", List.of("-c0f", jar.toString(), "-C", release.classes().toString(), "."));
-
+        Path jar = release.jar();
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.setAccessModifier(AccessModifier.PROTECTED);
         options.setClassPathMode(JarArchiveComparatorOptions.ClassPathMode.TWO_SEPARATE_CLASSPATHS);

@@ -7,23 +7,46 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The list of differences from a release that are intended. The file's first paragraph describes its format. */
+/** The list of differences from the release that are intended. The file's first paragraph describes its format. */
 final class IntendedDifferences {
     static final Path FILE = Path.of("tests/compatibility/intended-differences.txt");
+
+    private static final Path CHANGELOG = Path.of("CHANGELOG.md");
+    private static final String STEP = "step ";
 
     private final Set<String> entries = new LinkedHashSet<>();
     private final Set<String> used = new LinkedHashSet<>();
 
+    /** Reads the list, and refuses an entry that no upgrade step excuses. */
     IntendedDifferences() throws IOException {
-        boolean hasReason = false;
+        List<String> steps = upgradeSteps();
+        boolean hasStep = false;
         for (String line : Files.readAllLines(FILE)) {
-            if (line.isBlank() || line.startsWith("#")) {
-                hasReason = !line.isBlank();
-            } else if (hasReason) {
+            if (line.isBlank()) {
+                hasStep = false;
+            } else if (line.startsWith(STEP)) {
+                hasStep = steps.contains(line.substring(STEP.length()).strip());
+                require(hasStep, "CHANGELOG.md has no such heading under \"Upgrade steps\".", line);
+            } else if (!line.startsWith("#")) {
+                require(hasStep, "An intended difference needs an upgrade step above it.", line);
                 entries.add(line.strip());
-            } else {
-                throw new IllegalStateException("An intended difference has no reason above it. entry=" + line);
             }
+        }
+    }
+
+    private static List<String> upgradeSteps() throws IOException {
+        return Files.readAllLines(CHANGELOG).stream()
+                .dropWhile(line -> !line.equals("## Upgrade steps"))
+                .skip(1)
+                .takeWhile(line -> !line.startsWith("## "))
+                .filter(line -> line.startsWith("### "))
+                .map(line -> line.substring("### ".length()))
+                .toList();
+    }
+
+    private static void require(boolean condition, String message, String line) {
+        if (!condition) {
+            throw new IllegalStateException(message + " file=" + FILE + " line=" + line);
         }
     }
 

@@ -17,20 +17,18 @@ import java.util.stream.Stream;
 
 /** The sources of a release, and the classes that are compiled from them. Types are named by their top-level type. */
 final class Release {
-    private final String name;
     private final Path directory;
     private final List<Path> sourceRoots;
     private final Map<String, Path> mainSources;
     private final Set<String> apiTypes;
 
-    Release(String name, Path directory, Set<String> listedTypes) throws IOException {
-        this.name = name;
+    Release(Path directory) throws IOException {
         this.directory = directory;
         sourceRoots = walk(sources()).stream()
                 .filter(path -> path.endsWith("src/main/java"))
                 .toList();
         mainSources = typesIn(sourceRoots);
-        apiTypes = new TreeSet<>(listedTypes);
+        apiTypes = new TreeSet<>(ApiListing.under(sources()).types());
         // An application names an auto-configuration to import or exclude it.
         for (Path file : walk(sources())) {
             if (file.toString().endsWith(".AutoConfiguration.imports")) {
@@ -38,10 +36,6 @@ final class Release {
             }
         }
         apiTypes.retainAll(mainSources.keySet());
-    }
-
-    String name() {
-        return name;
     }
 
     Path directory() {
@@ -56,6 +50,10 @@ final class Release {
         return directory.resolve("classes");
     }
 
+    Path jar() {
+        return directory.resolve("release.jar");
+    }
+
     Set<String> apiTypes() {
         return apiTypes;
     }
@@ -64,8 +62,11 @@ final class Release {
         return Suite.in(sources());
     }
 
-    /** Compiles the API and the suites, with everything that they use. */
+    /** Compiles the API and the suites, with everything that they use, unless that has been done. */
     void compile(Checkout today) throws IOException {
+        if (Files.exists(jar())) {
+            return;
+        }
         // Today's jars supply only the classes that protoc generates: the compiler prefers the release's sources.
         String classPath = Checkout.join(Stream.concat(today.libraries().stream(), today.jars().stream()));
         List<String> arguments = new ArrayList<>(List.of("-encoding", "UTF-8", "--release", "17", "-parameters", "-g"));
@@ -78,6 +79,7 @@ final class Release {
             typesIn(suite.roots("java")).values().forEach(file -> arguments.add(file.toString()));
         }
         runTool("javac", arguments);
+        runTool("jar", List.of("-c0f", jar().toString(), "-C", classes().toString(), "."));
     }
 
     /** Returns the class files of a type and of its nested types. */
@@ -116,10 +118,10 @@ final class Release {
         }
     }
 
-    void runTool(String tool, List<String> arguments) {
+    private void runTool(String tool, List<String> arguments) {
         if (ToolProvider.findFirst(tool).orElseThrow().run(System.out, System.out, arguments.toArray(String[]::new))
                 != 0) {
-            throw new IllegalStateException("The release cannot be built. release=" + name + " tool=" + tool);
+            throw new IllegalStateException("The release cannot be built. directory=" + directory + " tool=" + tool);
         }
     }
 }

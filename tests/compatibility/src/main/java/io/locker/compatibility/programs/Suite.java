@@ -23,18 +23,14 @@ record Suite(String name, Path directory, boolean isProgram, String module, Stri
             + "|micrometer-(observation|commons)|spring-(core|jcl|beans|context|aop|expression|test)"
             + "|spring-boot(-test)?(-autoconfigure)?(?=-\\d))-.*";
 
-    /** Returns the suites that a release has. */
+    /** Returns the suites in a release's sources. */
     static List<Suite> in(Path sources) {
-        Stream<Suite> modules = Stream.of(
+        Path quickStart = sources.resolve("examples/applications/quick-start");
+        return List.of(
                 new Suite("examples", sources.resolve("examples"), true, "examples", ".*"),
                 new Suite("test-locker", sources.resolve(TEST_LOCKER), false, TEST_LOCKER, ".*"),
-                new Suite("starter", sources.resolve(STARTER), false, STARTER, ".*"));
-        Stream<Suite> quickStart = Stream.of("integrations", "examples")
-                .map(parent -> sources.resolve(parent + "/applications/quick-start"))
-                .map(directory -> new Suite("quick-start", directory, true, STARTER, QUICK_START_LIBRARIES));
-        return Stream.concat(modules, quickStart)
-                .filter(suite -> Files.isDirectory(suite.directory.resolve("src/test")))
-                .toList();
+                new Suite("starter", sources.resolve(STARTER), false, STARTER, ".*"),
+                new Suite("quick-start", quickStart, true, STARTER, QUICK_START_LIBRARIES));
     }
 
     /** Returns the directories that belong to the program, of the kind {@code java} or {@code resources}. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +30,7 @@ final class TestJvm {
     /** Runs the selected tests except the intended differences, and returns a description of each failure. */
     List<String> run(TestSelection selection, IntendedDifferences intended) throws IOException, InterruptedException {
         copyClasses(selection);
-        String prefix = "test " + release.name() + " ";
+        String prefix = "test ";
         Files.write(directory.resolve(TestMain.INTENDED), intended.withPrefix(prefix));
         Files.write(directory.resolve(TestMain.LEFT_OUT), selection.leftOut().keySet());
         Path log = directory.resolve("output.log");
@@ -59,7 +60,7 @@ final class TestJvm {
                 Path copy =
                         directory.resolve("classes").resolve(release.classes().relativize(file));
                 Files.createDirectories(copy.getParent());
-                Files.copy(file, copy);
+                Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
             }
         }
     }

@@ -87,7 +87,7 @@ final class TestMain {
         Files.write(directory.resolve(FAILURES), failures);
     }
 
-    /** Each release has its own class for a wait that ran out, so only the name is known here. */
+    /** The release has its own class for a wait that ran out, so only the name is known here. */
     private static boolean isFailedAssertion(Throwable failure) {
         List<Throwable> causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)

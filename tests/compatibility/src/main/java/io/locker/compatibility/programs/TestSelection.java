@@ -24,8 +24,7 @@ import javassist.bytecode.ClassFile;
  * classes, and the parts of the release's test kit that wait for conditions and start servers.
  */
 final class TestSelection {
-    private static final String TEST_KIT_HELPER =
-            "io\\.locker\\.(testkit|testkit\\.server|testsupport\\.server)\\.\\w+";
+    private static final String TEST_KIT_HELPER = "io\\.locker\\.(testkit|testsupport\\.server)\\.\\w+";
 
     /** Tests only start their own threads with this internal class, which today's core supplies. */
     private static final String THREAD_STARTER = "io.locker.internal.concurrent.DaemonThreads";
@@ -42,23 +41,19 @@ final class TestSelection {
     private final List<String> classes = new ArrayList<>();
     private final Set<String> types = new TreeSet<>();
     private final Map<String, String> leftOut = new TreeMap<>();
-    private int repeated;
 
-    /** Selects the tests. A class whose sources are in {@code seen} ran for an earlier release; others are added. */
-    TestSelection(Release release, Suite suite, Set<List<String>> seen) throws IOException, BadBytecode {
+    /** Selects the tests of the classes with these simple names, or of all classes if there is no name. */
+    TestSelection(Release release, Suite suite, List<String> names) throws IOException, BadBytecode {
         this.release = release;
         sources = Release.typesIn(suite.roots("java"));
         for (String type : sources.keySet()) {
             if (!type.endsWith("Test") || type.equals(TOO_SLOW) || type.equals(OF_SOURCES)) {
                 continue;
             }
-            List<String> used =
-                    closure(Set.of(type), "").stream().filter(this::isHelper).toList();
-            if (!seen.add(textOf(type, used))) {
-                repeated++;
-            } else if (selectMethods(type)) {
+            boolean isWanted = names.isEmpty() || names.contains(type.substring(type.lastIndexOf('.') + 1));
+            if (isWanted && selectMethods(type)) {
                 classes.add(type);
-                types.addAll(used);
+                closure(Set.of(type), "").stream().filter(this::isHelper).forEach(types::add);
             }
         }
     }
@@ -136,19 +131,8 @@ final class TestSelection {
         return references.get(classFile);
     }
 
-    private List<String> textOf(String test, List<String> used) throws IOException {
-        List<String> texts = new ArrayList<>(List.of(test));
-        for (String type : used) {
-            if (sources.containsKey(type)) {
-                texts.add(Files.readString(sources.get(type)));
-            }
-        }
-        return texts;
-    }
-
     @Override
     public String toString() {
-        return "%d classes to run, %d unchanged since an earlier release, %d tests left out for internal types"
-                .formatted(classes.size(), repeated, leftOut.size());
+        return "%d classes to run, %d tests left out for internal types".formatted(classes.size(), leftOut.size());
     }
 }

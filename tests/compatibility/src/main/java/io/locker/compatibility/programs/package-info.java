@@ -1,4 +1,4 @@
-/** Compares the API of each release with today's, and runs the release's tests against today's jars. */
+/** Compares the API of the last release with today's, and runs the release's tests against today's jars. */
 @NullMarked
 package io.locker.compatibility.programs;
 
