@@ -31,9 +31,7 @@ public interface Candidate extends AutoCloseable {
      * @return the leadership; empty if the timeout elapsed or the candidate has left
      * @throws InterruptedException if the thread is interrupted while waiting
      */
-    default Optional<Leadership> awaitLeadership(Duration timeout) throws InterruptedException {
-        throw new UnsupportedOperationException("This candidate does not implement awaitLeadership.");
-    }
+    Optional<Leadership> awaitLeadership(Duration timeout) throws InterruptedException;
 
     /**
      * Returns whether this candidate has left the election, because it or its client was closed. No I/O.

@@ -3,8 +3,6 @@ package io.locker.api;
 import io.locker.api.DistributedLock.LockedAction;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
 
 /**
  * Work that several processes start, and that only one of them is to do. An instance only describes the job; it is
@@ -134,37 +132,30 @@ public interface DistributedJob {
     /**
      * Reads the next tick, the missed ticks and the pause of this job, without taking a lock.
      *
-     * @return the snapshot; the default implementation returns an empty one
+     * @return the snapshot
      * @throws BackendUnavailableException if the backend did not respond; a retry is safe
      */
-    default JobScheduleInfo inspectSchedule() {
-        return new JobScheduleInfo(Optional.empty(), 0, List.of(), Optional.empty());
-    }
+    JobScheduleInfo inspectSchedule();
 
     /**
      * Pauses this job in all processes until {@link #resume} is called. {@code runOnceFor}, {@code runOncePer} and
      * scheduled calls then skip the work, and the job neither misses ticks nor becomes overdue. A run that is starting
-     * or has started goes on, and {@link #runNow} still runs. Clients of version 5 and earlier ignore the pause.
+     * or has started goes on, and {@link #runNow} still runs.
      *
      * @return false if the job was already paused
      * @throws InterruptedException if interrupted while another client updates the records
      * @throws LockException if the backend failed or refused; the job may be paused, and a retry is safe
-     * @throws UnsupportedOperationException in the default implementation, which no job of a {@code Locker} uses
      */
-    default boolean pause() throws InterruptedException {
-        throw new UnsupportedOperationException("This job cannot be paused. name=" + name());
-    }
+    boolean pause() throws InterruptedException;
 
     /**
      * Ends the pause of this job. The ticks that fell into the pause are not made up.
      *
-     * @return false if the job was not paused, as in the default implementation
+     * @return false if the job was not paused
      * @throws InterruptedException if interrupted while another client updates the records
      * @throws LockException if the backend failed or refused; the pause may have ended, and a retry is safe
      */
-    default boolean resume() throws InterruptedException {
-        return false;
-    }
+    boolean resume() throws InterruptedException;
 
     /**
      * Deletes the history of this job, its pause and the records of its ticks, so that a retired job does not become

@@ -252,11 +252,8 @@ public interface DistributedLock {
      *     to repeat its request, the result may be empty because the first attempt broke the lock
      * @throws BackendUnavailableException if the backend could not be used; nothing was changed
      * @throws OutcomeUnknownException if the outcome is unknown; the lock may have been broken, and a retry is safe
-     * @throws UnsupportedOperationException if this lock was not obtained from a {@code Locker}
      */
-    default Optional<LockInfo> breakHolds(String reason, FencingToken token) {
-        throw new UnsupportedOperationException("This lock cannot be broken by token. name=" + name());
-    }
+    Optional<LockInfo> breakHolds(String reason, FencingToken token);
 
     /**
      * Returns a {@link Lock} view of this lock, which is re-entrant per thread and does not support conditions. The
@@ -283,12 +280,9 @@ public interface DistributedLock {
      * @param options the options for the hold; the methods of {@link Lock} determine how to wait
      * @return a new view, which keeps its own hold counts
      * @throws IllegalArgumentException if the options specify how to wait, or contradict each other
-     * @throws UnsupportedOperationException if this lock was not obtained from a {@code Locker}
      */
     @CheckReturnValue
-    default Lock asJucLock(AcquireOptions options) {
-        throw new UnsupportedOperationException("This lock does not implement asJucLock with options. name=" + name());
-    }
+    Lock asJucLock(AcquireOptions options);
 
     /**
      * Returns a {@link ReadWriteLock} view of this lock. Its read lock is shared and its write lock exclusive,
@@ -300,12 +294,9 @@ public interface DistributedLock {
      * returns false at once, and the other methods throw an {@link IllegalMonitorStateException}.
      *
      * @return a new view, which keeps its own hold counts
-     * @throws UnsupportedOperationException if this lock was not obtained from a {@code Locker}
      */
     @CheckReturnValue
-    default ReadWriteLock asJucReadWriteLock() {
-        throw new UnsupportedOperationException("This lock does not implement asJucReadWriteLock. name=" + name());
-    }
+    ReadWriteLock asJucReadWriteLock();
 
     /**
      * Acquires the lock, or returns an empty result if the timeout elapses first. The caller waits in the queue.

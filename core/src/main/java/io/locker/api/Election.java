@@ -49,9 +49,7 @@ public interface Election {
      * @return the election with that lease; this object is unchanged
      * @throws IllegalArgumentException if the lease is out of range
      */
-    default Election withLease(Duration lease) {
-        throw new UnsupportedOperationException("This election does not implement withLease.");
-    }
+    Election withLease(Duration lease);
 
     /**
      * Joins the election without a {@link Body} to run as the leader. Once elected, the candidate leads until it

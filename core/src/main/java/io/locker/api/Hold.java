@@ -159,10 +159,7 @@ public interface Hold extends AutoCloseable {
      * @throws NotPermittedException if the backend lacks {@code STORE_TIME} and {@code holdAtLeast} is not zero, or if
      *     this is the hold of a leader or one of several locks granted in one step; nothing was changed
      */
-    default void extend(Duration maxHold, Duration holdAtLeast) {
-        throw new NotPermittedException(
-                "Only the hold of a single lock or semaphore can be extended. name=" + name(), null);
-    }
+    void extend(Duration maxHold, Duration holdAtLeast);
 
     /**
      * Returns a future that completes normally when the client detects that this hold is lost. It never completes if

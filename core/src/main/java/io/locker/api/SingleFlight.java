@@ -3,7 +3,6 @@ package io.locker.api;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /**
  * Runs a computation once for all callers that request it at the same time, in any number of processes. One caller
@@ -79,37 +78,22 @@ public interface SingleFlight<T> {
     T get(Callable<? extends T> computation, Duration longest) throws InterruptedException;
 
     /**
-     * Returns a future of the result of {@link #get(Callable)}, without blocking. Locker's own single flights use no
-     * thread while they wait; the default implementation blocks a thread of the common pool.
+     * Returns a future of the result of {@link #get(Callable)}, without blocking. No thread waits for the result.
      *
      * @param computation the computation to run if no computation is in progress
      * @return a future of the result, or of the exception that {@code get} would throw. Its stages run on the client's
      *     callback thread. Cancelling it ends only this caller's wait
      */
-    default CompletableFuture<T> getAsync(Callable<? extends T> computation) {
-        return inCommonPool(() -> get(computation));
-    }
+    CompletableFuture<T> getAsync(Callable<? extends T> computation);
 
     /**
-     * Returns a future of the result of {@link #get(Callable, Duration)}, without blocking. Locker's own single flights
-     * use no thread while they wait; the default implementation blocks a thread of the common pool.
+     * Returns a future of the result of {@link #get(Callable, Duration)}, without blocking. No thread waits for the
+     * result.
      *
      * @param computation the computation to run if no computation is in progress
      * @param longest the maximum wait; at least 1 ms
      * @return a future of the result, or of the exception that {@code get} would throw. Its stages run on the client's
      *     callback thread. Cancelling it ends only this caller's wait
      */
-    default CompletableFuture<T> getAsync(Callable<? extends T> computation, Duration longest) {
-        return inCommonPool(() -> get(computation, longest));
-    }
-
-    private CompletableFuture<T> inCommonPool(Callable<T> call) {
-        return CompletableFuture.supplyAsync(() -> {
-            try {
-                return call.call();
-            } catch (Exception e) {
-                throw new CompletionException(e);
-            }
-        });
-    }
+    CompletableFuture<T> getAsync(Callable<? extends T> computation, Duration longest);
 }

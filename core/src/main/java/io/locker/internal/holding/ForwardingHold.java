@@ -6,6 +6,7 @@ import io.locker.api.LockInfo;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.Loss;
+import io.locker.api.NotPermittedException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -52,6 +53,13 @@ public interface ForwardingHold extends Hold {
     @Override
     default void check() {
         delegate().check();
+    }
+
+    /** Refuses, unless the view overrides this method. */
+    @Override
+    default void extend(Duration maxHold, Duration holdAtLeast) {
+        throw new NotPermittedException(
+                "Only the hold of a single lock or semaphore can be extended. name=" + name(), null);
     }
 
     @Override
