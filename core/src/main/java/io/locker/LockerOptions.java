@@ -49,40 +49,6 @@ public record LockerOptions(
     }
 
     /**
-     * Creates options with the default workers and the default limit of claims. The lease is set as by
-     * {@link #withLease}.
-     *
-     * @param lease how long holds outlive this process
-     * @param requestTimeout how long one request may take
-     * @param holder the name of this client
-     * @param time the clock and the timers
-     * @param keepsLocks whether the client keeps locks that it takes repeatedly
-     */
-    public LockerOptions(Duration lease, Duration requestTimeout, String holder, TimeSource time, boolean keepsLocks) {
-        this(
-                leaseOn(time, lease),
-                requestTimeout,
-                holder,
-                time,
-                keepsLocks,
-                unrenewedLeaseFor(lease),
-                WorkerOptions.defaults(),
-                ClientSettings.DEFAULT_MAX_CLAIMS);
-    }
-
-    /**
-     * Creates options with kept locks disabled.
-     *
-     * @param lease how long holds outlive this process
-     * @param requestTimeout how long one request may take
-     * @param holder the name of this client
-     * @param time the clock and the timers
-     */
-    public LockerOptions(Duration lease, Duration requestTimeout, String holder, TimeSource time) {
-        this(lease, requestTimeout, holder, time, false);
-    }
-
-    /**
      * Validates the components.
      *
      * @param lease how long holds outlive this process

@@ -42,21 +42,13 @@ class DefaultLeaseTest {
     @Test
     void aCopiedDefaultLeaseRemainsTheDefault() throws InterruptedException {
         LockerOptions from = LockerOptions.defaults();
-        LockerOptions copy = new LockerOptions(from.lease(), from.requestTimeout(), "test", from.time());
+        LockerOptions copy = from.withLease(from.lease()).withHolder("test");
 
         assertThat(copy).isEqualTo(from.withHolder("test"));
         assertThat(remaining(copy, UNRENEWED)).isLessThanOrEqualTo(ofSeconds(4));
         assertThat(from.withLease(ofSeconds(9)).withLease(from.lease())).isEqualTo(from);
-        assertThat(new LockerOptions(from.lease(), from.requestTimeout(), "test", new VirtualTime(), true).lease())
+        assertThat(from.withTime(new VirtualTime()).withLease(from.lease()).lease())
                 .isEqualTo(ofSeconds(4));
-    }
-
-    @Test
-    void aLeaseGivenToTheConstructorAppliesWithoutRenewal() {
-        LockerOptions chosen = new LockerOptions(ofSeconds(30), ofSeconds(5), "test", new VirtualTime());
-
-        assertThat(chosen.lease()).isEqualTo(ofSeconds(30));
-        assertThat(chosen.unrenewedLease()).isEqualTo(ofSeconds(30));
     }
 
     private static Duration remaining(LockerOptions client, AcquireOptions options) throws InterruptedException {

@@ -36,8 +36,13 @@ final class DeniedCallTest {
 
     @Test
     void aDeniedReleaseGivesTheReason() throws InterruptedException {
-        try (Locker locker =
-                Locker.using(store(), new LockerOptions(Duration.ofHours(1), Duration.ofSeconds(5), "me", time))) {
+        try (Locker locker = Locker.using(
+                store(),
+                LockerOptions.defaults()
+                        .withTime(time)
+                        .withLease(Duration.ofHours(1))
+                        .withRequestTimeout(Duration.ofSeconds(5))
+                        .withHolder("me"))) {
             Hold hold = locker.lock("a").acquire();
             denies = true;
 

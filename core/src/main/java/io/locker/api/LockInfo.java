@@ -13,9 +13,18 @@ import java.util.Optional;
  * @param holders the holders; empty if the lock is free
  * @param waiters the waiters, in queue order; the lock server reports only the front of a very long queue
  * @param value the attached value, if any
+ * @param isElection whether a holder or a waiter is a candidate of an {@link Election}
+ * @param isReservedForMultiLock whether nobody holds the lock, and yet nobody can get it, because its first waiter is a
+ *     {@link MultiLock} that waits for another of its locks
  */
 public record LockInfo(
-        LockName name, int limit, List<Holder> holders, List<Waiter> waiters, Optional<AttachedValue> value) {
+        LockName name,
+        int limit,
+        List<Holder> holders,
+        List<Waiter> waiters,
+        Optional<AttachedValue> value,
+        boolean isElection,
+        boolean isReservedForMultiLock) {
 
     /**
      * Creates an instance with a copy of the given components.
@@ -25,13 +34,13 @@ public record LockInfo(
      * @param holders the holders
      * @param waiters the waiters, in queue order
      * @param value the attached value, if any
+     * @param isElection whether the lock is in use as an election
+     * @param isReservedForMultiLock whether callers must wait behind a multi-lock although the lock is free
      */
     public LockInfo {
         Objects.requireNonNull(name, "name");
-        Objects.requireNonNull(holders, "holders");
-        holders = holders instanceof ElectionHolders ? holders : List.copyOf(holders);
-        Objects.requireNonNull(waiters, "waiters");
-        waiters = waiters instanceof ReservingWaiters ? waiters : List.copyOf(waiters);
+        holders = List.copyOf(Objects.requireNonNull(holders, "holders"));
+        waiters = List.copyOf(Objects.requireNonNull(waiters, "waiters"));
         Objects.requireNonNull(value, "value");
     }
 
@@ -42,44 +51,6 @@ public record LockInfo(
      */
     public boolean isFree() {
         return holders.isEmpty();
-    }
-
-    /**
-     * Returns whether a holder or a waiter is a candidate of an {@link Election}. Earlier versions do not mark their
-     * candidates. The mark does not affect equality.
-     *
-     * @return true if the lock is in use as an election
-     */
-    public boolean isElection() {
-        return holders instanceof ElectionHolders;
-    }
-
-    /**
-     * Returns an equal snapshot that is marked as an election.
-     *
-     * @return a snapshot for which {@link #isElection} is true
-     */
-    public LockInfo asElection() {
-        return new LockInfo(name, limit, new ElectionHolders(holders), waiters, value);
-    }
-
-    /**
-     * Returns whether nobody holds the lock, and yet nobody can get it, because its first waiter is a {@link MultiLock}
-     * that waits for another of its locks. The mark does not affect equality.
-     *
-     * @return true if callers must wait behind a multi-lock although the lock is free
-     */
-    public boolean isReservedForMultiLock() {
-        return waiters instanceof ReservingWaiters;
-    }
-
-    /**
-     * Returns an equal snapshot that is marked as reserved for a multi-lock.
-     *
-     * @return a snapshot for which {@link #isReservedForMultiLock} is true
-     */
-    public LockInfo asReservedForMultiLock() {
-        return new LockInfo(name, limit, holders, new ReservingWaiters(waiters), value);
     }
 
     /**
@@ -173,16 +144,6 @@ public record LockInfo(
      */
     public record GrantInfo(FencingToken token, Optional<Duration> heldFor, boolean released, boolean kept) {
 
-        /**
-         * Creates the details of a grant that is not kept.
-         *
-         * @param token the fencing token
-         * @param heldFor the time since the grant
-         * @param released whether the grant lasts only because of its minimum hold time
-         */
-        public GrantInfo(FencingToken token, Optional<Duration> heldFor, boolean released) {
-            this(token, heldFor, released, false);
-        }
         /**
          * Validates the components.
          *

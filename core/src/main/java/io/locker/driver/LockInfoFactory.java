@@ -30,7 +30,7 @@ public final class LockInfoFactory {
 
     /** Returns an empty snapshot for a lock whose state is unknown. */
     public static LockInfo unknown(LockName name) {
-        return new LockInfo(name, 0, List.of(), List.of(), Optional.empty());
+        return new LockInfo(name, 0, List.of(), List.of(), Optional.empty(), false, false);
     }
 
     /** Omits holders whose release is in the inbox and grants nothing, because no client hurries to apply it. */
@@ -39,7 +39,8 @@ public final class LockInfoFactory {
         boolean handsOver = !holderIds(decoded.written()).containsAll(remaining);
         return of(
                 new Views(decoded.written(), decoded.coming(), decoded.record().now()),
-                grant -> handsOver || remaining.contains(grant.claim().id()));
+                grant -> handsOver || remaining.contains(grant.claim().id()),
+                false);
     }
 
     private static Set<ClaimId> holderIds(LockView lock) {
@@ -51,8 +52,10 @@ public final class LockInfoFactory {
 
     /** Takes the holders from one view of a table's lock and the waiters from another, at a time in microseconds. */
     public static LockInfo of(LockView written, LockView coming, long now) {
-        LockInfo info = of(new Views(written, coming, now), grant -> true);
-        return reservingClaim(written).isPresent() ? info.asReservedForMultiLock() : info;
+        return of(
+                new Views(written, coming, now),
+                grant -> true,
+                reservingClaim(written).isPresent());
     }
 
     /** Returns the other claims in a record that was read some nanoseconds ago, with ages adjusted to the present. */
@@ -60,16 +63,15 @@ public final class LockInfoFactory {
         long readAt = decoded.record().now();
         return of(
                 new Views(decoded.written(), decoded.coming(), readAt == 0 ? 0 : readAt + nanosAgo / 1_000),
-                grant -> !grant.claim().id().equals(own));
+                grant -> !grant.claim().id().equals(own),
+                false);
     }
 
     /** Returns the other claims, as {@link #of(LockView, LockView, long)} shows them. */
     static LockInfo without(ClaimId own, LockView lock, long now) {
-        LockInfo info =
-                of(new Views(lock, lock, now), grant -> !grant.claim().id().equals(own));
-        return reservingClaim(lock).filter(first -> !first.equals(own)).isPresent()
-                ? info.asReservedForMultiLock()
-                : info;
+        boolean isReserved =
+                reservingClaim(lock).filter(first -> !first.equals(own)).isPresent();
+        return of(new Views(lock, lock, now), grant -> !grant.claim().id().equals(own), isReserved);
     }
 
     /**
@@ -84,14 +86,20 @@ public final class LockInfoFactory {
 
     /** Returns a snapshot with the given claim as the only holder, based on a snapshot that omits that claim. */
     public static LockInfo with(Claim own, FencingToken token, LockInfo others) {
-        Holder holder = holder(own, new GrantInfo(token, Optional.empty(), false));
-        LockInfo info = new LockInfo(others.name(), others.limit(), List.of(holder), others.waiters(), others.value());
-        return others.isElection() ? info.asElection() : info;
+        Holder holder = holder(own, new GrantInfo(token, Optional.empty(), false, false));
+        return new LockInfo(
+                others.name(),
+                others.limit(),
+                List.of(holder),
+                others.waiters(),
+                others.value(),
+                others.isElection(),
+                false);
     }
 
     private record Views(LockView written, LockView coming, long now) {}
 
-    private static LockInfo of(Views views, Predicate<Grant> shown) {
+    private static LockInfo of(Views views, Predicate<Grant> shown, boolean isReserved) {
         LockView written = views.written;
         LockView coming = views.coming;
         long now = views.now;
@@ -107,20 +115,22 @@ public final class LockInfoFactory {
                 GrantInfo grant = new GrantInfo(
                         new FencingToken(lingering.grant().token()),
                         since(now, lingering.grant().since()),
-                        true);
+                        true,
+                        false);
                 holders.add(holder(lingering.grant().claim(), grant));
             }
         }
         List<Waiter> waiters =
                 coming.queue().stream().map(LockInfoFactory::waiter).toList();
         int limit = Math.max(written.limit(), coming.limit());
-        LockInfo info = new LockInfo(
+        return new LockInfo(
                 written.name(),
                 limit,
                 holders,
                 waiters,
-                attached(written.attached().orElse(null), now));
-        return hasCandidate(written) || hasCandidate(coming) ? info.asElection() : info;
+                attached(written.attached().orElse(null), now),
+                hasCandidate(written) || hasCandidate(coming),
+                isReserved);
     }
 
     private static boolean hasCandidate(LockView lock) {

@@ -4,6 +4,8 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
+import io.locker.api.WorkerOptions;
+import io.locker.driver.ClientSettings;
 import io.locker.internal.setup.NotSetUp;
 import io.locker.internal.setup.UpgradableSchema;
 import io.locker.jdbc.file.FileBackendProvider;
@@ -119,7 +121,7 @@ public final class CliLockerFactory {
         }
         try {
             Duration timeout = Durations.parse(TIMEOUT_VARIABLE, set.strip());
-            return new LockerOptions(DEFAULT_TIMEOUT, timeout, holder(), TimeSource.system()).requestTimeout();
+            return options(DEFAULT_TIMEOUT, timeout).requestTimeout();
         } catch (CommandException | IllegalArgumentException e) {
             throw new CommandException(
                     ExitCode.CONFIGURATION,
@@ -134,7 +136,20 @@ public final class CliLockerFactory {
     }
 
     private static LockerOptions options(Duration lease) {
-        return new LockerOptions(lease, requestTimeout(), holder(), TimeSource.system()).withKeptLocks(false);
+        return options(lease, requestTimeout());
+    }
+
+    /** Avoids {@link LockerOptions#defaults}, which may ask DNS for the name of this host. */
+    private static LockerOptions options(Duration lease, Duration requestTimeout) {
+        return new LockerOptions(
+                lease,
+                requestTimeout,
+                holder(),
+                TimeSource.system(),
+                false,
+                lease,
+                WorkerOptions.defaults(),
+                ClientSettings.DEFAULT_MAX_CLAIMS);
     }
 
     private static OpenRequest request(BackendUri uri) {

@@ -57,7 +57,8 @@ final class HolderTextTest {
         }
 
         private static Holder holder(String name, int seconds) {
-            GrantInfo grant = new GrantInfo(new FencingToken(1024), Optional.of(Duration.ofSeconds(seconds)), false);
+            GrantInfo grant =
+                    new GrantInfo(new FencingToken(1024), Optional.of(Duration.ofSeconds(seconds)), false, false);
             return new Holder(name, "s", "", new Share(LockMode.EXCLUSIVE, 0), grant);
         }
     }

@@ -57,7 +57,7 @@ final class TopFrameTest {
     }
 
     private static LockInfo lock(String name, String text, String holder, String... waiters) {
-        LockInfo.GrantInfo grant = new LockInfo.GrantInfo(new FencingToken(1024), Optional.empty(), false);
+        LockInfo.GrantInfo grant = new LockInfo.GrantInfo(new FencingToken(1024), Optional.empty(), false, false);
         return new LockInfo(
                 new LockName(name),
                 0,
@@ -65,7 +65,9 @@ final class TopFrameTest {
                 Stream.of(waiters)
                         .map(waiter -> new LockInfo.Waiter(text, waiter, text, EXCLUSIVE))
                         .toList(),
-                Optional.empty());
+                Optional.empty(),
+                false,
+                false);
     }
 
     private static View view(LockInfo... locks) {

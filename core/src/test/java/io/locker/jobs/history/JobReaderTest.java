@@ -102,15 +102,16 @@ final class JobReaderTest {
 
     private static LockInfo historyLock(String lines) {
         LockInfo.AttachedValue value = new LockInfo.AttachedValue("locker runs/1 job\n" + lines, Duration.ZERO);
-        return new LockInfo(RUNS, 0, List.of(), List.of(), Optional.of(value));
+        return new LockInfo(RUNS, 0, List.of(), List.of(), Optional.of(value), false, false);
     }
 
     private static LockStatus jobLock(int token, Liveness liveness) {
         List<LockInfo.Holder> holders = new ArrayList<>();
         if (token > 0) {
-            LockInfo.GrantInfo grant = new LockInfo.GrantInfo(new FencingToken(token), Optional.empty(), false);
+            LockInfo.GrantInfo grant = new LockInfo.GrantInfo(new FencingToken(token), Optional.empty(), false, false);
             holders.add(new LockInfo.Holder("a", "s", "", new LockInfo.Share(LockMode.EXCLUSIVE, 0), grant));
         }
-        return new LockStatus(new LockInfo(JOB, 0, holders, List.of(), Optional.empty()), Map.of("s", liveness));
+        return new LockStatus(
+                new LockInfo(JOB, 0, holders, List.of(), Optional.empty(), false, false), Map.of("s", liveness));
     }
 }

@@ -6,6 +6,8 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.DistributedLock;
 import io.locker.api.DurationText;
 import io.locker.api.Hold;
+import io.locker.api.WorkerOptions;
+import io.locker.driver.ClientSettings;
 import io.locker.memory.MemoryBackendProvider;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.BackendUri;
@@ -43,7 +45,16 @@ public final class TestLocker implements AutoCloseable {
     public TestLocker() {
         StoreBackend memory = (StoreBackend) new MemoryBackendProvider()
                 .open(new BackendProvider.OpenRequest(BackendUri.parse("memory:"), REQUEST_TIMEOUT, clock));
-        LockerOptions options = new LockerOptions(LEASE, REQUEST_TIMEOUT, "test", clock);
+        // LockerOptions.defaults() may ask DNS for the name of this host.
+        LockerOptions options = new LockerOptions(
+                LEASE,
+                REQUEST_TIMEOUT,
+                "test",
+                clock,
+                false,
+                LEASE,
+                WorkerOptions.defaults(),
+                ClientSettings.DEFAULT_MAX_CLAIMS);
         store = new UnreliableStore(memory, clock);
         locker = Locker.using(store, options);
         otherProcess =

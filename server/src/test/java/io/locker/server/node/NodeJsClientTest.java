@@ -17,7 +17,6 @@ import io.locker.server.process.FencedRegisterServer;
 import io.locker.server.process.ScriptProcess;
 import io.locker.server.remote.MisroutedCluster;
 import io.locker.server.remote.TestCluster;
-import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
 import io.locker.testkit.check.MutualExclusion;
@@ -78,7 +77,12 @@ class NodeJsClientTest {
     void begin() {
         cluster = TestCluster.start(root.resolve("nodes"), 1);
         proxy = new FaultProxy(cluster.port(0));
-        locker = Locker.open(cluster.uri(), new LockerOptions(LEASE, Await.SOON, "java", TimeSource.system()));
+        locker = Locker.open(
+                cluster.uri(),
+                LockerOptions.defaults()
+                        .withLease(LEASE)
+                        .withRequestTimeout(Await.SOON)
+                        .withHolder("java"));
     }
 
     @AfterEach

@@ -8,7 +8,6 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.api.Release;
-import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
 import io.locker.testsupport.server.FaultProxy;
@@ -53,7 +52,10 @@ final class RemoteReconnectTest {
     }
 
     private static Locker open(int port, Duration lease) {
-        LockerOptions options = new LockerOptions(lease, RemoteTestSupport.TIMEOUT, "test", TimeSource.system());
+        LockerOptions options = LockerOptions.defaults()
+                .withLease(lease)
+                .withRequestTimeout(RemoteTestSupport.TIMEOUT)
+                .withHolder("test");
         // A kept lock would send nothing over the connection.
         return Locker.open(RemoteTestSupport.at(port), options.withKeptLocks(false));
     }
@@ -123,7 +125,10 @@ final class RemoteReconnectTest {
     @Test
     @Tag("ci")
     void aHoldSurvivesWhenTheClientMustFindANewLeader(@TempDir Path other) throws Exception {
-        LockerOptions options = new LockerOptions(LEASE, RemoteTestSupport.TIMEOUT, "test", TimeSource.system());
+        LockerOptions options = LockerOptions.defaults()
+                .withLease(LEASE)
+                .withRequestTimeout(RemoteTestSupport.TIMEOUT)
+                .withHolder("test");
         try (TestCluster three = TestCluster.start(other, 3);
                 Locker locker = Locker.open(three.uri(), options)) {
             Hold hold = locker.lock("a").acquire();

@@ -11,7 +11,6 @@ import io.locker.api.Hold;
 import io.locker.api.Release;
 import io.locker.remote.ClusterAdminClient;
 import io.locker.remote.RemoteBackendProvider;
-import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.locker.testkit.Examination;
 import io.locker.testsupport.server.FaultProxy;
@@ -35,8 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(240)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TwoClustersTest {
-    private static final LockerOptions OPTIONS =
-            new LockerOptions(Duration.ofMinutes(5), Duration.ofSeconds(5), "test", TimeSource.system());
+    private static final LockerOptions OPTIONS = LockerOptions.defaults()
+            .withLease(Duration.ofMinutes(5))
+            .withRequestTimeout(Duration.ofSeconds(5))
+            .withHolder("test");
 
     private TestCluster staging;
     private MisroutedCluster production;

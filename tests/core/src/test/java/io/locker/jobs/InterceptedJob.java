@@ -46,7 +46,13 @@ final class InterceptedJob implements AutoCloseable {
     }
 
     private Locker connect(StoreBackend store, String holder) {
-        return Locker.using(store, new LockerOptions(Duration.ofDays(999), Await.SOON, holder, time));
+        return Locker.using(
+                store,
+                LockerOptions.defaults()
+                        .withTime(time)
+                        .withLease(Duration.ofDays(999))
+                        .withRequestTimeout(Await.SOON)
+                        .withHolder(holder));
     }
 
     private StoreBackend intercepted(StoreBackend store) {

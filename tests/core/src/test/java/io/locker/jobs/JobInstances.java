@@ -76,7 +76,13 @@ final class JobInstances implements AutoCloseable {
     }
 
     private Locker connect(StoreBackend store, String holder, Duration lease) {
-        Locker client = Locker.using(store, new LockerOptions(lease, TIMEOUT, holder, time));
+        Locker client = Locker.using(
+                store,
+                LockerOptions.defaults()
+                        .withTime(time)
+                        .withLease(lease)
+                        .withRequestTimeout(TIMEOUT)
+                        .withHolder(holder));
         clients.add(client);
         return client;
     }

@@ -50,12 +50,12 @@ public final class FakeSource implements LockSource {
         Stream.concat(Stream.of(holder), Stream.of(waiters))
                 .map(FakeSource::session)
                 .forEach(id -> sessions.put(id, id.contains("dead") ? Liveness.DEAD : Liveness.ALIVE));
-        LockInfo.GrantInfo grant = new LockInfo.GrantInfo(token, Optional.of(Duration.ofSeconds(5)), false);
+        LockInfo.GrantInfo grant = new LockInfo.GrantInfo(token, Optional.of(Duration.ofSeconds(5)), false, false);
         LockInfo.Holder held = new LockInfo.Holder(client(holder), session(holder), purpose(holder), EXCLUSIVE, grant);
         List<LockInfo.Waiter> queue = Stream.of(waiters)
                 .map(one -> new LockInfo.Waiter(client(one), session(one), purpose(one), EXCLUSIVE))
                 .toList();
-        LockInfo info = new LockInfo(new LockName(name), 0, List.of(held), queue, Optional.empty());
+        LockInfo info = new LockInfo(new LockName(name), 0, List.of(held), queue, Optional.empty(), false, false);
         locks.put(name, new LockStatus(info, sessions));
         return this;
     }
@@ -67,7 +67,7 @@ public final class FakeSource implements LockSource {
                 .toList();
         List<LockInfo.Waiter> queue =
                 set(name, holders.get(0), waiters).info(name).waiters();
-        LockInfo info = new LockInfo(new LockName(name), held.size(), held, queue, Optional.empty());
+        LockInfo info = new LockInfo(new LockName(name), held.size(), held, queue, Optional.empty(), false, false);
         locks.put(name, new LockStatus(info, Map.of()));
         return this;
     }
@@ -87,7 +87,7 @@ public final class FakeSource implements LockSource {
         List<LockInfo.Waiter> queue = Stream.of(candidates)
                 .map(one -> new LockInfo.Waiter(client(one), session(one), one, update))
                 .toList();
-        LockInfo info = new LockInfo(new LockName(name), 0, List.of(held), queue, Optional.empty()).asElection();
+        LockInfo info = new LockInfo(new LockName(name), 0, List.of(held), queue, Optional.empty(), true, false);
         locks.put(name, new LockStatus(info, plain.sessions()));
         return this;
     }
@@ -98,7 +98,8 @@ public final class FakeSource implements LockSource {
         LockInfo.AttachedValue value = new LockInfo.AttachedValue(history.encode(), Duration.ZERO);
         locks.put(
                 name.value(),
-                new LockStatus(new LockInfo(name, 0, List.of(), List.of(), Optional.of(value)), Map.of()));
+                new LockStatus(
+                        new LockInfo(name, 0, List.of(), List.of(), Optional.of(value), false, false), Map.of()));
     }
 
     private LockInfo info(String name) {
@@ -165,7 +166,7 @@ public final class FakeSource implements LockSource {
     }
 
     private static LockStatus free(LockName name) {
-        return new LockStatus(new LockInfo(name, 0, List.of(), List.of(), Optional.empty()), Map.of());
+        return new LockStatus(new LockInfo(name, 0, List.of(), List.of(), Optional.empty(), false, false), Map.of());
     }
 
     @Override

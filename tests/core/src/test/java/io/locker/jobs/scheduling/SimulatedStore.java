@@ -104,9 +104,9 @@ final class SimulatedStore {
                         grant.client.name,
                         grant.purpose,
                         new LockInfo.Share(LockMode.EXCLUSIVE, 1),
-                        new LockInfo.GrantInfo(grant.token, Optional.empty(), false)))
+                        new LockInfo.GrantInfo(grant.token, Optional.empty(), false, false)))
                 .toList();
-        return new LockInfo(name, 1, holders, List.of(), valueOf(name));
+        return new LockInfo(name, 1, holders, List.of(), valueOf(name), false, false);
     }
 
     private final class Grant implements Calls {
