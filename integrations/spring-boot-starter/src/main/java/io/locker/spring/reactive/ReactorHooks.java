@@ -88,7 +88,7 @@ final class ReactorHooks {
             }
             Context own = Context.of(ThreadTransaction.class, transaction);
             Flux<Object> told = source.contextWrite(
-                    SubscriberDefer.endsInCallbacks(subscriber) ? own.put(SubscriberDefer.UNAWAITED, true) : own);
+                    SubscriberDefer.isUnawaited(subscriber) ? own.put(SubscriberDefer.UNAWAITED, true) : own);
             return propagates ? told.contextCapture() : told;
         });
         return publisher instanceof Mono ? Mono.fromDirect(linked) : linked;
