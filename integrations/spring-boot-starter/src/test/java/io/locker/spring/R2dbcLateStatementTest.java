@@ -17,10 +17,12 @@ import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactory;
 import io.r2dbc.spi.ConnectionFactoryMetadata;
+import io.r2dbc.spi.Result;
 import io.r2dbc.spi.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -37,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.reactivestreams.Publisher;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -61,6 +64,7 @@ import reactor.core.scheduler.Schedulers;
 class R2dbcLateStatementTest {
     private static final String INSERT = "insert into entries values (1)";
     private static final String ROLLBACK = "rollback";
+    private static final Mono<Void> FAILURE = Mono.error(() -> new IllegalStateException("no funds"));
 
     @SuppressWarnings("NullAway.Init") // set before all tests
     private static TestServer server;
@@ -158,6 +162,107 @@ class R2dbcLateStatementTest {
         assertThat(sent).endsWith(ROLLBACK);
         assertThat(sent.contains(INSERT)).isEqualTo(pause == Pause.IN_SUBSCRIPTION);
         assertThat(entries()).isZero();
+    }
+
+    /** Some drivers send a statement with parameters, and each row of a batch, only when its result is read. */
+    @Test
+    void aResultThatIsReadAfterTheRollbackSendsNothing() {
+        Ledger ledger = start(true, Pause.NOWHERE);
+        CompletableFuture<Result> unread = new CompletableFuture<>();
+        Mono<Void> work = connection()
+                .flatMapMany(connection -> connection
+                        .createStatement("insert into entries values ($1)")
+                        .bind(0, 1)
+                        .execute())
+                .doOnNext(unread::complete)
+                .then(FAILURE);
+
+        assertThatThrownBy(ledger.mono(work)::block).hasMessage("no funds");
+
+        for (Publisher<?> read : List.of(
+                unread.join().getRowsUpdated(),
+                unread.join().filter(any -> true).map(row -> 1))) {
+            assertThatThrownBy(Flux.from(read)::blockLast).isInstanceOf(CancellationException.class);
+        }
+        assertThat(entries()).isZero();
+    }
+
+    @Test
+    void theRollbackWaitsForABatchThatNobodyHasCancelled() {
+        Ledger ledger = start(true, Pause.NOWHERE);
+        CompletableFuture<Long> rows = new CompletableFuture<>();
+        Mono<Void> work = connection()
+                .doOnNext(connection -> Flux.from(connection
+                                .createStatement("insert into entries values ($1)")
+                                .bind(0, 1)
+                                .add()
+                                .bind(0, 2)
+                                .execute())
+                        .concatMap(result -> Mono.fromFuture(resumed).thenMany(result.getRowsUpdated()))
+                        .count()
+                        .subscribe(rows::complete, rows::completeExceptionally))
+                .then(FAILURE)
+                .doFinally(signal -> resumed.complete(true));
+
+        assertThatThrownBy(ledger.mono(work)::block).hasMessage("no funds");
+
+        assertThat(rows).isCompletedWithValue(2L);
+        assertThat(entries()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCallbackAfterTheRollbackCanWriteWheneverItWasRegistered(boolean byCaller) {
+        Ledger ledger = start(true, Pause.NOWHERE);
+        Mono<Void> audit = afterCompletion(insert());
+        Mono<Void> call = byCaller ? audit.then(ledger.mono(FAILURE)) : ledger.mono(audit.then(FAILURE));
+
+        assertThatThrownBy(inTransaction(call)::block).hasMessage("no funds");
+
+        assertThat(sent).containsExactly(ROLLBACK, INSERT);
+        assertThat(entries()).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStatementOfTheMethodIsRefusedWhileTheCallbacksRun(boolean byCaller) {
+        Ledger ledger = start(true, Pause.NOWHERE);
+        CompletableFuture<Void> late = new CompletableFuture<>();
+        Mono<Void> callback = afterCompletion(Mono.fromRunnable(() -> resumed.complete(true))
+                .then(Mono.fromFuture(late).onErrorComplete()));
+        Mono<Void> work = Mono.deferContextual(own -> {
+            Mono.fromFuture(resumed)
+                    .then(insert())
+                    .contextWrite(own)
+                    .subscribe(null, late::completeExceptionally, () -> late.complete(null));
+            return FAILURE;
+        });
+        Mono<Void> call = byCaller ? callback.then(ledger.mono(work)) : ledger.mono(callback.then(work));
+
+        assertThatThrownBy(inTransaction(call)::block).hasMessage("no funds");
+
+        assertThat(late).isCompletedExceptionally();
+        assertThat(sent).containsExactly(ROLLBACK);
+    }
+
+    private Mono<Void> inTransaction(Mono<Void> work) {
+        return TransactionalOperator.create(context.getBean(R2dbcTransactionManager.class))
+                .transactional(work);
+    }
+
+    private Mono<Connection> connection() {
+        return ConnectionFactoryUtils.getConnection(context.getBean(ConnectionFactory.class));
+    }
+
+    private static Mono<Void> afterCompletion(Mono<Void> callback) {
+        return TransactionSynchronizationManager.forCurrentTransaction()
+                .doOnNext(transaction -> transaction.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public Mono<Void> afterCompletion(int status) {
+                        return callback;
+                    }
+                }))
+                .then();
     }
 
     @Test

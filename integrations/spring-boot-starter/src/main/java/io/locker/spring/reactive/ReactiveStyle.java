@@ -181,8 +181,8 @@ public class ReactiveStyle implements CallStyle {
                 scope,
                 method,
                 guarded
-                        ? R2dbcGuard.check(guard, scope.plainHolds(), ReactiveThreads.stages())
-                                .thenMany(RunningTasks.track(scope, wanted))
+                        ? R2dbcGuard.checkBefore(
+                                RunningTasks.track(scope, wanted), guard, scope.plainHolds(), ReactiveThreads.stages())
                         : wanted));
     }
 }
