@@ -6,6 +6,7 @@ import com.baomidou.mybatisplus.annotation.TableId;
 import com.baomidou.mybatisplus.annotation.TableName;
 import com.baomidou.mybatisplus.core.mapper.BaseMapper;
 import com.baomidou.mybatisplus.core.toolkit.GlobalConfigUtils;
+import com.baomidou.mybatisplus.extension.plugins.MybatisPlusInterceptor;
 import com.baomidou.mybatisplus.spring.MybatisSqlSessionFactoryBean;
 import io.locker.api.Hold;
 import io.locker.spring.boot.LockerAutoConfiguration;
@@ -19,15 +20,24 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.apache.ibatis.annotations.Many;
+import org.apache.ibatis.annotations.One;
 import org.apache.ibatis.annotations.Param;
+import org.apache.ibatis.annotations.Result;
+import org.apache.ibatis.annotations.ResultMap;
+import org.apache.ibatis.annotations.Results;
 import org.apache.ibatis.annotations.Select;
 import org.apache.ibatis.annotations.Update;
 import org.apache.ibatis.session.ExecutorType;
+import org.apache.ibatis.session.ResultHandler;
 import org.apache.ibatis.session.SqlSessionFactory;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mybatis.spring.SqlSessionFactoryBean;
 import org.mybatis.spring.SqlSessionTemplate;
 import org.springframework.context.annotation.AnnotatedBeanDefinitionReader;
@@ -71,6 +81,37 @@ class LockedMyBatisTest {
         void add(@Param("id") int id);
     }
 
+    static class Shelf {
+        List<Box> boxes = List.of();
+    }
+
+    static class Box {
+        int id;
+
+        @Nullable
+        Shelf shelf;
+    }
+
+    /** A box has a shelf, which has boxes. */
+    interface Boxes {
+        @Select("select id from item where id = #{id}")
+        @Results(
+                id = "box",
+                value = {
+                    @Result(property = "id", column = "id"),
+                    @Result(property = "shelf", column = "id", one = @One(select = "shelf"))
+                })
+        List<Box> on(int id);
+
+        @Select("select id from item where id = #{id}")
+        @Results(@Result(property = "boxes", column = "id", many = @Many(select = "on")))
+        Shelf shelf(int id);
+
+        @Select("select id from item")
+        @ResultMap("box")
+        void each(ResultHandler<Box> handler);
+    }
+
     @TableName("item")
     static class Item {
         @TableId
@@ -104,6 +145,11 @@ class LockedMyBatisTest {
         @Locked(value = "item", guard = true)
         @Transactional
         public <T> T guarded(Supplier<T> work) {
+            return work.get();
+        }
+
+        @Locked("box/#{#p0}")
+        public <T> T named(int id, Supplier<T> work) {
             return work.get();
         }
 
@@ -315,6 +361,34 @@ class LockedMyBatisTest {
             stock.guarded(() -> outdate(items::amount));
             assertThat(stock.guarded(items::amount)).isZero();
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCallFromAResultHandlerKeepsCircularMappingsWholeAndReadsCurrentRows(boolean withPlugin) throws Exception {
+        SqlSessionFactory factory = newSessionFactory();
+        factory.getConfiguration().addMapper(Boxes.class);
+        if (withPlugin) {
+            factory.getConfiguration().addInterceptor(new MybatisPlusInterceptor());
+        }
+        SqlSessionTemplate session = new SqlSessionTemplate(factory);
+        Items own = session.getMapper(Items.class);
+        own.add(2);
+        List<Box> seen = new ArrayList<>();
+
+        transaction.executeWithoutResult(status -> session.getMapper(Boxes.class)
+                .each(row -> {
+                    seen.add(row.getResultObject());
+                    int cached = outdate(own::amount);
+                    assertThat(stock.named(row.getResultObject().id, own::amount))
+                            .isEqualTo(cached + 1);
+                }));
+
+        assertThat(seen)
+                .hasSize(2)
+                .allSatisfy(box -> assertThat(Objects.requireNonNull(box.shelf).boxes)
+                        .singleElement()
+                        .satisfies(inner -> assertThat(inner.shelf).isSameAs(box.shelf)));
     }
 
     @Test

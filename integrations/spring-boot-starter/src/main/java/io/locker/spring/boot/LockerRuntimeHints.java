@@ -16,6 +16,10 @@ import org.springframework.util.ClassUtils;
 /** Declares the resources, proxies and reflection that the starter and its backends use, for Spring's AOT engine. */
 final class LockerRuntimeHints implements RuntimeHintsRegistrar {
     private static final Map<String, String> PRIVATE_FIELDS = Map.of(
+            "org.apache.ibatis.executor.BaseExecutor", "deferredLoads",
+            "org.apache.ibatis.executor.CachingExecutor", "delegate",
+            "org.apache.ibatis.plugin.Plugin", "target",
+            "org.apache.ibatis.session.defaults.DefaultSqlSession", "executor",
             "org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory", "configuration",
             "org.springframework.orm.jpa.EntityManagerHolder", "entityManager",
             "org.springframework.web.context.request.ServletRequestAttributes", "request",
@@ -27,6 +31,7 @@ final class LockerRuntimeHints implements RuntimeHintsRegistrar {
             "com.mongodb.client.MongoDatabase",
             "com.zaxxer.hikari.HikariDataSource",
             "org.mybatis.spring.SqlSessionHolder",
+            "org.apache.ibatis.executor.BaseExecutor$DeferredLoad",
             "org.apache.ibatis.session.SqlSession",
             "org.springframework.http.converter.SmartHttpMessageConverter",
             "org.springframework.web.context.request.async.WebAsyncManager",
@@ -34,7 +39,7 @@ final class LockerRuntimeHints implements RuntimeHintsRegistrar {
 
     /** A guarded R2DBC transaction has a proxy for each of these. */
     private static final List<String> R2DBC_TYPES =
-            List.of("io.r2dbc.spi.Connection", "io.r2dbc.spi.Statement", "io.r2dbc.spi.Batch");
+            List.of("io.r2dbc.spi.Connection", "io.r2dbc.spi.Statement", "io.r2dbc.spi.Batch", "io.r2dbc.spi.Result");
 
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
