@@ -112,6 +112,16 @@ class CoroutineCallerTest {
 
     @ParameterizedTest
     @EnumSource
+    fun aCallInAnOlderSnapshotOfItsThreadIsRefused(style: Style) {
+        transaction.isolationLevel = TransactionDefinition.ISOLATION_REPEATABLE_READ
+        assertThatThrownBy { transaction.execute { runBlocking { call(style) { "done" } } } }
+            .isInstanceOf(IllegalStateException::class.java)
+            .hasMessageContainingAll("REPEATABLE READ", "joinTransaction = true")
+        assertThat(transaction.execute { runBlocking(Dispatchers.IO) { call(style) { "done" } } }).isEqualTo("done")
+    }
+
+    @ParameterizedTest
+    @EnumSource
     fun currentHoldsHasTheHoldOnEachThreadOfTheWork(style: Style) = runBlocking {
         val current = context.getBean(CurrentHolds::class.java)
         val name = call(style) { withContext(Dispatchers.IO) { delay(1); current.get("a").name().value() } }

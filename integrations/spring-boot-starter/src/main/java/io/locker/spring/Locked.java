@@ -74,6 +74,22 @@ public @interface Locked {
     boolean guard() default false;
 
     /**
+     * Says whether the method may take its lock inside a caller's transaction that reads from a snapshot, which is a
+     * transaction of MongoDB or one with {@code REPEATABLE READ}. By default such a call throws an
+     * {@link IllegalStateException} before it asks for the lock, because the method would not see what the previous
+     * holder has committed since the transaction's first read. Locker cannot check what the caller has read, so it
+     * warns once if this attribute permits such a call.
+     *
+     * <p>A call is not refused if it has {@link #guard()}, suspends the caller's transaction, or already holds its
+     * locks. Nor is it refused in a transaction that Spring's test framework manages, or in {@code afterCompletion},
+     * where a {@code @TransactionalEventListener} runs by default. A call in {@code afterCommit} counts as part of the
+     * transaction, so give it {@code REQUIRES_NEW}.
+     *
+     * @return true if no caller reads anything before the call, or if the method does not depend on what it reads
+     */
+    boolean joinTransaction() default false;
+
+    /**
      * Says whether Locker checks JPA entities that were loaded before the lock was granted. A write that is certain to
      * lose an update throws an {@code OptimisticLockingFailureException}, so take the lock before loading.
      *

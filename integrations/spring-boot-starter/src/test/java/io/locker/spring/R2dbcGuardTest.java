@@ -69,6 +69,11 @@ class R2dbcGuardTest {
             return Mono.empty();
         }
 
+        @Locked("zähler")
+        public Mono<Integer> unguarded() {
+            return value();
+        }
+
         public Mono<Integer> value() {
             return database.sql("select n from counter")
                     .map(row -> Objects.requireNonNull(row.get(0, Integer.class)))
@@ -103,6 +108,13 @@ class R2dbcGuardTest {
         long token = Objects.requireNonNull(counter.increment(null).repeat(1).blockLast(Await.SOON));
         assertThatThrownBy(counter.withoutTransaction()::block).hasMessageContaining("add @Transactional");
         assertThatThrownBy(incrementAfterAnOlderRead(counter)::block).hasMessageContaining("snapshot is older");
+        Mono<Integer> byDefault = TransactionalOperator.create(context.getBean(R2dbcTransactionManager.class))
+                .transactional(counter.unguarded());
+        if (driver.equals("mariadb")) {
+            assertThatThrownBy(byDefault::block).hasMessageContainingAll("REPEATABLE READ", "Counter.unguarded");
+        } else {
+            assertThat(byDefault.block(Await.SOON)).isEqualTo(3);
+        }
 
         try (Connection blocking = source.getConnection()) {
             blocking.setAutoCommit(false);

@@ -98,15 +98,10 @@ public final class BlockingCall {
             started = true;
         }
         locks.entered().forEach(TransactionHoldBinder::join);
-        if (olderTransaction && locks.acquiredAny()) {
-            method.callersTransaction().warnOfMongoTransaction();
-        }
-        // The guard waits for an earlier holder's commit, so it must precede the refresh.
+        // The guard waits for an earlier holder's commit, so it must precede the check of entities.
         if (method.annotation().guard()) {
             guard.check(locks.holds());
             locks.clearCachesIfNewGrant();
-        } else if (olderTransaction && locks.acquiredAny()) {
-            method.callersTransaction().warnOfSnapshot();
         }
         Object result = method.annotation().refresh() ? proceedWithCurrentEntities(inner) : proceed(inner);
         if (result instanceof CompletionStage<?> work) {

@@ -213,6 +213,10 @@ public final class CallHolds {
     }
 
     private ReentrantHold acquire(LockRequest request) throws InterruptedException {
+        // A call that acquires its locks again does so in its own transaction, which has read nothing yet.
+        if (own.isEmpty() && !method.suspendsTransaction()) {
+            method.snapshotRule().inThreadTransaction().run();
+        }
         boolean mayWait = request.mayWait();
         if (mayWait && method.annotation().returnConnection()) {
             PersistenceContexts.returnIdleConnections();

@@ -13,7 +13,7 @@ import io.locker.spring.LockedJob;
 import io.locker.spring.OnBusy;
 import io.locker.spring.hold.LockRequest;
 import io.locker.spring.jpa.EntityRules;
-import io.locker.spring.transaction.CallersTransaction;
+import io.locker.spring.transaction.SnapshotRule;
 import io.locker.spring.transaction.TransactionGuard;
 import io.locker.spring.transaction.TransactionHoldBinder;
 import java.lang.reflect.Method;
@@ -50,7 +50,7 @@ public final class LockedMethod {
     private final boolean suspendsTransaction;
     private final AcquireOptions options;
     private final @Nullable Method fallback;
-    private final CallersTransaction callersTransaction;
+    private final SnapshotRule snapshotRule;
     private final EntityRules entityRules;
     private final MethodWarnings warnings;
     private final boolean transactional;
@@ -70,8 +70,9 @@ public final class LockedMethod {
         this.beanClass = beanClass;
         this.locked = locked;
         origin = new CallOrigin(method, beanClass);
-        warnings = new MethodWarnings(ClassUtils.getQualifiedMethodName(method, beanClass));
-        callersTransaction = new CallersTransaction(this::warn);
+        String qualifiedName = ClassUtils.getQualifiedMethodName(method, beanClass);
+        warnings = new MethodWarnings(qualifiedName);
+        snapshotRule = new SnapshotRule(locked, qualifiedName, this::warn);
         entityRules = new EntityRules(warnings::warn, warnings::warnOfDeprecation, beans, environment);
         try {
             require(
@@ -280,8 +281,8 @@ public final class LockedMethod {
         return positions;
     }
 
-    public CallersTransaction callersTransaction() {
-        return callersTransaction;
+    public SnapshotRule snapshotRule() {
+        return snapshotRule;
     }
 
     /** Returns whether a release frees the lock, which it does not before the end of {@code holdAtLeast}. */

@@ -76,10 +76,10 @@ final class ReactiveCall {
         scope = CallersTransaction.isSupported()
                 ? ReactiveTransactions.newScope(method, context)
                 : new HoldScope(HoldScope.in(context), null);
-        ofThread = TransactionHolds.of(assembly, subscriber);
         ofSubscriber = assembly.threads().of(Thread.currentThread());
         starting = StartingThread.of(assembly, context, SubscriberDefer.isDetached(subscriber));
-        locks = new ScopeLocks(scope, context, starting, ofThread);
+        ofThread = TransactionHolds.of(assembly, subscriber, starting);
+        locks = new ScopeLocks(method, scope, context, starting, ofThread);
         work = new LockedWork(method, scope, assembly.stages());
     }
 
@@ -119,9 +119,6 @@ final class ReactiveCall {
         }
         if (transaction != null) {
             locks.passTo(transaction);
-            if (isKept && !method.annotation().guard()) {
-                ReactiveTransactions.warnOfSnapshot(method, context);
-            }
         }
     }
 

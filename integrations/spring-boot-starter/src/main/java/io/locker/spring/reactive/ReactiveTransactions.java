@@ -74,14 +74,16 @@ final class ReactiveTransactions {
         });
     }
 
-    /** Warns if the caller's transaction may read what is older than the locks. */
-    static void warnOfSnapshot(LockedMethod method, ContextView context) {
+    /** Refuses a call that is about to acquire a lock, if its caller's transaction would read older data. */
+    static void checkSnapshot(LockedMethod method, ContextView context) {
         TransactionContext callers = activeIn(context);
         if (callers != null) {
-            method.callersTransaction()
-                    .warnOfReactiveSnapshot(
+            method.snapshotRule()
+                    .inReactiveTransaction(
                             List.copyOf(callers.getResources().values()),
-                            callers.getCurrentTransactionIsolationLevel());
+                            callers.getCurrentTransactionIsolationLevel(),
+                            callers.getSynchronizations() == null)
+                    .run();
         }
     }
 

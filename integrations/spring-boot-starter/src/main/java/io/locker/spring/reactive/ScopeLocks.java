@@ -7,6 +7,7 @@ import io.locker.spring.hold.DeadlockWatch;
 import io.locker.spring.hold.LockRequest;
 import io.locker.spring.hold.ReentrantHold;
 import io.locker.spring.hold.Turns;
+import io.locker.spring.method.LockedMethod;
 import io.micrometer.observation.Observation;
 import java.time.Duration;
 import java.util.Deque;
@@ -34,6 +35,7 @@ final class ScopeLocks {
     /** The value of {@code ObservationThreadLocalAccessor.KEY}, whose class needs an optional library. */
     static final String OBSERVATION_KEY = "micrometer.observation";
 
+    private final LockedMethod method;
     private final HoldScope scope;
     private final ContextView context;
     private final Executor stages;
@@ -60,7 +62,13 @@ final class ScopeLocks {
     }
 
     /** The caller must be a user of the scope. */
-    ScopeLocks(HoldScope scope, ContextView context, StartingThread starting, @Nullable TransactionHolds ofThread) {
+    ScopeLocks(
+            LockedMethod method,
+            HoldScope scope,
+            ContextView context,
+            StartingThread starting,
+            @Nullable TransactionHolds ofThread) {
+        this.method = method;
         this.scope = scope;
         this.context = context;
         this.starting = starting;
@@ -142,6 +150,7 @@ final class ScopeLocks {
     private Mono<ScopedHold> obtainInTurn(LockRequest request, TransactionHolds thread, Turns.Turn turn) {
         ReentrantHold held = thread.find(request.name());
         if (held == null) {
+            thread.checkSnapshot();
             return acquire(request).doOnNext(thread::offer);
         }
         ScopedHold kept = ScopedHold.of(held.hold(), held.permits(), stages);
@@ -198,6 +207,9 @@ final class ScopeLocks {
     }
 
     private Mono<ScopedHold> acquire(LockRequest request) {
+        if (scope.transaction() != null && !method.suspendsTransaction()) {
+            ReactiveTransactions.checkSnapshot(method, context);
+        }
         boolean first = scope.transaction() == null
                 && ofThread == null
                 && scope.holds().findAny().isEmpty();

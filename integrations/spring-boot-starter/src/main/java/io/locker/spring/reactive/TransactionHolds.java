@@ -6,7 +6,6 @@ import io.locker.spring.hold.LockRequest;
 import io.locker.spring.hold.ReentrantHold;
 import io.locker.spring.hold.ThreadHolds;
 import io.locker.spring.method.LockedMethod;
-import io.locker.spring.transaction.CallersTransaction;
 import io.locker.spring.transaction.ThreadTransaction;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +26,14 @@ final class TransactionHolds {
     private final ThreadHolds threads;
     private final boolean isDetached;
     private final boolean isUnawaited;
+    private final Runnable snapshotCheck;
     private final CompletableFuture<Boolean> use = new CompletableFuture<>();
     private final Map<LockName, ReentrantHold> used = new ConcurrentHashMap<>();
     private final Map<LockName, ScopedHold> offered = new ConcurrentHashMap<>();
 
-    private TransactionHolds(ThreadTransaction transaction, ThreadHolds threads, CoreSubscriber<?> subscriber) {
+    private TransactionHolds(
+            ThreadTransaction transaction, ThreadHolds threads, CoreSubscriber<?> subscriber, Runnable snapshotCheck) {
+        this.snapshotCheck = snapshotCheck;
         isDetached = SubscriberDefer.isDetached(subscriber);
         isUnawaited = SubscriberDefer.isUnawaited(subscriber);
         this.transaction = transaction;
@@ -39,7 +41,8 @@ final class TransactionHolds {
     }
 
     /** Returns null unless this call or its subscription has begun in the transaction of a thread. */
-    static @Nullable TransactionHolds of(ReactiveCall.Assembly call, CoreSubscriber<?> subscriber) {
+    static @Nullable TransactionHolds of(
+            ReactiveCall.Assembly call, CoreSubscriber<?> subscriber, StartingThread starting) {
         ContextView context = subscriber.currentContext();
         return Optional.ofNullable(ThreadTransaction.current())
                 .or(() -> context.getOrEmpty(ThreadTransaction.class))
@@ -48,8 +51,28 @@ final class TransactionHolds {
                                 .map(ThreadTransaction::of)
                         : Optional.empty())
                 .filter(ThreadTransaction::isOpen)
-                .map(transaction -> new TransactionHolds(transaction, call.threads(), subscriber))
+                .map(transaction -> new TransactionHolds(
+                        transaction, call.threads(), subscriber, snapshotCheckOf(call, context, starting)))
                 .orElse(null);
+    }
+
+    /**
+     * Only a method that starts on the transaction's thread reads from its snapshot. A coroutine returns to that thread
+     * through its dispatcher, as in {@code runBlocking}.
+     */
+    private static Runnable snapshotCheckOf(ReactiveCall.Assembly call, ContextView context, StartingThread starting) {
+        LockedMethod method = call.method();
+        boolean startsHere = starting.isCurrent()
+                || (method.hasCoroutines()
+                        && Coroutines.isDispatched(method, call.call().getArguments(), context));
+        return startsHere && !method.suspendsTransaction()
+                ? method.snapshotRule().inThreadTransaction()
+                : () -> {};
+    }
+
+    /** Refuses a call that is about to acquire a lock, if the transaction would read older data. */
+    void checkSnapshot() {
+        snapshotCheck.run();
     }
 
     ThreadTransaction transaction() {
@@ -121,9 +144,6 @@ final class TransactionHolds {
                 kept.leave();
             }
         });
-        if (!offered.isEmpty() && CallersTransaction.isActive()) {
-            method.callersTransaction().warnOfSnapshot();
-        }
         if (transaction.thread().equals(starting.thread()) && !starting.isCurrent() && transaction.isOpen()) {
             method.warn("A reactive @Locked method has waited for its lock, so it runs on another thread than"
                     + " its caller's transaction. If it uses JDBC or JPA, its writes are not part of that"
