@@ -24,7 +24,7 @@ public sealed interface ServiceMessage {
      * The response to a command that was executed and durably replicated.
      *
      * @param reply the table's reply; an immediate grant is reported here and not as an event
-     * @param lock the details of the lock for a grant; null for other replies
+     * @param lock the details of the lock for a grant, and only the time for a queued acquire; null for other replies
      */
     record CommandExecuted(long id, Reply reply, @Nullable LockDetails lock) implements Response {}
 

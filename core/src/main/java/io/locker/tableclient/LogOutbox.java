@@ -172,7 +172,12 @@ final class LogOutbox {
 
     /** Packs the waiting requests into an entry; returns null if there is nothing to append. */
     @Nullable
-    SentEntry fill(List<Command> maintenance, boolean mark, Optional<Digest> digest, ToLongFunction<LockName> holders) {
+    SentEntry fill(
+            List<Command> maintenance,
+            boolean mark,
+            Optional<Digest> digest,
+            ToLongFunction<LockName> holders,
+            long now) {
         EntryBuilder filling = new EntryBuilder(maintenance);
         for (Iterator<AwaitedRequest> each = unsent.values().iterator(); each.hasNext() && !filling.isFull(); ) {
             filling.add(each.next());
@@ -180,10 +185,10 @@ final class LogOutbox {
         }
         breaks.forEach((name, operations) -> filling.add(name, operations, holders.applyAsLong(name)));
         breaks.clear();
-        PendingRequest next = filling.isFull() ? null : requests.take();
+        PendingRequest next = filling.isFull() ? null : requests.take(now);
         while (next != null) {
             filling.add(next);
-            next = filling.isFull() ? null : requests.take();
+            next = filling.isFull() ? null : requests.take(now);
         }
         boolean says = !filling.commands.isEmpty() || !filling.breaking.isEmpty() || hasUnsentRead();
         if (!says && !mark && digest.isEmpty()) {

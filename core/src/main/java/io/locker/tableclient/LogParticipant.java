@@ -208,7 +208,7 @@ public final class LogParticipant {
         List<Command> commands = new ArrayList<>(claims.tokens().repair(table()));
         commands.addAll(due ? scheduler.commands(now) : List.of());
         boolean mark = due && scheduler.marks(now);
-        SentEntry sent = outbox.fill(commands, mark, scheduler.digest(), this::brokenToken);
+        SentEntry sent = outbox.fill(commands, mark, scheduler.digest(), this::brokenToken, now);
         return sent == null ? null : LogEntryCodec.encode(sent.entry());
     }
 

@@ -59,6 +59,8 @@ final class PendingRequests {
         boolean accepted;
         /** How often the request has been sent. */
         int sent;
+        /** When the request was first sent; valid only if it has been. */
+        long firstSentAt;
         /** How often the service has reported that the request failed. */
         int failures;
 
@@ -101,12 +103,15 @@ final class PendingRequests {
 
     /** Returns the next request to send, and counts it as sent; null if there is none. */
     @Nullable
-    PendingRequest take() {
+    PendingRequest take(long now) {
         Map.Entry<Long, PendingRequest> first = toSend.pollFirstEntry();
         if (first == null) {
             return null;
         }
         PendingRequest pending = first.getValue();
+        if (pending.sent == 0) {
+            pending.firstSentAt = now;
+        }
         pending.maybeDone = true;
         pending.sent++;
         return pending;

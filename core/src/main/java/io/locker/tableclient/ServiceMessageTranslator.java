@@ -51,6 +51,9 @@ public final class ServiceMessageTranslator {
 
     /** Returns the response to a command that has just been applied. */
     public CommandExecuted replied(long id, Command command, CommandResult step) {
+        if (command instanceof Command.Acquire && step.reply() instanceof Reply.Queued) {
+            return new CommandExecuted(id, step.reply(), new LockDetails(0, 0, null, table.time()));
+        }
         boolean granted = command instanceof Command.Acquire && step.reply() instanceof Reply.Granted;
         return new CommandExecuted(id, step.reply(), granted ? lockDetails(((Command.Acquire) command).lock()) : null);
     }

@@ -211,12 +211,12 @@ final class ServiceOutbox {
         while (!breaksToSend.isEmpty()) {
             said.add(call(breaksToSend.remove(), now));
         }
-        PendingRequest next = open.size() < MAX_IN_FLIGHT ? requests.take() : null;
+        PendingRequest next = open.size() < MAX_IN_FLIGHT ? requests.take(now) : null;
         while (next != null) {
             Command command = requests.command(next);
             boolean mayDefer = command instanceof Command.Release && !next.accepted;
             said.add(new ServiceCall.ExecuteCommand(id(new ClaimRequest(next), now), command, mayDefer));
-            next = open.size() < MAX_IN_FLIGHT ? requests.take() : null;
+            next = open.size() < MAX_IN_FLIGHT ? requests.take(now) : null;
         }
         return said;
     }

@@ -6,6 +6,7 @@ import io.locker.protocol.ProcessWideClaim;
 import io.locker.service.ServiceMessage.LockDetails;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.LockAttachment;
+import io.locker.statemachine.Reply;
 import io.locker.tableclient.PendingRequests.PendingRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,11 @@ final class TableClaim extends ProcessWideClaim {
 
     private long toldAt;
 
+    /** When the last acquire that has been answered was first sent. */
+    private long askedAt;
+    /** The table's time at which that acquire was queued: 0 if the service did not say, and null if it was not. */
+    private @Nullable Long queuedAt;
+
     TableClaim(LockName name, Claim first, LockOperation.WaitMode waitMode) {
         super(name, first, waitMode);
     }
@@ -37,6 +43,31 @@ final class TableClaim extends ProcessWideClaim {
         List<LockName> names = new ArrayList<>(List.of(name()));
         names.addAll(asked().together());
         return names;
+    }
+
+    /** Records the answer to the claim's acquire, which the table gave at the given time in microseconds. */
+    void answered(PendingRequest request, Reply reply, long tableTime) {
+        acquire = null;
+        askedAt = request.firstSentAt;
+        queuedAt = reply instanceof Reply.Queued ? tableTime : null;
+    }
+
+    /**
+     * Returns the time from the table's grant until now, in microseconds, as the table needs it for a minimum hold
+     * time.
+     *
+     * <p>The first owner's minimum counts from the table's grant, so the time that the grant took to arrive is left
+     * out. A later owner may have asked only after that grant, so its figure must not be too low: it counts from the
+     * sending of the acquire, less the time that the claim spent in the table's queue.
+     */
+    long heldMicros(long now) {
+        long sinceArrival = (now - grantedAt()) / 1_000;
+        if (owner().equals(id()) || (queuedAt != null && queuedAt == 0)) {
+            return sinceArrival;
+        }
+        long sinceRequest = (now - (acquire == null ? askedAt : acquire.firstSentAt)) / 1_000;
+        long inQueue = queuedAt == null ? 0 : Math.max(0, held().since() - queuedAt);
+        return Math.max(sinceArrival, sinceRequest - inQueue);
     }
 
     /** Records the details of the lock that a service has reported, if any. */

@@ -77,8 +77,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
     public void send(LockOperation operation, TableClaim claim, long now) {
         ClaimId at = claim.id();
         if (operation instanceof LockOperation.Release release) {
-            long since = release.lingerMicros() == 0 ? 0 : (now - claim.grantedAt()) / 1_000;
-            long atLeast = release.lingerMicros() + since;
+            long atLeast = release.lingerMicros() == 0 ? 0 : claim.heldMicros(now) + release.lingerMicros();
             requests.send(operation, at, request -> new Command.Release(request, at, atLeast));
         } else if (operation instanceof LockOperation.ReleaseOne releaseOne) {
             requests.send(operation, at, request -> new Command.ReleaseOne(request, at, releaseOne.lock()));
@@ -186,7 +185,10 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
             return;
         }
         if (operation instanceof LockOperation.Acquire) {
-            claim.acquire = null;
+            claim.answered(
+                    pending,
+                    reply,
+                    reply instanceof Reply.Queued ? lockDetails(claim, now).now() : 0);
             if (claim.phase() == Phase.WANTED) {
                 acquired(claim, reply, now);
             } else if (claim.phase() == Phase.LEAVING) {

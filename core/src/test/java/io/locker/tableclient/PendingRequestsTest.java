@@ -12,14 +12,14 @@ final class PendingRequestsTest {
         ClaimId lost = new ClaimId("a1", 1);
         ClaimId other = new ClaimId("a1", 2);
         requests.withdraw(lost, lost);
-        assertThat(requests.take()).isNotNull();
+        assertThat(requests.take(0)).isNotNull();
         requests.withdraw(lost, lost);
         requests.withdraw(other, other);
 
         requests.dropAll(lost);
 
         assertThat(requests.all()).extracting(pending -> pending.at).containsExactly(other);
-        assertThat(requests.take()).isSameAs(requests.all().get(0));
+        assertThat(requests.take(0)).isSameAs(requests.all().get(0));
         assertThat(requests.hasUnsent()).isFalse();
     }
 }
