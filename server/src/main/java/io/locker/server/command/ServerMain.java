@@ -65,7 +65,6 @@ public final class ServerMain {
             ServerConfigReader reader = new ServerConfigReader(settings, environment);
             config = reader.config();
             unqualified = reader.unqualifiedConfig();
-            settings.isOn(Setting.WARM_UP); // refuses a value that is neither true nor false
             launch = new Launch(
                     reader.httpLimits(),
                     new SecurityConfigReader(settings).security(),

@@ -80,7 +80,6 @@ enum Setting {
             "Whether the leader observes the locks while nobody views the web page, so that the page knows how long"
                     + " waits have lasted. Requires `ui`."),
     INSECURE("true|false", "false", "Whether this node may accept remote connections without TLS and access control."),
-    WARM_UP("true|false", "true", "Accepted for compatibility, and without effect."),
     LOG_FORMAT("text|json", "text", "The format of the log on standard error."),
     LOG_HOLDS("true|false", "false", "Whether the leader logs each grant and each end of a hold.");
 

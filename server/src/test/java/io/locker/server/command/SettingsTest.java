@@ -36,9 +36,9 @@ final class SettingsTest {
 
     @Test
     void aFlagAlsoTakesItsValueAsTheNextArgument() {
-        Settings settings = Settings.read(List.of("--warm-up", "false", "--join", "--insecure"), HOME);
+        Settings settings = Settings.read(List.of("--log-holds", "false", "--join", "--insecure"), HOME);
 
-        assertThat(settings.isOn(Setting.WARM_UP)).isFalse();
+        assertThat(settings.isOn(Setting.LOG_HOLDS)).isFalse();
         assertThat(settings.isOn(Setting.JOIN)).isTrue();
         assertThat(settings.isOn(Setting.INSECURE)).isTrue();
     }
