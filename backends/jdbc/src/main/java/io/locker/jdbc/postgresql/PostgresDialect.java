@@ -7,8 +7,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.HashSet;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.postgresql.PGConnection;
@@ -32,26 +31,11 @@ final class PostgresDialect implements Dialect {
     /** Only the role that logged in may see and end its processes. */
     private static final String AS_LOGIN_ROLE = "select set_config('role', 'none', true); ";
 
-    private static final String TERMINATE = AS_LOGIN_ROLE
-            + "select marker, case when wait_event = 'SyncRep' then null else pg_terminate_backend(pid) end" + MARKED;
-
-    /** Terminates and never cancels, because a cancelled wait for a standby reports a commit to its client. */
-    private static final String TERMINATE_ALL = AS_LOGIN_ROLE + "select marker, pg_terminate_backend(pid)" + MARKED;
-
     /**
-     * Ending a wait for a standby makes its commit visible. The first release of Locker would rely on such a grant.
-     * Only later ones, which have {@link PostgresStandbyAck}, use channels with this suffix.
+     * Terminates and never cancels, because a cancelled wait for a standby reports a commit to its client. Either makes
+     * the commit visible, but {@link PostgresStandbyAck} keeps clients from relying on it.
      */
-    private static final String ALL_CLIENTS_CONFIRM = """
-            select set_config('lock_timeout', '100ms', true);
-            select 'yes', true where not exists (select from @schema@.locker_session
-              where expires_at > clock_timestamp() and right(coalesce(channel, ''), 7) <> '_signed')""";
-
-    private final String allClientsConfirm;
-
-    PostgresDialect(String schema) {
-        allClientsConfirm = ALL_CLIENTS_CONFIRM.replace("@schema@", PostgresSchema.quoted(schema));
-    }
+    private static final String TERMINATE = AS_LOGIN_ROLE + "select marker, pg_terminate_backend(pid)" + MARKED;
 
     /** Returns the comment that each statement on the connection must contain. */
     static String comment(Connection connection) throws SQLException {
@@ -73,41 +57,20 @@ final class PostgresDialect implements Dialect {
 
     @Override
     public Set<String> terminate(Connection via, Set<String> markers) throws SQLException {
-        Map<String, Boolean> signalled = query(via, TERMINATE, markers);
-        if (signalled.containsValue(false) && mayEndWaitsForStandbys(via)) {
-            signalled = query(via, TERMINATE_ALL, markers);
-        }
-        return signalled.keySet();
-    }
-
-    private boolean mayEndWaitsForStandbys(Connection via) throws SQLException {
-        try {
-            return !query(via, allClientsConfirm, Set.of()).isEmpty();
-        } catch (SQLException e) {
-            if (PostgresErrors.isBroken(e)) {
-                throw e;
-            }
-            return false;
-        }
-    }
-
-    /** Runs two statements in one transaction, and returns the rows of the second. */
-    private static Map<String, Boolean> query(Connection via, String sql, Set<String> markers) throws SQLException {
-        try (PreparedStatement statement = via.prepareStatement(sql)) {
+        try (PreparedStatement statement = via.prepareStatement(TERMINATE)) {
             if (statement.isWrapperFor(PGStatement.class)) {
                 statement.unwrap(PGStatement.class).setPrepareThreshold(0);
             }
-            if (!markers.isEmpty()) {
-                statement.setArray(1, via.createArrayOf("text", markers.toArray(String[]::new)));
-            }
-            Map<String, Boolean> rows = new HashMap<>();
+            statement.setArray(1, via.createArrayOf("text", markers.toArray(String[]::new)));
+            Set<String> signalled = new HashSet<>();
+            // Both statements run in one transaction. The second has the rows.
             if (statement.execute() && statement.getMoreResults()) {
                 ResultSet result = statement.getResultSet();
                 while (result.next()) {
-                    rows.put(result.getString(1), result.getBoolean(2));
+                    signalled.add(result.getString(1));
                 }
             }
-            return rows;
+            return signalled;
         }
     }
 

@@ -215,8 +215,8 @@ final class PostgresExaminer {
         if (!rows.hasEpoch()) {
             checkup.finding(
                     Check.VERSION,
-                    "Locker's tables are empty, as after a copy without rows, so an older client would start the"
-                            + " tokens again. schema=" + options.schema(),
+                    "Locker's tables are empty, as after a copy without rows, so they do not show which tokens"
+                            + " were issued. schema=" + options.schema(),
                     Guarantee.TOKENS_INCREASE,
                     "Once this database has replaced its source, and before clients connect, run locker setup as the"
                             + " owner of the tables.");

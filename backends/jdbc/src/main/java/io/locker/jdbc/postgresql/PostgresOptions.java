@@ -126,7 +126,7 @@ public record PostgresOptions(String schema, @Nullable Duration lookAgain, boole
     private StoreBackend openOnce(DataSource dataSource, Duration requestTimeout, int connections) {
         String shown = "a DataSource";
         try {
-            ConnectionSource source = new DataSourceStrategy(dataSource, new PostgresDialect(schema), requestTimeout)
+            ConnectionSource source = new DataSourceStrategy(dataSource, new PostgresDialect(), requestTimeout)
                     .choose(connections, listening);
             return PostgresBackend.open(source, this, shown, requestTimeout);
         } catch (SQLException e) {

@@ -13,8 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * becomes visible to all, and only its writer is warned. A transaction that returns a revision new to this client
  * therefore also writes something itself, so that its commit waits until the standbys have all earlier writes.
  *
- * <p>Terminating a wait has the same effect as cancelling it. Locker's first release makes no such write, so no wait is
- * ended while one of its sessions may be alive.
+ * <p>Terminating a wait has the same effect as cancelling it.
  */
 final class PostgresStandbyAck {
     private static final int MOST_KNOWN = 10_000;

@@ -27,7 +27,7 @@ final class PostgresStores {
 
     static PostgresRequestSender sender(SqlTarget target) {
         return new PostgresRequestSender(
-                new ConnectionPool(target.opener(), new PostgresDialect(target.prefix()), target.connections()),
+                new ConnectionPool(target.opener(), new PostgresDialect(), target.connections()),
                 new PostgresErrors(target.shown()),
                 target.request().requestTimeout());
     }

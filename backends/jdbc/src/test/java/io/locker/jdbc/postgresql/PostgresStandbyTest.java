@@ -86,10 +86,7 @@ final class PostgresStandbyTest {
             PostgresOptions options =
                     PostgresOptions.defaults().withSchema(testSchema.schema()).withListening(false);
             return PostgresBackend.open(
-                    new DataSourceConnections(source, new PostgresDialect(testSchema.schema()), LONG),
-                    options,
-                    "a DataSource",
-                    LONG);
+                    new DataSourceConnections(source, new PostgresDialect(), LONG), options, "a DataSource", LONG);
         }
 
         private void leadTo(TestServer... servers) {

@@ -97,9 +97,7 @@ final class PostgresTestSchema implements AutoCloseable {
 
     static ConnectionPool pool(PostgresAddress address) {
         return new ConnectionPool(
-                new PostgresConnector(address, new Driver()),
-                new PostgresDialect(address.options().schema()),
-                address.connections());
+                new PostgresConnector(address, new Driver()), new PostgresDialect(), address.connections());
     }
 
     /** Opens a backend that waits for the given period before it reinstalls missing tables. */
