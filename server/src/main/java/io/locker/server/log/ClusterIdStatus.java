@@ -4,7 +4,7 @@ package io.locker.server.log;
  * What a node knows about the id of its cluster.
  *
  * @param id the id; empty until the node has learned it
- * @param leaderHasId whether the node follows a leader that presents this id, which one of an earlier version does not
+ * @param leaderHasId whether the node follows a leader that presents this id
  */
 public record ClusterIdStatus(String id, boolean leaderHasId) {
     /** The status of a node that has no id. */

@@ -55,9 +55,7 @@ final class RaftNodeOptions {
         return options;
     }
 
-    /**
-     * Returns the founders, which matter while the log is empty. Directories of earlier versions do not record them.
-     */
+    /** Returns the founders, which matter while the log is empty. A data directory need not record them. */
     private static Collection<String> founders(RaftSettings settings, NodeIdentity self) {
         boolean unsaid = self.number() == 0
                 && self.founders().isEmpty()

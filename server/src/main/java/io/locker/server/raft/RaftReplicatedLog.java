@@ -139,7 +139,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     /** The view of this log that {@link ClusterJoin} and {@link SecondClusterGuard} use. */
     private final class JoiningRaftLog implements ClusterJoin.JoiningNode, SecondClusterGuard.GuardedNode {
         @Override
-        public CompletableFuture<Optional<PeerDiscoveryResponse>> ask(String other, PeerDiscoveryResponse own) {
+        public CompletableFuture<PeerDiscoveryResponse> ask(String other, PeerDiscoveryResponse own) {
             return anonymousClient.ask(other, own);
         }
 

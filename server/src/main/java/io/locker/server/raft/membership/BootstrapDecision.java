@@ -69,16 +69,14 @@ public final class BootstrapDecision {
     /**
      * Evaluates the responses of a round, whose requests must all have been sent after the previous round ended.
      *
-     * @param round each node's response; empty for a node of an earlier version, which does not understand the request;
-     *     absent for a node that did not respond
+     * @param round the response of each node that responded
      * @return the node's role; empty if it is still undecided
      */
-    public Optional<Role> evaluateRound(Map<String, Optional<PeerDiscoveryResponse>> round) {
+    public Optional<Role> evaluateRound(Map<String, PeerDiscoveryResponse> round) {
         List<PeerDiscoveryResponse> present = round.values().stream()
-                .flatMap(Optional::stream)
                 .filter(node -> node.part() != PeerDiscoveryResponse.Activity.EMPTY)
                 .toList();
-        return founds ? ofFounder(round, present) : ofJoining(round, present);
+        return founds ? ofFounder(round, present) : ofJoining(present);
     }
 
     /**
@@ -87,17 +85,13 @@ public final class BootstrapDecision {
      * @param round the caller's response, as for {@link #evaluateRound}
      * @return the node's role; empty if it is still undecided
      */
-    Optional<Role> evaluateCaller(String caller, Map<String, Optional<PeerDiscoveryResponse>> round) {
-        waitsFor = round.containsValue(Optional.<PeerDiscoveryResponse>empty())
-                ? "Nodes of an earlier version must be upgraded first. nodes=" + caller
-                : "The data directory is empty, and an existing cluster lists this node as a member; a majority must"
-                        + " elect a leader without this node. caller=" + caller;
-        return leader(round.values().stream().flatMap(Optional::stream).toList())
-                .map(leader -> new Role(self.newcomer(), leader.group()));
+    Optional<Role> evaluateCaller(String caller, Map<String, PeerDiscoveryResponse> round) {
+        waitsFor = "The data directory is empty, and an existing cluster lists this node as a member; a majority must"
+                + " elect a leader without this node. caller=" + caller;
+        return leader(List.copyOf(round.values())).map(leader -> new Role(self.newcomer(), leader.group()));
     }
 
-    private Optional<Role> ofFounder(
-            Map<String, Optional<PeerDiscoveryResponse>> round, List<PeerDiscoveryResponse> present) {
+    private Optional<Role> ofFounder(Map<String, PeerDiscoveryResponse> round, List<PeerDiscoveryResponse> present) {
         for (PeerDiscoveryResponse node : present) {
             Map<String, Integer> founders = node.identity().founders();
             if (Integer.valueOf(self.incarnation()).equals(founders.get(self.node()))) {
@@ -125,18 +119,18 @@ public final class BootstrapDecision {
     }
 
     /** Returns the directories of all nodes, this one included, if all are empty and would found the same log. */
-    private Map<String, Integer> allEmpty(Map<String, Optional<PeerDiscoveryResponse>> round) {
+    private Map<String, Integer> allEmpty(Map<String, PeerDiscoveryResponse> round) {
         Map<String, Integer> all = new TreeMap<>();
         all.put(self.node(), self.incarnation());
-        for (Optional<PeerDiscoveryResponse> answer : round.values()) {
-            answer.filter(node -> nodes.equals(Set.copyOf(node.members())))
-                    .ifPresent(node ->
-                            all.put(node.identity().node(), node.identity().incarnation()));
+        for (PeerDiscoveryResponse node : round.values()) {
+            if (nodes.equals(Set.copyOf(node.members()))) {
+                all.put(node.identity().node(), node.identity().incarnation());
+            }
         }
         return all.keySet().equals(nodes) ? all : Map.of();
     }
 
-    private String reason(Map<String, Optional<PeerDiscoveryResponse>> round, List<PeerDiscoveryResponse> present) {
+    private String reason(Map<String, PeerDiscoveryResponse> round, List<PeerDiscoveryResponse> present) {
         if (!present.isEmpty()) {
             return "The data directory is empty, but other nodes have data; a majority must elect a leader without"
                     + " this node.";
@@ -147,24 +141,10 @@ public final class BootstrapDecision {
             return "The data directory is empty, and other nodes that may have data are not responding. missing="
                     + missing;
         }
-        String earlier = round.entrySet().stream()
-                .filter(node -> node.getValue().isEmpty())
-                .map(Map.Entry::getKey)
-                .collect(Collectors.joining(","));
-        return earlier.isEmpty()
-                ? "All nodes of a new cluster must have the same list of nodes."
-                : "Nodes of an earlier version must be upgraded first. nodes=" + earlier;
+        return "All nodes of a new cluster must have the same list of nodes.";
     }
 
-    private Optional<Role> ofJoining(
-            Map<String, Optional<PeerDiscoveryResponse>> round, List<PeerDiscoveryResponse> present) {
-        boolean isReplaced =
-                present.stream().anyMatch(node -> PeerDiscoveryResponse.isNamed(node.members(), self.node()));
-        boolean isEarlier = round.values().stream().anyMatch(Optional::isEmpty);
-        if (isEarlier && !isReplaced) {
-            // A leader of an earlier version identifies this node by its name alone.
-            return Optional.of(new Role(self.founder(Map.of()), ""));
-        }
+    private Optional<Role> ofJoining(List<PeerDiscoveryResponse> present) {
         if (!present.isEmpty() || others().isEmpty()) {
             String group = leader(present)
                     .or(() -> present.stream().findFirst())

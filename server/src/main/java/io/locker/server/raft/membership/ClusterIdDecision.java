@@ -15,8 +15,8 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 
 /**
- * Decides the id of a node's cluster. The id is not in the log, because a node needs it before it accepts an entry, and
- * because an earlier version would leave it out of its snapshots. There are three rules:
+ * Decides the id of a node's cluster. The id is not in the log, because a node needs it before it accepts an entry.
+ * There are three rules:
  *
  * <ol>
  *   <li><b>A founder derives the id</b> from the random numbers of all founders' data directories.
@@ -27,8 +27,8 @@ import java.util.function.LongSupplier;
  *
  * <p>This class uses no clock and no network.
  *
- * <p>Founders already share their numbers, so they need no agreement, and have the id from their first start after an
- * upgrade. It has 31 random bits for each founder, up to 64.
+ * <p>Founders already share their numbers, so they need no agreement. The id has 31 random bits for each founder, up to
+ * 64.
  */
 final class ClusterIdDecision {
     private ClusterIdDecision() {}
@@ -43,9 +43,9 @@ final class ClusterIdDecision {
         return HexFormat.of().toHexDigits(hash.getMostSignificantBits() ^ hash.getLeastSignificantBits());
     }
 
-    /** Returns the id of a node's cluster, even if the node is a founder of an earlier version; empty if unknown. */
+    /** Returns the id of a node's cluster; empty if unknown. */
     static String of(PeerDiscoveryResponse node) {
-        return node.part() == Activity.EMPTY ? "" : node.clusterId().orElseGet(() -> ofFounder(node.identity()));
+        return node.part() == Activity.EMPTY ? "" : node.clusterId();
     }
 
     /** Returns the ids of the clusters to which the nodes belong. */
@@ -85,12 +85,11 @@ final class ClusterIdDecision {
                 && peers.stream().anyMatch(node -> node.identity().founders().containsKey(name));
     }
 
-    /** A member of an earlier version cannot agree: it may have stored an id before it was rolled back. */
     private static boolean mayDraw(PeerDiscoveryResponse own, List<PeerDiscoveryResponse> peers) {
         TreeSet<String> members = new TreeSet<>(own.members());
         Set<String> agreeing = new HashSet<>(Set.of(memberId(own)));
         peers.stream()
-                .filter(node -> node.clusterId().isPresent() && members.equals(Set.copyOf(node.members())))
+                .filter(node -> members.equals(Set.copyOf(node.members())))
                 .forEach(node -> agreeing.add(memberId(node)));
         return agreeing.equals(members) && members.first().equals(memberId(own));
     }

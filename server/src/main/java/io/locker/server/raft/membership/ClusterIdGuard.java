@@ -29,12 +29,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the id of a node's cluster, and decides by it which calls of other nodes reach SOFAJRaft.
  *
- * <p>A call without an id may come from a member that runs an earlier version, or from that member's namesake in
- * another cluster. So the guard queries the node to which the name leads from here, and admits such calls only while
- * that node has no id either. A thread repeats the queries until this node and all members that respond have the id.
+ * <p>A call without an id may come from a member that has not learned it yet, or from that member's namesake in another
+ * cluster. So the guard queries the node to which the name leads from here, and admits such calls only while that node
+ * has no id either. A thread repeats the queries until this node and all members that respond have the id.
  *
- * <p>Refusing all such calls would rule out a rolling upgrade and a rollback. Accepting them all would leave an
- * upgraded cluster open to an older one beside it.
+ * <p>Refusing all such calls would cut off members that have no id yet. Accepting them all would leave the cluster open
+ * to another one without an id.
  */
 public final class ClusterIdGuard implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ClusterIdGuard.class.getName());
@@ -137,7 +137,7 @@ public final class ClusterIdGuard implements AutoCloseable {
         return member.getIdx() != 0 && member.getIdx() == call.to().getIdx();
     }
 
-    /** A node that began to join a cluster of the first version has no number, and no member lists it yet. */
+    /** The data directory of a node that waits to be added may have no number. No member lists that node yet. */
     private boolean waitsWithoutNumber(PeerId member) {
         PeerDiscoveryResponse own = node.standing();
         return member.getIdx() == 0
@@ -219,16 +219,15 @@ public final class ClusterIdGuard implements AutoCloseable {
     private CompletableFuture<Optional<PeerDiscoveryResponse>> ask(String name, PeerDiscoveryResponse own) {
         return node.ask(name, own.asOutsider())
                 .thenApply(response -> {
-                    withoutId.put(name, response.map(this::verdictOnNamesake).orElse(Verdict.ADMITTED));
-                    return response;
+                    withoutId.put(name, verdictOnNamesake(response));
+                    return Optional.of(response);
                 })
                 .exceptionally(silent -> Optional.empty());
     }
 
     /** Returns the verdict on a call without an id that bears the name of the given node. */
     private Verdict verdictOnNamesake(PeerDiscoveryResponse named) {
-        boolean sendsId = !named.clusterId().orElse("").isEmpty();
-        if (sendsId || status().isForeign(ClusterIdDecision.of(named))) {
+        if (!named.clusterId().isEmpty()) {
             return Verdict.FOREIGN;
         }
         return named.part() == PeerDiscoveryResponse.Activity.EMPTY ? Verdict.UNDECIDED : Verdict.ADMITTED;

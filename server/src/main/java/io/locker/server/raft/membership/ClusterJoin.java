@@ -128,7 +128,7 @@ public final class ClusterJoin implements AutoCloseable {
         }
         while (!closed) {
             String latest = foundsAlone ? caller : null;
-            Map<String, Optional<PeerDiscoveryResponse>> round =
+            Map<String, PeerDiscoveryResponse> round =
                     discovery.round(latest == null ? others : List.of(latest), caller);
             if (discovery.peersAreNamed(unqualified, round)) {
                 unqualifiedClusterFound.complete(null);

@@ -12,8 +12,6 @@ import io.locker.server.raft.node.PeerIds;
 import io.locker.server.raft.node.RaftCalls;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -51,13 +49,11 @@ public final class MembershipChanges {
                 millis, TimeUnit.MILLISECONDS, task -> DaemonThreads.start("locker-members", task));
     }
 
-    /** Queries the node for its identity. A node of an earlier version is identified by name alone. */
+    /** Queries the node for its identity. */
     private void find(String address, int attempts, Closure done) {
         CompletableFuture<Void> unused = statusClient.ask(address, own.get()).handle((said, why) -> {
-            if (why == null && said.isEmpty()) {
-                takeIn(PeerIds.parse(address), attempts, done);
-            } else if (why == null && said.get().part() != PeerDiscoveryResponse.Activity.EMPTY) {
-                takeIn(said.get().identity().peer(), attempts, done);
+            if (why == null && said.part() != PeerDiscoveryResponse.Activity.EMPTY) {
+                takeIn(said.identity().peer(), attempts, done);
             } else if (attempts > 1) {
                 aside(PAUSE_MILLIS).execute(() -> find(address, attempts - 1, done));
             } else {
@@ -103,20 +99,10 @@ public final class MembershipChanges {
                 || !replacing.compareAndSet(false, true)) {
             return;
         }
-        aside(0).execute(() -> replace(asks.identity(), present));
+        aside(0).execute(() -> replace(asks.identity()));
     }
 
-    private void replace(NodeIdentity fresh, PeerDiscoveryResponse present) {
-        List<String> others = present.members().stream()
-                .map(PeerDiscoveryResponse::name)
-                .filter(member -> !member.equals(fresh.node()))
-                .filter(member -> !member.equals(present.identity().node()))
-                .toList();
-        Map<String, Optional<PeerDiscoveryResponse>> answers = statusClient.askAll(others, present);
-        if (answers.containsValue(Optional.<PeerDiscoveryResponse>empty())) {
-            replacing.set(false); // an earlier version would not understand the new member's name
-            return;
-        }
+    private void replace(NodeIdentity fresh) {
         takeIn(fresh.peer(), ATTEMPTS, status -> {
             replacing.set(false);
             if (status.isOk()) {

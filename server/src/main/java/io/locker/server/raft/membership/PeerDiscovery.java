@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerDiscovery {
     private final String self;
-    private final Function<List<String>, Map<String, Optional<PeerDiscoveryResponse>>> askAll;
+    private final Function<List<String>, Map<String, PeerDiscoveryResponse>> askAll;
 
-    PeerDiscovery(String self, Function<List<String>, Map<String, Optional<PeerDiscoveryResponse>>> askAll) {
+    PeerDiscovery(String self, Function<List<String>, Map<String, PeerDiscoveryResponse>> askAll) {
         this.self = self;
         this.askAll = askAll;
     }
@@ -29,8 +29,8 @@ final class PeerDiscovery {
      *
      * @param caller the node that last contacted this one as a member; null if none did
      */
-    Map<String, Optional<PeerDiscoveryResponse>> round(List<String> seeds, @Nullable String caller) {
-        Map<String, Optional<PeerDiscoveryResponse>> round = new HashMap<>();
+    Map<String, PeerDiscoveryResponse> round(List<String> seeds, @Nullable String caller) {
+        Map<String, PeerDiscoveryResponse> round = new HashMap<>();
         Set<String> asked = new HashSet<>(Set.of(self));
         List<String> next = seeds;
         while (!next.isEmpty() && leader(round).isEmpty()) {
@@ -48,7 +48,7 @@ final class PeerDiscovery {
             leader(askAll.apply(List.of(caller)))
                     .filter(leader ->
                             withData(round).allMatch(node -> node.group().equals(leader.group())))
-                    .ifPresent(leader -> round.put(caller, Optional.of(leader)));
+                    .ifPresent(leader -> round.put(caller, leader));
         }
         return round;
     }
@@ -57,23 +57,20 @@ final class PeerDiscovery {
      * Returns whether the other nodes go by the given names, and not by those under which the round queried them. If
      * none responded, queries them by the given names, because their certificates may be valid only for those.
      */
-    boolean peersAreNamed(List<String> names, Map<String, Optional<PeerDiscoveryResponse>> round) {
-        Map<String, Optional<PeerDiscoveryResponse>> responses = round.isEmpty() ? askAll.apply(names) : round;
+    boolean peersAreNamed(List<String> names, Map<String, PeerDiscoveryResponse> round) {
+        Map<String, PeerDiscoveryResponse> responses = round.isEmpty() ? askAll.apply(names) : round;
         return withData(responses).noneMatch(node -> PeerDiscoveryResponse.isNamed(node.members(), self))
                 && responses.values().stream()
-                        .flatMap(Optional::stream)
                         .anyMatch(node -> names.contains(node.identity().node()));
     }
 
-    private static Optional<PeerDiscoveryResponse> leader(Map<String, Optional<PeerDiscoveryResponse>> round) {
+    private static Optional<PeerDiscoveryResponse> leader(Map<String, PeerDiscoveryResponse> round) {
         return withData(round)
                 .filter(node -> node.part() == PeerDiscoveryResponse.Activity.LEADS)
                 .findFirst();
     }
 
-    private static Stream<PeerDiscoveryResponse> withData(Map<String, Optional<PeerDiscoveryResponse>> round) {
-        return round.values().stream()
-                .flatMap(Optional::stream)
-                .filter(node -> node.part() != PeerDiscoveryResponse.Activity.EMPTY);
+    private static Stream<PeerDiscoveryResponse> withData(Map<String, PeerDiscoveryResponse> round) {
+        return round.values().stream().filter(node -> node.part() != PeerDiscoveryResponse.Activity.EMPTY);
     }
 }

@@ -11,11 +11,10 @@ import java.util.Optional;
  * @param group the name of its Raft group; empty if it has none
  * @param members for an empty node, the nodes with which it would found a log; otherwise SOFAJRaft's ids of the voting
  *     members
- * @param clusterId the id of its cluster, which is an empty text until the node has learned it; absent if the node runs
- *     an earlier version. It is not part of {@link #text}
+ * @param clusterId the id of its cluster; empty until the node has learned it. It is not part of {@link #text}
  */
 public record PeerDiscoveryResponse(
-        NodeIdentity identity, Activity part, String group, List<String> members, Optional<String> clusterId) {
+        NodeIdentity identity, Activity part, String group, List<String> members, String clusterId) {
     private static final String MAGIC = "locker-standing 1 ";
     private static final String NONE = "-";
     private static final int IDENTITY_FIELD_COUNT = 4;
@@ -36,11 +35,11 @@ public record PeerDiscoveryResponse(
     }
 
     public PeerDiscoveryResponse(NodeIdentity identity, Activity part, String group, List<String> members) {
-        this(identity, part, group, members, Optional.empty());
+        this(identity, part, group, members, "");
     }
 
     public PeerDiscoveryResponse withClusterId(String id) {
-        return new PeerDiscoveryResponse(identity, part, group, members, Optional.of(id));
+        return new PeerDiscoveryResponse(identity, part, group, members, id);
     }
 
     /** Returns this node as an empty one, because a leader would try to add a node that claims to have joined. */

@@ -27,7 +27,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Queries the status of other nodes on their peer ports. The request reuses a message type of SOFAJRaft's remote
- * commands, which are disabled. A node of an earlier version responds with a refusal or an unknown group.
+ * commands, which are disabled.
  */
 public final class PeerStatusClient implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(PeerStatusClient.class.getName());
@@ -51,21 +51,17 @@ public final class PeerStatusClient implements AutoCloseable {
         options.setRpcConnectTimeoutMs(CONNECT_MILLIS);
     }
 
-    /**
-     * Queries a node.
-     *
-     * @return a future for its status, which is empty if the node did not understand the request, and fails if the node
-     *     did not respond
-     */
-    public CompletableFuture<Optional<PeerDiscoveryResponse>> ask(String node, PeerDiscoveryResponse own) {
+    /** Queries a node for its status. The future fails if the node does not respond, or refuses the request. */
+    public CompletableFuture<PeerDiscoveryResponse> ask(String node, PeerDiscoveryResponse own) {
         return ask(node, own.text())
-                .thenApply(lines -> lines.stream()
-                        .findFirst()
-                        .flatMap(PeerDiscoveryResponse::parse)
-                        .map(status -> lines.size() > 1 ? status.withClusterId(lines.get(1)) : status));
+                .thenApply(lines -> Optional.of(lines)
+                        .filter(all -> all.size() > 1)
+                        .flatMap(all -> PeerDiscoveryResponse.parse(all.get(0)))
+                        .orElseThrow(() -> new LogException("The node did not report its status. node=" + node, null))
+                        .withClusterId(lines.get(1)));
     }
 
-    /** Does the same for the node's report. */
+    /** Queries a node for its report, which is empty if the node has none or refuses the request. */
     public CompletableFuture<Optional<String>> askForReport(String node) {
         return ask(node, REPORT).thenApply(lines -> lines.stream().findFirst().filter(report -> !report.isEmpty()));
     }
@@ -104,10 +100,10 @@ public final class PeerStatusClient implements AutoCloseable {
      * Queries nodes concurrently, and waits for all. A node that did not respond is absent from the result. So are all
      * nodes if they belong to different clusters, because a node without data cannot tell which is its own.
      */
-    Map<String, Optional<PeerDiscoveryResponse>> askAll(List<String> nodes, PeerDiscoveryResponse own) {
-        Map<String, CompletableFuture<Optional<PeerDiscoveryResponse>>> asked = new HashMap<>();
+    Map<String, PeerDiscoveryResponse> askAll(List<String> nodes, PeerDiscoveryResponse own) {
+        Map<String, CompletableFuture<PeerDiscoveryResponse>> asked = new HashMap<>();
         nodes.forEach(node -> asked.put(node, ask(node, own)));
-        Map<String, Optional<PeerDiscoveryResponse>> answers = new HashMap<>();
+        Map<String, PeerDiscoveryResponse> answers = new HashMap<>();
         asked.forEach((node, answer) -> answer.handle((said, why) -> why == null ? said : null)
                 .thenAccept(said -> {
                     if (said != null) {
@@ -115,8 +111,7 @@ public final class PeerStatusClient implements AutoCloseable {
                     }
                 })
                 .join());
-        List<String> ids = ClusterIdDecision.idsOf(
-                answers.values().stream().flatMap(Optional::stream).toList());
+        List<String> ids = ClusterIdDecision.idsOf(List.copyOf(answers.values()));
         if (ids.size() > 1) {
             if (warned.compareAndSet(false, true)) {
                 LOG.log(
@@ -164,7 +159,7 @@ public final class PeerStatusClient implements AutoCloseable {
                     .map(answer)
                     .<Message>map(own -> GetPeersResponse.newBuilder()
                             .addPeers(own.text())
-                            .addPeers(own.clusterId().orElse(""))
+                            .addPeers(own.clusterId())
                             .build())
                     .orElseGet(() -> RpcFactoryHelper.responseFactory()
                             .newResponse(defaultResp(), RaftError.EACCES, "This node does not support the request."));

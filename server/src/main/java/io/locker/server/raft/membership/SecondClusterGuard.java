@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -39,7 +38,7 @@ public final class SecondClusterGuard {
         PeerDiscoveryResponse standing();
 
         /** Asks another node, as {@link PeerStatusClient#ask} does. */
-        CompletableFuture<Optional<PeerDiscoveryResponse>> ask(String other, PeerDiscoveryResponse own);
+        CompletableFuture<PeerDiscoveryResponse> ask(String other, PeerDiscoveryResponse own);
 
         /** Called if the node must stop. */
         void failed(LogException why);
@@ -109,8 +108,11 @@ public final class SecondClusterGuard {
     private void check(String caller, PeerDiscoveryResponse own) {
         var unused = CompletableFuture.completedFuture(caller)
                 .thenCompose(other -> node.ask(other, own.asOutsider()))
-                .thenAccept(said ->
-                        said.filter(other -> leadsEarlierCluster(other, own)).ifPresent(leader -> stop(caller)))
+                .thenAccept(other -> {
+                    if (leadsEarlierCluster(other, own)) {
+                        stop(caller);
+                    }
+                })
                 .whenComplete((nothing, failure) -> asking.set(false));
     }
 

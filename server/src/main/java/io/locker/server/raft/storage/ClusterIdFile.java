@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.regex.Pattern;
 
-/** The file in which a node that is not a founder keeps the id of its cluster. Earlier versions ignore it. */
+/** The file in which a node that is not a founder keeps the id of its cluster. */
 public final class ClusterIdFile {
     static final String NAME = "cluster-id";
     static final String DRAFT = "cluster-id.new";

@@ -133,7 +133,7 @@ public final class DataDirectory implements AutoCloseable {
         group = verify(settings);
         open = group.isEmpty();
         Optional<NodeIdentity> written = file.read();
-        // A directory from an earlier version has no identity file, so the node is identified by name alone.
+        // If a directory has a log but no identity file, the node is identified by name alone.
         boolean same =
                 written.isPresent() && (!open || (written.get().node().equals(settings.address()) && !file.isCopy()));
         identity = same ? written.get() : NodeIdentity.fresh(settings.address());

@@ -34,7 +34,7 @@ final class IdentityFile {
         file = root.resolve("identity");
     }
 
-    /** Returns the node's identity; empty if the file is missing, as in directories of earlier versions. */
+    /** Returns the node's identity; empty if the file is missing. */
     Optional<NodeIdentity> read() throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();

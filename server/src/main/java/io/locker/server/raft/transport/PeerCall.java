@@ -12,9 +12,7 @@ import java.util.List;
 
 /**
  * The envelope of a request from another node. The cluster id travels in a Protobuf field that SOFAJRaft's messages do
- * not define, so earlier versions ignore it.
- *
- * <p>A new name for the Raft group would instead split a cluster during an upgrade.
+ * not define, so SOFAJRaft ignores it.
  *
  * @param clusterId the id of the caller's cluster; empty if the request has none
  * @param from the calling member; empty unless the request can change the log or the term

@@ -8,7 +8,6 @@ import io.locker.server.raft.node.NodeIdentity;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests the identity with which a node that has an empty data directory joins. */
@@ -29,15 +28,15 @@ final class BootstrapDecisionTest {
         return new PeerDiscoveryResponse(new NodeIdentity(node, 10, 0, founders), part, "locker", NODES);
     }
 
-    private static Map<String, Optional<PeerDiscoveryResponse>> round(PeerDiscoveryResponse... answers) {
-        Map<String, Optional<PeerDiscoveryResponse>> round = new HashMap<>();
+    private static Map<String, PeerDiscoveryResponse> round(PeerDiscoveryResponse... answers) {
+        Map<String, PeerDiscoveryResponse> round = new HashMap<>();
         for (PeerDiscoveryResponse answer : answers) {
-            round.put(answer.identity().node(), Optional.of(answer));
+            round.put(answer.identity().node(), answer);
         }
         return round;
     }
 
-    private static Map<String, Optional<PeerDiscoveryResponse>> allEmpty(int incarnationOfB) {
+    private static Map<String, PeerDiscoveryResponse> allEmpty(int incarnationOfB) {
         return round(empty("a:1", 10, NODES), empty("b:1", incarnationOfB, NODES));
     }
 
@@ -80,22 +79,11 @@ final class BootstrapDecisionTest {
     }
 
     @Test
-    void anEmptyNodeWaitsForTheUpgradeOfEarlierVersions() {
-        Map<String, Optional<PeerDiscoveryResponse>> mixed = new HashMap<>(round(empty("a:1", 10, NODES)));
-        mixed.put("b:1", Optional.empty());
-        assertThat(founding.evaluateRound(mixed)).isEmpty();
-        assertThat(founding.evaluateRound(mixed)).isEmpty();
-        assertThat(founding.waitsFor()).isEqualTo("Nodes of an earlier version must be upgraded first. nodes=b:1");
-    }
-
-    @Test
     void aSingleFounderWaitsForALeaderIfAnotherNodeContactsIt() {
         BootstrapDecision alone = new BootstrapDecision(new NodeIdentity(SELF, 30, 0, Map.of()), List.of(SELF), true);
         assertThat(alone.evaluateCaller("a:1", Map.of())).isEmpty();
         assertThat(alone.evaluateCaller("a:1", round(member("a:1", Activity.FOLLOWS, Map.of()))))
                 .isEmpty();
-        assertThat(alone.evaluateCaller("a:1", Map.of("a:1", Optional.empty()))).isEmpty();
-        assertThat(alone.waitsFor()).isEqualTo("Nodes of an earlier version must be upgraded first. nodes=a:1");
 
         Role role = alone.evaluateCaller("a:1", round(member("a:1", Activity.LEADS, Map.of())))
                 .orElseThrow();
@@ -104,7 +92,7 @@ final class BootstrapDecisionTest {
 
     @Test
     void nodesWithDifferentSettingsDoNotFoundALog() {
-        Map<String, Optional<PeerDiscoveryResponse>> others =
+        Map<String, PeerDiscoveryResponse> others =
                 round(empty("a:1", 10, NODES), empty("b:1", 20, List.of("b:1", SELF)));
         assertThat(founding.evaluateRound(others)).isEmpty();
         assertThat(founding.evaluateRound(others)).isEmpty();
@@ -112,19 +100,10 @@ final class BootstrapDecisionTest {
     }
 
     @Test
-    void aNodeThatJoinsAnEarlierVersionIsIdentifiedByName() {
+    void aJoiningNodeWaitsForAResponseAndIsANewMemberEvenIfItWasAMemberBefore() {
         assertThat(joining.evaluateRound(Map.of())).isEmpty();
-        Role role = joining.evaluateRound(Map.of("a:1", Optional.empty())).orElseThrow();
-
-        assertThat(role.identity().peer().toString()).isEqualTo(SELF);
-    }
-
-    @Test
-    void aJoiningNodeIsANewMemberEvenIfItWasAMemberBefore() {
-        Map<String, Optional<PeerDiscoveryResponse>> mixed =
-                new HashMap<>(round(member("a:1", Activity.FOLLOWS, Map.of())));
-        mixed.put("b:1", Optional.empty());
-        Role role = joining.evaluateRound(mixed).orElseThrow();
+        Role role = joining.evaluateRound(round(member("a:1", Activity.FOLLOWS, Map.of())))
+                .orElseThrow();
 
         assertThat(role.identity().number()).isEqualTo(30);
     }

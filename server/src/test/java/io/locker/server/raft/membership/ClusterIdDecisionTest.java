@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 final class ClusterIdDecisionTest {
     private static final List<String> MEMBERS = List.of("a:1", "b:1", "c:1");
 
-    private static PeerDiscoveryResponse older(String name, Map<String, Integer> founders) {
+    private static PeerDiscoveryResponse member(String name, Map<String, Integer> founders) {
         return new PeerDiscoveryResponse(new NodeIdentity(name, 7, 0, founders), Activity.FOLLOWS, "locker", MEMBERS);
     }
 
     private static PeerDiscoveryResponse node(String name, String id) {
-        return older(name, Map.of()).withClusterId(id);
+        return member(name, Map.of()).withClusterId(id);
     }
 
     private static Optional<String> decide(String self, PeerDiscoveryResponse... others) {
@@ -27,7 +27,7 @@ final class ClusterIdDecisionTest {
 
     @Test
     void theIdOfFoundersIsTheSameInEveryVersion() {
-        assertThat(ClusterIdDecision.of(older("a:1", Map.of("b:1", 8, "a:1", 7))))
+        assertThat(ClusterIdDecision.ofFounder(new NodeIdentity("a:1", 7, 0, Map.of("b:1", 8, "a:1", 7))))
                 .isEqualTo("985ee2a642b3f872");
     }
 
@@ -36,7 +36,6 @@ final class ClusterIdDecisionTest {
         assertThat(decide("a:1", node("b:1", ""), node("c:1", ""))).hasValue("00000000000000ff");
         assertThat(decide("b:1", node("a:1", ""), node("c:1", ""))).isEmpty();
         assertThat(decide("a:1", node("b:1", ""))).isEmpty();
-        assertThat(decide("a:1", node("b:1", ""), older("c:1", Map.of()))).isEmpty();
     }
 
     @Test
@@ -48,7 +47,10 @@ final class ClusterIdDecisionTest {
 
     @Test
     void oneFounderThatKnewANamesakeIsNotBelieved() {
-        assertThat(decide("a:1", node("b:1", ""), older("c:1", Map.of("a:1", 1, "b:1", 2, "c:1", 7))))
+        assertThat(decide(
+                        "a:1",
+                        node("b:1", ""),
+                        member("c:1", Map.of("a:1", 1, "b:1", 2, "c:1", 7)).withClusterId("x")))
                 .isEmpty();
     }
 }

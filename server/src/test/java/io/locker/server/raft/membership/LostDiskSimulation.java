@@ -63,7 +63,7 @@ final class LostDiskSimulation {
     /** A process. */
     private final class Node {
         private final BootstrapDecision first;
-        private final Map<String, Optional<PeerDiscoveryResponse>> round = new HashMap<>();
+        private final Map<String, PeerDiscoveryResponse> round = new HashMap<>();
         private final Set<String> votes = new HashSet<>();
         private final Map<String, Integer> kept = new HashMap<>();
         private int asked;
@@ -179,18 +179,15 @@ final class LostDiskSimulation {
             String other = others.get(node.asked);
             node.asked++;
             if (running.containsKey(other) && random.nextInt(8) > 0) {
-                node.round.put(other, Optional.of(standing(other)));
+                node.round.put(other, standing(other));
             }
             return;
         }
         if (bug == Bug.MAJORITY_FOUNDS && node.round.size() * 2 >= names.size() - 1) {
             others.forEach(other -> node.round.putIfAbsent(
                     other,
-                    Optional.of(new PeerDiscoveryResponse(
-                            new NodeIdentity(other, 1, 0, Map.of()),
-                            PeerDiscoveryResponse.Activity.EMPTY,
-                            "",
-                            names))));
+                    new PeerDiscoveryResponse(
+                            new NodeIdentity(other, 1, 0, Map.of()), PeerDiscoveryResponse.Activity.EMPTY, "", names)));
         }
         Optional<BootstrapDecision.Role> role = node.first.evaluateRound(Map.copyOf(node.round));
         node.round.clear();

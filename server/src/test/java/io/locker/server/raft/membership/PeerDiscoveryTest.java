@@ -7,23 +7,20 @@ import io.locker.server.raft.node.NodeIdentity;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class PeerDiscoveryTest {
     private static final List<String> UNQUALIFIED = List.of("a:1", "b:1");
 
-    private final Map<String, Optional<PeerDiscoveryResponse>> running = new HashMap<>();
+    private final Map<String, PeerDiscoveryResponse> running = new HashMap<>();
     private final PeerDiscovery discovery = new PeerDiscovery("a.x:1", nodes -> {
-        Map<String, Optional<PeerDiscoveryResponse>> responses = new HashMap<>(running);
+        Map<String, PeerDiscoveryResponse> responses = new HashMap<>(running);
         responses.keySet().retainAll(nodes);
         return responses;
     });
 
     private void runs(String node, Activity activity, String... members) {
-        running.put(
-                node,
-                Optional.of(new PeerDiscoveryResponse(NodeIdentity.fresh(node), activity, "locker", List.of(members))));
+        running.put(node, new PeerDiscoveryResponse(NodeIdentity.fresh(node), activity, "locker", List.of(members)));
     }
 
     @Test

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +25,7 @@ final class SecondClusterGuardTest {
 
     private final List<LogException> failures = new ArrayList<>();
     private List<String> members = List.of(SELF);
-    private CompletableFuture<Optional<PeerDiscoveryResponse>> answer = new CompletableFuture<>();
+    private CompletableFuture<PeerDiscoveryResponse> answer = new CompletableFuture<>();
 
     @TempDir
     Path root;
@@ -38,7 +37,7 @@ final class SecondClusterGuardTest {
         }
 
         @Override
-        public CompletableFuture<Optional<PeerDiscoveryResponse>> ask(String other, PeerDiscoveryResponse own) {
+        public CompletableFuture<PeerDiscoveryResponse> ask(String other, PeerDiscoveryResponse own) {
             return answer;
         }
 
@@ -59,8 +58,7 @@ final class SecondClusterGuardTest {
 
     private void callerSays(Activity part, String group, int number, String... counted) {
         NodeIdentity caller = new NodeIdentity(CALLER, 20, number, Map.of());
-        answer = CompletableFuture.completedFuture(
-                Optional.of(new PeerDiscoveryResponse(caller, part, group, List.of(counted))));
+        answer = CompletableFuture.completedFuture(new PeerDiscoveryResponse(caller, part, group, List.of(counted)));
     }
 
     private void assertOnlyRefused() {
@@ -118,12 +116,6 @@ final class SecondClusterGuardTest {
     @Test
     void aRestoredClusterThatListsTheNodeDoesNotStopIt() {
         callerSays(Activity.LEADS, "second", 0, SELF, CALLER, "c:1");
-        assertOnlyRefused();
-    }
-
-    @Test
-    void aCallerThatCannotReportItsStatusDoesNotStopTheNode() {
-        answer = CompletableFuture.completedFuture(Optional.empty());
         assertOnlyRefused();
     }
 
