@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Caller {
     private static final String FORWARDED_FOR = "Locker-Forwarded-For";
-    /** Says that the follower forwards an acquire only for a client that is still connected. */
+    /** Tells the leader that the follower forwards an acquire only for a client that is still connected. */
     private static final String CHECKED = "Locker-Connection-Checked";
 
     private static final String CERTIFICATE = "Locker-Client-Certificate";
@@ -39,7 +39,6 @@ final class Caller {
 
     private final String connectedFrom;
     private final @Nullable String forwardedFor;
-    private final boolean checked;
     private final @Nullable String authorization;
     private final List<X509Certificate> chain;
 
@@ -48,7 +47,6 @@ final class Caller {
         connectedFrom = address(channel.remoteAddress());
         String claimed = headers.get(FORWARDED_FOR);
         forwardedFor = claimed != null && ADDRESS.matcher(claimed).matches() ? claimed : null;
-        checked = headers.contains(CHECKED);
         authorization = headers.get(HttpHeaderNames.AUTHORIZATION);
         if (!TlsSelector.isOfNode(channel)) {
             chain = shownOn(channel);
@@ -103,11 +101,6 @@ final class Caller {
 
     boolean isForwarded() {
         return forwardedFor != null;
-    }
-
-    /** Returns whether the follower is of an earlier version, which also forwards abandoned requests. */
-    boolean isForwardedUnchecked() {
-        return isForwarded() && !checked;
     }
 
     Credentials credentials() {

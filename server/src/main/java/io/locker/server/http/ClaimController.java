@@ -65,14 +65,9 @@ final class ClaimController {
                 .acquire(wanted);
     }
 
-    /**
-     * Records an acquire, and returns whether it may be an abandoned copy whose disconnection is still on its way: its
-     * hold was released, or an earlier version forwarded it and this node has seen another copy.
-     */
-    boolean mayBeLateCopy(Exchange exchange, HttpSessionId session) {
-        RecentRequestIds.Past past = recent.requested(session);
-        return past == RecentRequestIds.Past.RELEASED
-                || (past == RecentRequestIds.Past.REQUESTED && exchange.isForwardedUnchecked());
+    /** Returns whether an acquire may be an abandoned copy, because its hold was released recently. */
+    boolean mayBeLateCopy(HttpSessionId session) {
+        return recent.wasReleased(session);
     }
 
     void await(Exchange exchange, EngineConnection connection, ApiRequest.Await wanted) {

@@ -33,7 +33,6 @@ final class Exchange {
     private boolean answered;
     private boolean forbidRedirect;
     private boolean repeatable;
-    private boolean forwardedUnchecked;
     private boolean mayHaveChanged;
 
     /**
@@ -74,15 +73,6 @@ final class Exchange {
     /** Marks the request as safe to repeat, because it is executed only once. */
     void markRepeatable() {
         repeatable = true;
-    }
-
-    /** Marks the request as forwarded by a node that did not check whether the client was still connected. */
-    void markForwardedUnchecked() {
-        forwardedUnchecked = true;
-    }
-
-    boolean isForwardedUnchecked() {
-        return forwardedUnchecked;
     }
 
     /** Marks the request as sent to the engine; a later failure must not claim that nothing was changed. */

@@ -134,9 +134,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         try {
             Caller caller = new Caller(
                     here.channel(), request.headers(), endpoint.settings().tls());
-            if (caller.isForwardedUnchecked()) {
-                exchange.markForwardedUnchecked();
-            }
             Arrived arrived = arrived(request, target, caller);
             Optional<UiController> page = endpoint.front().pageAt(arrived.path());
             if (page.isPresent()) {

@@ -99,7 +99,7 @@ final class PendingClaimRequest implements ClaimRequests.Request {
         HttpSessionId session = operation.session();
         if (operation.endsWithClient() && !wanted.minted()) {
             mayContinue = operation.staysInQueue();
-            if (claims.mayBeLateCopy(exchange, session)) {
+            if (claims.mayBeLateCopy(session)) {
                 grantDelay = Collections.min(List.of(GRACE, heartbeatInterval()));
             }
         }

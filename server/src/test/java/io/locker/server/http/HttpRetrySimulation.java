@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * HTTP clients that take turns at one lock, and repeat their acquires as the manual says. The copies that they have
- * abandoned arrive early or late, directly or through a follower of an earlier version. The simulation checks that:
+ * abandoned arrive early or late. The simulation checks that:
  *
  * <ul>
  *   <li>no live request ends before its wait has elapsed, and a long wait keeps its place;
@@ -49,9 +49,7 @@ final class HttpRetrySimulation {
         /** Each copy takes the claim's events away from the earlier ones. */
         LATER_COPY_TAKES_OVER,
         /** A grant is reported before the connection is polled again. */
-        CONNECTION_NOT_POLLED,
-        /** A follower of an earlier version is believed to check its clients. */
-        OLD_FOLLOWER_TRUSTED
+        CONNECTION_NOT_POLLED
     }
 
     private final EventScheduler timeline = new EventScheduler();
@@ -164,7 +162,7 @@ final class HttpRetrySimulation {
 
         void begin() {
             if (dice.chance(100)) {
-                sendLateCopy(false); // The client gives up without a retry.
+                sendLateCopy(); // The client gives up without a retry.
                 next();
             } else {
                 attempt();
@@ -173,7 +171,7 @@ final class HttpRetrySimulation {
 
         private void attempt() {
             if (dice.chance(400)) {
-                sendLateCopy(dice.chance(500));
+                sendLateCopy();
             }
             if (dice.chance(200)) {
                 // This copy arrives at once, but its disconnection arrives late or never.
@@ -188,17 +186,11 @@ final class HttpRetrySimulation {
             }
         }
 
-        /** An old follower passes the disconnection on only after it has worked through its backlog. */
-        private void sendLateCopy(boolean throughOldFollower) {
+        private void sendLateCopy() {
             Connection abandoned = new Connection(unread -> {});
-            if (throughOldFollower && bug != Bug.OLD_FOLLOWER_TRUSTED) {
-                abandoned.exchange.markForwardedUnchecked();
-            }
-            Runnable close = () -> abandoned.close(session);
             timeline.after(
                     dice.between(50, dice.pick(List.of(100, 3_000, 20_000))) * MILLI,
-                    () -> abandoned.send(
-                            acquire, throughOldFollower ? () -> timeline.after(200 * MILLI, close) : close));
+                    () -> abandoned.send(acquire, () -> abandoned.close(session)));
         }
 
         private void sendLiveCopy() {

@@ -31,8 +31,7 @@ final class HttpRetrySimulationTest {
     @CsvSource({
         "DISCONNECTION_WITHDRAWS, A live request was evicted.",
         "LATER_COPY_TAKES_OVER, A live request was evicted.",
-        "CONNECTION_NOT_POLLED, The lock is held by nobody.",
-        "OLD_FOLLOWER_TRUSTED, The lock is held by nobody."
+        "CONNECTION_NOT_POLLED, The lock is held by nobody."
     })
     void aPlantedBugIsFound(Bug bug, String violation) {
         assertThat(LongStream.range(0, 500)
