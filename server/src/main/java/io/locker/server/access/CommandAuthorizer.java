@@ -65,12 +65,9 @@ final class CommandAuthorizer {
         }
     }
 
-    /**
-     * A user who may only inspect needs no session, and the number of sessions is limited. Older Java clients open one
-     * to break a lock.
-     */
+    /** A user who may hold no lock needs no session, and the number of sessions is limited. */
     private void requireUseForSession() throws Denied {
-        if (!rights.mayAnywhere(Permission.SHARE) && !rights.mayAnywhere(Permission.BREAK)) {
+        if (!rights.mayAnywhere(Permission.SHARE)) {
             throw new Denied(
                     Permission.SHARE,
                     "",
