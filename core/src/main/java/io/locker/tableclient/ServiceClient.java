@@ -300,7 +300,7 @@ public final class ServiceClient {
         if (claim != null) {
             claim.told(replied.lock(), now);
         }
-        claims.finish(pending, pending.sent == 1 ? SessionCommandTranslator.numbered(replied) : replied.reply(), now);
+        claims.finish(pending, replied.reply(), now);
         if (replied.reply() instanceof Reply.Refused refused && refused.reason() == Refusal.SESSION_ENDED) {
             sessionIsOver(pending.at.session());
         }

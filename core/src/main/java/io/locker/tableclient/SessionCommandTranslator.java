@@ -3,8 +3,6 @@ package io.locker.tableclient;
 import io.locker.api.LimitReachedException;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
-import io.locker.service.ServiceMessage.CommandExecuted;
-import io.locker.service.ServiceMessage.LockDetails;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.LockView;
 import io.locker.statemachine.RefusalMessages;
@@ -45,16 +43,5 @@ final class SessionCommandTranslator {
                 .mapToLong(end -> end.grant().token())
                 .findFirst()
                 .orElse(0);
-    }
-
-    /**
-     * Adds the ticket number to an immediate grant, because older servers omit it. Use this only for a request that was
-     * sent once: only then is the lock's latest ticket number that of this claim.
-     */
-    static Reply numbered(CommandExecuted replied) {
-        LockDetails lock = replied.lock();
-        return replied.reply() instanceof Reply.Granted granted && granted.number() == 0 && lock != null
-                ? new Reply.Granted(granted.grant(), lock.drawn())
-                : replied.reply();
     }
 }

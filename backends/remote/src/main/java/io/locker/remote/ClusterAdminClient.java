@@ -43,7 +43,6 @@ public final class ClusterAdminClient implements AutoCloseable {
     private static final long SURVEY_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int CATCH_UP_POLLS = 5;
-    private static final int TRANSFER_POLLS = 100;
 
     private final RemoteAddress location;
     private final Duration timeout;
@@ -113,7 +112,7 @@ public final class ClusterAdminClient implements AutoCloseable {
      * @param node the node's name, which is its peer address
      * @param serves whether it serves clients
      * @param table the counts of its table, as far as it has applied the log
-     * @param waitsFor what the node needs before it joins the cluster; empty if it has joined, or runs an older version
+     * @param waitsFor what the node needs before it joins the cluster; empty if it has joined
      */
     public record View(String node, boolean serves, Leadership lead, TableStatus table, String waitsFor) {}
 
@@ -121,8 +120,8 @@ public final class ClusterAdminClient implements AutoCloseable {
      * The leader and the members of a cluster.
      *
      * @param leader the leader; empty if unknown
-     * @param addresses the client address of each member, by name; empty if the node runs an older version
-     * @param clusterId the id of the cluster; empty if the node has not learned it, or runs an older version
+     * @param addresses the client address of each member, by name
+     * @param clusterId the id of the cluster; empty if the node has not learned it
      */
     public record Leadership(
             long term, String leader, List<String> members, Map<String, String> addresses, String clusterId) {
@@ -362,25 +361,7 @@ public final class ClusterAdminClient implements AutoCloseable {
     public void transfer(String node) {
         Proto.TransferLeadRequest request =
                 Proto.TransferLeadRequest.newBuilder().setNode(node).build();
-        change(stub -> {
-            stub.transferLead(request);
-            awaitLeader(stub, node);
-        });
-    }
-
-    /** An older leader answers as soon as it has asked the other node, even a dead one. */
-    private static void awaitLeader(ClusterBlockingStub formerLeader, String node) {
-        for (int poll = 0; poll < TRANSFER_POLLS; poll++) {
-            Proto.StatusResponse said = formerLeader.status(Proto.StatusRequest.getDefaultInstance());
-            String leader = said.getLeader();
-            if (node.isEmpty() ? !leader.isEmpty() && !leader.equals(said.getNode()) : leader.equals(node)) {
-                return;
-            }
-            LockSupport.parkNanos(PAUSE_NANOS);
-        }
-        throw new BackendUnavailableException(
-                "The other node was asked to lead, but was not elected." + (node.isEmpty() ? "" : " node=" + node),
-                null);
+        change(stub -> stub.transferLead(request));
     }
 
     /**

@@ -85,7 +85,7 @@ final class ClusterRoles {
         if (view.serves()) {
             return Role.SERVES;
         }
-        // An older node does not say that it waits, but knows no members until it has joined.
+        // A node that has just restarted may not say yet that it waits, but knows no members until it has joined.
         if (!view.waitsFor().isEmpty() || view.lead().members().isEmpty()) {
             return Role.WAITS_TO_JOIN;
         }

@@ -77,7 +77,7 @@ final class RemoteExaminer {
                     "On this machine, the names of some members lead to another cluster. " + field + " nodes="
                             + foreign,
                     Guarantee.LINEARIZABLE,
-                    "List all nodes in the address, by names that are unambiguous here, and upgrade older clients.");
+                    "List all nodes in the address, by names that are unambiguous here.");
         } else {
             if (!survey.ids().isEmpty()) {
                 checkup.sound(Check.EXCLUSION, "The nodes that report a cluster id agree on it. " + field);
@@ -128,7 +128,7 @@ final class RemoteExaminer {
                 checkup.notChecked(
                         Check.DURABILITY,
                         (type.isEmpty()
-                                        ? "The node did not report its file system; it may be older, or down."
+                                        ? "The node did not report its file system; it may be down."
                                         : "Locker cannot determine whether this file system keeps a synced write.")
                                 + fields);
         }
@@ -206,12 +206,10 @@ final class RemoteExaminer {
                     Question.MEMBER_LOSS,
                     "A member is behind the leader, and may not confirm writes." + field + " lag="
                             + node.lag().orElse(0));
-        } else if (space.disk().fileSystem().isEmpty()) {
-            checkup.notExamined(Question.MEMBER_LOSS, "An older node does not report whether its disk hangs." + field);
         }
     }
 
-    /** Identifies each node that has a leader by the members of its cluster, which older nodes report too. */
+    /** Identifies each node that has a leader by the members of its cluster, which it knows even before the id. */
     static SeparateServers<HostPort> clusters(RemoteAddress address, Duration timeout) {
         return new SeparateServers<>(address.nodes(), node -> {
             try (ClusterAdminClient cluster = new ClusterAdminClient(address, timeout)) {

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The answers here name no addresses, like those of older nodes. */
 final class ClusterRolesTest {
     private static final NodeStatus LEADER = node("a", "a", 9, "");
 

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -55,13 +54,6 @@ final class NodeDiskTest {
     void aMemberCountsOnlyIfItConfirmsWrites(long fsyncMillis, long lag, Status expected) {
         assertThat(examine(new Disk("ext4", fsyncMillis), lag).isHealthy()).isEqualTo(expected == Status.SOUND);
         assertThat(checkup.answer(Question.MEMBER_LOSS).status()).isEqualTo(expected);
-    }
-
-    @Test
-    void theAnswerSaysWhatAnOlderNodeDoesNotReport() {
-        assertThat(examine(new Disk("", 0), 0).isHealthy()).isTrue();
-        assertThat(checkup.observations(Question.MEMBER_LOSS))
-                .endsWith("An older node does not report whether its disk hangs. node=b");
     }
 
     @ParameterizedTest
