@@ -63,7 +63,7 @@ final class MergeTurn {
     private long lastBatchNanos;
 
     /** What one claim of another client came with. */
-    private record RemoteWork(List<EncodedOperation> items, int longestResult, boolean readsShared) {
+    private record RemoteWork(List<EncodedOperation> items, int longestResult, boolean isFlight) {
 
         boolean isDone() {
             return items.stream().allMatch(EncodedOperation::isSettled);
@@ -72,7 +72,7 @@ final class MergeTurn {
         String outcomes() {
             String text = WorkFormat.encodeOutcomes(
                     items.stream().map(EncodedOperation::outcome).toList(), longestResult);
-            return readsShared ? SharedResult.mark(text) : text;
+            return isFlight ? SharedResult.mark(text) : text;
         }
     }
 
@@ -331,9 +331,7 @@ final class MergeTurn {
         } catch (IllegalArgumentException e) {
             return;
         }
-        boolean readsShared =
-                work.isFlight() && items.stream().allMatch(one -> one.text().equals(WorkFormat.READS_SHARED));
-        others.put(claim, new RemoteWork(items, longestResult, readsShared));
+        others.put(claim, new RemoteWork(items, longestResult, work.isFlight()));
     }
 
     /** Tells all whose work is done, if it counts. */

@@ -18,10 +18,7 @@ final class WorkFormat {
     /** What a number and a length take at most, beside a text. */
     static final int OVERHEAD = 30;
 
-    /**
-     * The operation of a single flight whose client reads {@linkplain SharedResult shared results}. Older holders
-     * ignore it.
-     */
+    /** The operation of a single flight. It tells the holder that its client reads {@link SharedResult}s. */
     static final String READS_SHARED = "s";
 
     private WorkFormat() {}

@@ -9,10 +9,6 @@ import org.jspecify.annotations.Nullable;
  * Proves that sessions have ended. An empty read is no proof, because a replica may not have the session yet. The proof
  * is a <i>tombstone</i>: a value without a time to live, written to the session's key on the condition that the key is
  * absent. Ids are never reused, so even a stale read of a tombstone is a proof. This class is thread-safe.
- *
- * <p>The heartbeat of a client of version 5 or earlier can overwrite a tombstone. So the client that wrote the
- * tombstone also deletes the value that has replaced it. The owner's lease has normally ended by then, and it ignores
- * the response.
  */
 final class SessionEnds {
     private static final ValueHeader TOMBSTONE = new ValueHeader(0, 0);
@@ -44,12 +40,9 @@ final class SessionEnds {
         return tombstone.isPresent();
     }
 
-    /** The owner renews a tombstone if its release of Locker knows none, so a refused delete gets a second try. */
     private void remove(String key, String version, Deadline deadline) {
         try {
-            if (!client.delete(key, version, deadline)) {
-                client.get(key, deadline).ifPresent(item -> client.delete(key, item.version(), deadline));
-            }
+            client.delete(key, version, deadline);
         } catch (LockException e) {
             // The proof stands. A tombstone looks like an expired session, so a sweep removes it.
         }

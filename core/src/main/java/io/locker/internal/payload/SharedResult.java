@@ -1,6 +1,6 @@
 package io.locker.internal.payload;
 
-/** Marks results that a store may keep as a single copy for all their receivers. Older clients get unmarked results. */
+/** Marks results that a store may keep as a single copy for all their receivers. */
 public final class SharedResult {
     private static final String MARK = "*";
 
