@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * so only one runs at a time. Only a running body has a thread.
  *
  * <p>If a hand-over comes back to the old leader, it stays away for a request timeout, unless only the chosen candidate
- * had been waiting. Others may be between their release and their new claim, and older clients yield without checking.
+ * had been waiting. Others may be between their release and their new claim.
  *
  * <p>A hand-over is a value attached to the lock. Any other candidate that gets the lock while the chosen one is
  * waiting releases it and queues again, once for each such value. That needs no clock, but it costs those candidates

@@ -12,11 +12,9 @@ import io.locker.api.FencingToken;
  * fetches no revision in advance, because {@code ClaimThenVerify} and programs rely on a token having the revision that
  * {@code inspect()} shows.
  *
- * <p>Keeping lasts at most a second. That bounds the delay after a lost wake-up. It also frees the lock now and then
- * for older clients, which cannot recall it.
+ * <p>Keeping lasts at most a second. That bounds the delay after a lost wake-up.
  *
- * <p>The claim's actor marks the grant as kept. A new command would prevent a rolling upgrade on a log, because older
- * participants stop at an entry that they do not know.
+ * <p>The claim's actor marks the grant as kept.
  */
 public final class KeptGrant {
 

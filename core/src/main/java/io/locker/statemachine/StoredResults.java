@@ -9,10 +9,8 @@ import java.util.function.Predicate;
 
 /**
  * Stores a single copy of each shared result in a store's document. The text becomes the result of a claim that no
- * client owns, and each receiver's result refers to it. Older clients can read and rewrite such a document. If one
- * removes the text as a dead session's, the receivers cannot read their results and ask again.
- *
- * <p>A new kind of line in the document would be simpler, but older clients could not read it.
+ * client owns, and each receiver's result refers to it. If a client removes the text as a dead session's, the receivers
+ * cannot read their results and ask again.
  */
 public final class StoredResults {
     private static final String SESSION = "shared-result";

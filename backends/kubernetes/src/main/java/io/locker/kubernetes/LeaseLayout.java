@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * election.
  *
  * <p>A label repeats the hash of the name. A field selector matches one name, but a label selector matches a set. A
- * Lease that such a list lacks is read by name, because earlier releases do not write the label.
+ * Lease that such a list lacks is read by name, because a stored Lease may lack the label.
  */
 record LeaseLayout(String namespace, String prefix) {
     /** All annotations of an object have 256 KiB together. The rest is for the key and the names. */

@@ -34,8 +34,8 @@ final class AccountPasswordDeriver {
     }
 
     /**
-     * Returns the secret in a file. If the file has a byte order mark, its undecoded bytes follow, because earlier
-     * versions created accounts from those. A secret without a mark need not be text.
+     * Returns the secret in a file. If the file has a byte order mark, its undecoded bytes follow, because stored
+     * accounts may derive from those. A secret without a mark need not be text.
      */
     static List<AccountPasswordDeriver> readings(Path file) {
         List<byte[]> forms = new ArrayList<>();

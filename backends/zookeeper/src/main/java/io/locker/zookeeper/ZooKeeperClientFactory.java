@@ -44,7 +44,7 @@ final class ZooKeeperClientFactory {
                 client.addAuthInfo("digest", digest.getBytes(UTF_8));
             }
             if (login != null && login.source() != null && login.source().hadByteOrderMark()) {
-                // Earlier versions read the mark as part of the password, so that identity may own the znodes.
+                // Stored znodes may belong to the identity whose password includes the mark.
                 client.addAuthInfo(
                         "digest", (login.user() + ":" + UserFile.BYTE_ORDER_MARK + password).getBytes(UTF_8));
             }

@@ -198,7 +198,7 @@ final class JobsCommand implements Callable<Integer> {
         JobHistory before = job.history().read();
         boolean paused = job.pauseAs(System.getProperty("user.name") + "@" + CliLockerFactory.holder());
         Terminal.say((paused ? "The job is paused." : "The job was already paused.")
-                + " A run in progress goes on, and older clients (version 5 and earlier) ignore the pause. name="
+                + " A run in progress goes on. name="
                 + job.name());
         Terminal.say("The pause does not apply to locker run without --once-per, even under cron. name=" + job.name());
         if (hasNoRecords(before)) {

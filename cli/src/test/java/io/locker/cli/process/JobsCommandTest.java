@@ -110,7 +110,7 @@ final class JobsCommandTest extends CommandTest {
         assertThat(output(0, "run", "--history", "other", "--", "true")).isEmpty();
         TestProcess pause = locker("jobs", "--pause", "job");
         assertThat(pause.exitCode()).isZero();
-        assertThat(pause.err()).contains("older clients", "check its name", "locker jobs --forget");
+        assertThat(pause.err()).contains("check its name", "locker jobs --forget");
 
         assertThat(output(0, "run", "--once-per", "1h", "job", "--", "echo", "ran"))
                 .isEmpty();

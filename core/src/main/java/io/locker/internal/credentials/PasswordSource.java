@@ -84,10 +84,7 @@ public final class PasswordSource {
         return file == null ? "" : file.hint();
     }
 
-    /**
-     * Returns whether the last password came from a file with a byte order mark, which earlier versions sent as part of
-     * the password. No I/O.
-     */
+    /** Returns whether the last password came from a file with a byte order mark. No I/O. */
     public boolean hadByteOrderMark() {
         PasswordFile file = lastFile;
         return file != null && file.hasByteOrderMark();

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * space, {@code REVISION LENGTH:DOCUMENT}, and {@code ID LENGTH:REQUEST} for each request in the inbox. Lengths count
  * bytes of UTF-8. It ends with a line break and the digest of the key, all text before that line break, and the key.
  *
- * <p>Only a session that has asked for records gets them, because an older client would read the whole message as a
- * lock's name. A message carries no record of over 4,000 bytes, and none that a batch has written. Nor does it carry
- * one if writes wait for replicas, because the message can precede their confirmation.
+ * <p>Only a session that has asked for records gets them. A message carries no record of over 4,000 bytes, and none
+ * that a batch has written. Nor does it carry one if writes wait for replicas, because the message can precede their
+ * confirmation.
  *
  * @param record the record that the swap left; null if the message has none with a valid signature
  */

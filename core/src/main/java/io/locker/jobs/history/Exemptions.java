@@ -40,7 +40,7 @@ final class Exemptions {
         pausedSince = now;
     }
 
-    /** An earlier version stores only the operator's time for the beginning. */
+    /** A stored pause may have only the operator's time for its beginning. */
     void endPause(Instant operatorsTime, Instant now) {
         add(pausedSince().orElse(operatorsTime), now);
         pausedSince = null;

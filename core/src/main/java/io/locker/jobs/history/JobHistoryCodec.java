@@ -25,8 +25,8 @@ import java.util.stream.Stream;
  * started START AGE TOKEN HOLDER               a run that has not finished
  * </pre>
  *
- * <p>Every version skips the lines that it does not know, and drops them when it writes. The first version knows only
- * finished runs, so their lines must be right without the others.
+ * <p>A reader skips the lines that it does not know, and drops them when it writes. A stored history may have only the
+ * lines of finished runs, so those must be right without the others.
  */
 final class JobHistoryCodec {
     private static final String HEADER = JobRecordKind.RUNS.header();

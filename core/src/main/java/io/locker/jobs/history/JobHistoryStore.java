@@ -77,7 +77,7 @@ public final class JobHistoryStore {
         });
     }
 
-    /** Records the schedule of a job that has runs, unless it is recorded already. An earlier version drops it. */
+    /** Records the schedule of a job that has runs, unless it is recorded already. */
     public void updateSchedule(JobSchedule schedule) throws InterruptedException {
         if (decode(record.inspect().value())
                 .filter(history -> !history.schedule().equals(Optional.of(schedule)))

@@ -5,8 +5,7 @@ import io.locker.api.LockName;
 import java.util.stream.Stream;
 
 /**
- * The records of a job. Each is the value of a lock of its own, because earlier versions replace the value of the job's
- * lock, and drop the lines of a history that they do not know. The names have a suffix instead of a prefix, so that
+ * The records of a job. Each is the value of a lock of its own. The names have a suffix instead of a prefix, so that
  * access rules for a prefix cover all of them.
  */
 public enum JobRecordKind {

@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param holder the name of the client that ran it
  * @param token the token of its grant; that of the history's lock if the run never had the job's lock
- * @param exitCode 0 only for a success, because scripts and earlier versions judge a run by this number alone
+ * @param exitCode 0 only for a success, because scripts judge a run by this number alone
  * @param exception the class name of the exception that failed a Java job
  */
 public record JobRun(

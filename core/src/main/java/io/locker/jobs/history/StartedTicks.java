@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A range grows by the tick that its last run announced as the next one, and any other tick begins a new range.
  * Surplus ranges are joined and never dropped, so no tick starts twice.
  *
- * <p>The last entry may name the latest claim, as {@code 2^63-1,2^62+TICK,TOKEN}. Version 5 takes it for an empty range
- * after all ticks, and keeps it.
+ * <p>The last entry may name the latest claim, as {@code 2^63-1,2^62+TICK,TOKEN}. That is the form of an empty range
+ * after all ticks.
  *
  * <p>Joining two ranges closes the gap between them, so a tick in that gap is skipped.
  */

@@ -4,7 +4,7 @@ package io.locker.jobs.scheduling;
 enum Finding {
     /** The backend has failed, and a retry may succeed. */
     OUTAGE("the backend has failed"),
-    /** The run has ended elsewhere, an earlier version has claimed it, or the interval has not passed. */
+    /** The run has ended elsewhere, its tick is recorded without a claim, or the interval has not passed. */
     NOT_DUE("another instance has run it"),
     /** Another client has claimed the tick, and has not recorded a start. */
     CLAIMED_ELSEWHERE("another instance has claimed it"),

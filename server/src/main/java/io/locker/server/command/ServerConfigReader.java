@@ -111,8 +111,8 @@ final class ServerConfigReader {
     }
 
     /**
-     * Versions up to 0.1 used the setting literally, and kept their log in a directory with quotes, a comment or a
-     * {@code ~} in its name. Starting an empty log beside it would grant locks that are still held there.
+     * A log may be stored under the literal setting, in a directory with quotes, a comment or a {@code ~} in its name.
+     * Starting an empty log beside it would grant locks that are still held there.
      */
     private void checkLiteral(String written, Path meant) {
         Path literal;
@@ -124,7 +124,7 @@ final class ServerConfigReader {
         if (!literal.normalize().equals(meant.normalize()) && Files.isDirectory(literal.resolve("log"))) {
             throw settings.refuse(
                     Setting.DATA,
-                    "An earlier version kept the log in a directory named after the unparsed value; move the log to"
+                    "There is a log in a directory named after the unparsed value; move the log to"
                             + " the intended directory, or delete it. found=\"" + literal + "\" meant=\"" + meant
                             + '"');
         }

@@ -175,7 +175,7 @@ final class ShellValueParserTest {
 
         assertThatThrownBy(() -> inFile(written))
                 .isInstanceOf(SettingException.class)
-                .hasMessageEndingWith("An earlier version kept the log in a directory named after the unparsed value;"
+                .hasMessageEndingWith("There is a log in a directory named after the unparsed value;"
                         + " move the log to the intended directory, or delete it. found=\"" + literal
                         + "\" meant=\""
                         + meant + '"');

@@ -37,9 +37,8 @@ import java.util.regex.Pattern;
  * <p>Marker rows keep writers out of a restore. A dump creates a table before it locks it, and a client cannot notice
  * that in time. Reading the table's age in each request would need the catalog, so only a missing marker causes that.
  *
- * <p>The tables stay in the database of the address, although migration tools notice them. Anywhere else, they would
- * not exclude clients of earlier releases. An empty database is not refused, because that is also what a database of
- * Locker's own looks like.
+ * <p>The tables stay in the database of the address, although migration tools notice them. All clients look for the
+ * locks there. An empty database is not refused, because that is also what a database of Locker's own looks like.
  *
  * <p>A new client can still collide with a restore that creates Locker's first objects in an empty database at the same
  * moment, that creates all tables before it loads any, or that loads a table without {@code LOCK TABLES}.
@@ -231,7 +230,7 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
         return parts;
     }
 
-    /** Its first version lets clients write during a restore. Only its owner and administrators can see its text. */
+    /** Without markers, it lets clients write during a restore. Only its owner and administrators can see its text. */
     private boolean hasOldIssueProcedure() {
         return hasRow(
                 "select 1 from information_schema.routines where routine_schema = convert(? using utf8mb4)"

@@ -9,9 +9,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Tracks whether a client can use the procedures of optional.sql, which a database of an earlier release lacks. Only
- * the user that installed the other procedures adds them, so that a restricted user causes no denied statements.
- * Thread-safe.
+ * Tracks whether a client can use the procedures of optional.sql, which a database may lack. Only the user that
+ * installed the other procedures adds them, so that a restricted user causes no denied statements. Thread-safe.
  */
 final class OptionalProcedures {
     private static final System.Logger LOG = System.getLogger(OptionalProcedures.class.getName());

@@ -116,7 +116,7 @@ begin
   @commit@
 end$$
 
--- An earlier release installed no marker.
+-- An installed schema may lack the marker.
 insert ignore into @database@@prefix@_lock (name, revision, written_at, document) values ('', 0, 0, '')$$
 
 -- Waits for about p_micros at most until a session has a wake-up whose id is not in the list p_seen. It locks no row.
