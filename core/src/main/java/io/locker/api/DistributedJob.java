@@ -27,9 +27,12 @@ import java.time.Instant;
  * <p>In Spring Boot and Quarkus, annotate the scheduled method with {@code @LockedJob} instead.
  *
  * <p>The work runs on the calling thread, under the exclusive lock that has the job's name. It receives the
- * {@link Hold}, and must not release it. Each run is recorded in the backend, in the same history as those of
- * {@code locker run}. A failure to record a run is written to the logger {@code io.locker.jobs}, and does not fail the
- * call. An open client keeps trying to record the end for an hour.
+ * {@link Hold}, and must not release it. If the hold is lost, the work is interrupted, and the call throws a
+ * {@link LockLostException}; the thread does not stay interrupted.
+ *
+ * <p>Each run is recorded in the backend, in the same history as those of {@code locker run}. A failure to record a run
+ * is written to the logger {@code io.locker.jobs}, and does not fail the call. An open client keeps trying to record
+ * the end for an hour.
  *
  * <p>On a backend that cannot keep a value with a free lock, all methods that run work throw a
  * {@link NotPermittedException}. All methods may be called from any thread.

@@ -197,7 +197,7 @@ public interface DistributedLock {
      * Acquires the lock with the default options, runs the body, and releases the lock. Prefer
      * {@link #supply(LockedSupplier)}, which does the same without declaring {@code Exception}.
      *
-     * @param body the work; it receives the hold, and should pass its token to the resource
+     * @param body the work, which is interrupted if the hold is lost; it should pass the hold's token to the resource
      * @param <R> the type of the result
      * @return the result of the body
      * @throws LockLostException if the hold was lost before the body ended; the exception carries the body's result
@@ -212,7 +212,7 @@ public interface DistributedLock {
      * which does the same without declaring {@code Exception}.
      *
      * @param options the options for acquiring and holding the lock
-     * @param body the work; it receives the hold, and should pass its token to the resource
+     * @param body the work, which is interrupted if the hold is lost; it should pass the hold's token to the resource
      * @param <R> the type of the result
      * @return the result of the body
      * @throws LockLostException if the hold was lost before the body ended; the exception carries the body's result, or
@@ -322,11 +322,11 @@ public interface DistributedLock {
      * <p>In Kotlin, <code>lock.run { }</code> is the scope function, which takes no lock. A type argument selects this
      * method: <code>lock.run&lt;Exception&gt; { hold -&gt; }</code>.
      *
-     * @param body the work, which runs on the calling thread
+     * @param body the work, which runs on the calling thread, and is interrupted if the hold is lost
      * @param <X> the checked exception of the body, if any
      * @throws X if the body throws it; the lock is released
      * @throws InterruptedException if interrupted while waiting; the body has not run
-     * @throws LockLostException if the hold was lost before the body ended
+     * @throws LockLostException if the hold was lost before the body ended; the thread does not stay interrupted
      * @throws LockException if {@link #acquire(AcquireOptions)} fails; the body has not run
      */
     @LowPriorityInOverloadResolution
@@ -339,11 +339,11 @@ public interface DistributedLock {
      * the body does.
      *
      * @param options the options for acquiring and holding the lock
-     * @param body the work, which runs on the calling thread
+     * @param body the work, which runs on the calling thread, and is interrupted if the hold is lost
      * @param <X> the checked exception of the body, if any
      * @throws X if the body throws it; the lock is released
      * @throws InterruptedException if interrupted while waiting; the body has not run
-     * @throws LockLostException if the hold was lost before the body ended
+     * @throws LockLostException if the hold was lost before the body ended; the thread does not stay interrupted
      * @throws LockException if {@link #acquire(AcquireOptions)} fails; the body has not run
      */
     default <X extends Exception> void run(AcquireOptions options, LockedAction<X> body)
@@ -359,13 +359,13 @@ public interface DistributedLock {
      * Computes a result while holding the lock, with the default options. Unlike {@code call}, this method does not
      * declare {@code Exception} unless the body does.
      *
-     * @param body the work, which runs on the calling thread
+     * @param body the work, which runs on the calling thread, and is interrupted if the hold is lost
      * @param <R> the type of the result
      * @param <X> the checked exception of the body, if any
      * @return the result of the body
      * @throws X if the body throws it; the lock is released
      * @throws InterruptedException if interrupted while waiting; the body has not run
-     * @throws LockLostException if the hold was lost before the body ended
+     * @throws LockLostException if the hold was lost before the body ended; the thread does not stay interrupted
      * @throws LockException if {@link #acquire(AcquireOptions)} fails; the body has not run
      */
     default <R extends @Nullable Object, X extends Exception> R supply(LockedSupplier<R, X> body)
@@ -378,13 +378,13 @@ public interface DistributedLock {
      * unless the body does.
      *
      * @param options the options for acquiring and holding the lock
-     * @param body the work, which runs on the calling thread
+     * @param body the work, which runs on the calling thread, and is interrupted if the hold is lost
      * @param <R> the type of the result
      * @param <X> the checked exception of the body, if any
      * @return the result of the body
      * @throws X if the body throws it; the lock is released
      * @throws InterruptedException if interrupted while waiting; the body has not run
-     * @throws LockLostException if the hold was lost before the body ended
+     * @throws LockLostException if the hold was lost before the body ended; the thread does not stay interrupted
      * @throws LockException if {@link #acquire(AcquireOptions)} fails; the body has not run
      */
     default <R extends @Nullable Object, X extends Exception> R supply(

@@ -16,12 +16,14 @@ import io.locker.hold.AcquireOptionValidation;
 import io.locker.hold.AcquiredHold;
 import io.locker.hold.ClaimWaits;
 import io.locker.hold.UnicodeValidation;
+import io.locker.internal.holding.InterruptOnLoss;
 import io.locker.internal.holding.LossCheck;
 import io.locker.protocol.LockOperation;
 import io.locker.spi.TimeSource;
 import io.locker.statemachine.Demand;
 import io.locker.views.JucLock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -115,7 +117,7 @@ final class ClientLock implements DistributedLock {
         AcquiredHold hold = acquire(options);
         R result;
         try {
-            result = body.run(hold);
+            result = InterruptOnLoss.run(List.of(hold), () -> body.run(hold));
         } catch (Throwable e) {
             Loss loss = releaseAndFindLoss(hold);
             if (loss == null || e instanceof LockException || e instanceof Error) {

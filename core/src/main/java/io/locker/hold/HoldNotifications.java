@@ -43,8 +43,11 @@ final class HoldNotifications {
         this.deadline = deadline;
     }
 
+    /** Unlike a copy, the returned future is forgotten as soon as its owner completes or cancels it. */
     CompletableFuture<Loss> lost() {
-        return lost.copy();
+        CompletableFuture<Loss> own = new CompletableFuture<>();
+        CompletableFuture<?> unused = lost.acceptEither(own, own::complete);
+        return own;
     }
 
     void tellLoss(Loss loss) {

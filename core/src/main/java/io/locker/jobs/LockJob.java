@@ -10,6 +10,7 @@ import io.locker.api.JobScheduleInfo;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.holding.InterruptOnLoss;
 import io.locker.jobs.history.JobClient;
 import io.locker.jobs.history.JobHistoryStore;
 import io.locker.jobs.history.JobRecord;
@@ -22,6 +23,7 @@ import io.locker.jobs.history.Tick;
 import io.locker.spi.Capability;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -84,7 +86,7 @@ public final class LockJob implements DistributedJob {
         Objects.requireNonNull(work, "work");
         requireSupport();
         try (Hold hold = client.lock(name).acquire(options)) {
-            execution(hold, Optional::empty).runAndRelease(work::run);
+            execution(hold, Optional::empty).runAndRelease(interruptedOnLoss(work));
         }
     }
 
@@ -113,7 +115,7 @@ public final class LockJob implements DistributedJob {
             }
             Work<X> remembered = held -> {
                 long startedAt = client.time().nanos();
-                work.run(held);
+                interruptedOnLoss(work).run(held);
                 once.recordSuccess(held, startedAt).ifPresent(execution::warn);
             };
             execution.runAndRelease(remembered);
@@ -145,10 +147,17 @@ public final class LockJob implements DistributedJob {
         return runTick(condition, attempt, work);
     }
 
+    private static <X extends Exception> Work<X> interruptedOnLoss(LockedAction<X> work) {
+        return hold -> InterruptOnLoss.<Boolean, X>run(List.of(hold), () -> {
+            work.run(hold);
+            return true;
+        });
+    }
+
     /** A program that ends after this call would never watch a dead holder for a whole lease. */
     private <X extends Exception> boolean runTick(TickCondition tick, RunAttempt attempt, LockedAction<X> work)
             throws X, InterruptedException {
-        Work<X> body = Objects.requireNonNull(work, "work")::run;
+        Work<X> body = interruptedOnLoss(Objects.requireNonNull(work, "work"));
         if (attempt.run(body) == RunAttempt.Outcome.BUSY && tick.isDue() && client.expireDeadSessions(name)) {
             attempt.run(body);
         }

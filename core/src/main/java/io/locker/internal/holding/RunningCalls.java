@@ -1,6 +1,8 @@
 package io.locker.internal.holding;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.TimeSource;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -16,37 +18,44 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls that a framework is running under locks, and the order in which every framework shuts down: {@link #stop}
- * refuses new ticks, {@link #await} lets the calls end, and {@link #finish} says whether locks may be released. A job
- * or request ends by itself, and so does a method that has ended once. Any other call may be a loop that only a destroy
- * method stops, or a future that never ends.
+ * The calls that a framework is running under locks, and the steps by which every framework shuts down:
+ *
+ * <ol>
+ *   <li>{@link #stop} refuses new ticks;
+ *   <li>{@link #awaitCalls} lets the calls end before any bean is destroyed;
+ *   <li>{@link #awaitStoppedCalls} gives some more time to those that a destroy method has stopped;
+ *   <li>{@link #closeAfterLastCall} closes the client, but never under a running call.
+ * </ol>
  *
  * <p>A call that only waits for its lock does not count, so it does not delay the shutdown. Thread-safe.
  */
 public final class RunningCalls {
 
-    /** The default limit, well below the 30 seconds that Kubernetes gives a pod. */
+    /** The default limit. With the time for stopped calls, it is below the 30 seconds that Kubernetes gives a pod. */
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
 
-    /** The time for a call that a destroy method may have told to stop. It may pass the default limit. */
+    /** The time beyond the limit for calls that a destroy method has stopped. */
     private static final long GRACE = 5_000_000_000L;
-
-    /** The time for a call that the container has interrupted just before it closes the client. */
-    private static final long LAST_WAIT = 1_000_000_000L;
 
     private static final long SILENT_WAIT = 1_000_000_000L;
 
-    /** How often a wait looks which of its calls have ended or left their threads. */
+    /** How often a wait looks whether one of its calls is itself stopping the application. */
     private static final long POLL_INTERVAL = 100_000_000L;
 
     private final TimeSource time;
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
-    private final Set<Object> endedMethods = ConcurrentHashMap.newKeySet();
     private final Set<RunningCalls> children = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Long> deadline = new CompletableFuture<>();
+    private final CompletableFuture<Long> endOfGrace = new CompletableFuture<>();
     private volatile Consumer<String> warnings =
             text -> System.getLogger("io.locker").log(Level.WARNING, text);
-    private volatile boolean finished;
+    private volatile @Nullable RunningCalls parent;
+
+    /** Closes the client. It is null until the framework has reached that step. */
+    private volatile @Nullable Runnable closer;
+
+    @GuardedBy("this")
+    private boolean closed;
 
     /** One running call. */
     public final class Call implements AutoCloseable {
@@ -54,42 +63,10 @@ public final class RunningCalls {
         private final String name;
         private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
         private volatile @Nullable Thread thread = Thread.currentThread();
-        private volatile Class<?> bean = Object.class;
-        private volatile @Nullable Object method;
-        private volatile boolean jobOrRequest;
         private volatile boolean needsLock = true;
 
         private Call(String name) {
             this.name = name;
-        }
-
-        /** Notes that the call is a job or serves a request, and so ends without being told to. */
-        public void markAsJobOrRequest() {
-            jobOrRequest = true;
-        }
-
-        /** Notes the class of the bean whose method is called. */
-        public void setBean(Class<?> type) {
-            bean = type;
-        }
-
-        /** Notes the method, by a key that is equal for all its calls, or null if the method may never run. */
-        public void setMethod(@Nullable Object key) {
-            method = key;
-        }
-
-        /** Notes that the method has ended. */
-        public void markAsEnded() {
-            methodEnded(method);
-        }
-
-        private boolean endsByItself() {
-            Object key = method;
-            return jobOrRequest || (key != null && endedMethods.contains(key));
-        }
-
-        private boolean isAwaited(Predicate<Class<?>> ofBean) {
-            return endsByItself() || (thread != null && ofBean.test(bean));
         }
 
         /** Notes that the call continues without the thread that began it. */
@@ -105,12 +82,12 @@ public final class RunningCalls {
                             || Arrays.stream(running.getStackTrace()).anyMatch(RunningCalls::isExit));
         }
 
-        /** Ends the call. Repeating this has no effect. */
+        /** Ends the call, without blocking. Repeating this has no effect. */
         @Override
         public void close() {
-            markAsEnded();
             calls.remove(this);
             ended.complete(true);
+            callEnded();
         }
     }
 
@@ -131,8 +108,8 @@ public final class RunningCalls {
      * @throws BackendUnavailableException if the client is being closed, which may release the lock
      */
     public Call begin(String name) {
-        Call call = register(name, Object.class);
-        if (finished) {
+        Call call = register(name);
+        if (isClientClosed()) {
             call.close();
             throw new BackendUnavailableException(
                     "The application has shut down, so the method was not called. name=" + name, null);
@@ -141,9 +118,8 @@ public final class RunningCalls {
     }
 
     /** Begins an attempt to run a tick, or returns nothing if the tick must be left to the other instances. */
-    public Optional<Call> beginTick(String name, Class<?> bean) {
-        Call call = register(name, bean);
-        call.markAsJobOrRequest();
+    public Optional<Call> beginTick(String name) {
+        Call call = register(name);
         if (isStopping()) {
             call.close();
             return Optional.empty();
@@ -152,25 +128,16 @@ public final class RunningCalls {
     }
 
     /** A call is registered before it reads the state, so either it sees the shutdown, or the shutdown sees it. */
-    private Call register(String name, Class<?> bean) {
+    private Call register(String name) {
         Call call = new Call(name);
-        call.setBean(bean);
         calls.add(call);
         return call;
-    }
-
-    /** Notes that a method has ended. Once the shutdown has begun, that does not show that it ends by itself. */
-    public void methodEnded(@Nullable Object key) {
-        if (key != null && !isStopping()) {
-            endedMethods.add(key);
-        }
     }
 
     /** Lets the shutdown wait, within its limit, for a write that a call has left behind. It needs no lock. */
     public void awaitAtShutdown(CompletableFuture<?> write) {
         Call call = new Call("a job's record");
         call.needsLock = false;
-        call.markAsJobOrRequest();
         call.detach();
         calls.add(call);
         CompletableFuture<?> unused = write.whenComplete((result, failure) -> call.close());
@@ -183,6 +150,7 @@ public final class RunningCalls {
 
     /** Also waits for the calls of a child container that uses the same client. */
     public void include(RunningCalls child) {
+        child.parent = this;
         children.add(child);
     }
 
@@ -198,59 +166,54 @@ public final class RunningCalls {
 
     /** Returns whether no call runs, other than one that is itself stopping the application. */
     public boolean isIdle() {
-        return running(call -> call.needsLock).isEmpty();
+        return awaited(call -> call.needsLock).isEmpty();
     }
 
-    /** Waits for all calls. As the next method, it waits only from the shutdown until its limit. */
-    public void awaitAll() {
-        awaitUntil(deadline.getNow(time.nanos()), call -> true, beans -> false);
+    /** Waits until no call runs, or the limit has passed. Does nothing before the shutdown has begun. */
+    public void awaitCalls() {
+        if (!isStopping()) {
+            return;
+        }
+        long end = deadline.join();
+        long now = time.nanos();
+        List<Call> left = awaitUntil(now + Math.min(end - now, SILENT_WAIT), call -> true);
+        if (!left.isEmpty() && end - time.nanos() > 0) {
+            warnings.accept("The shutdown is waiting for locked methods to end, until locker.shutdown-timeout has"
+                    + " passed. @PreDestroy methods run only afterwards, so stop a loop on ContextClosedEvent in"
+                    + " Spring, or on ShutdownEvent in Quarkus. names=" + namesOf(left) + " secondsLeft="
+                    + Duration.ofNanos(end - time.nanos()).toSeconds());
+            awaitUntil(end, call -> true);
+        }
     }
 
-    /** Waits for the calls that end by themselves, and for the methods of the given beans that run on a thread. */
-    public void await(Predicate<Class<?>> ofBean) {
-        awaitUntil(deadline.getNow(time.nanos()), call -> call.isAwaited(ofBean), beans -> false);
+    /** Waits like {@link #awaitCalls}, and then for up to five seconds, which all calls of this method share. */
+    public void awaitStoppedCalls() {
+        awaitCalls();
+        if (isStopping() && !isIdle()) {
+            endOfGrace.complete(time.nanos() + GRACE);
+            awaitUntil(endOfGrace.join(), call -> call.needsLock);
+        }
     }
 
-    /**
-     * Also passes the beans that it still waits for to an action, again and again, which says whether it has run a
-     * destroy method. Even beyond the limit, the calls get five seconds from now, and from each destroy method.
-     */
-    public void await(Predicate<Class<?>> ofBean, Predicate<List<Class<?>>> destroy) {
-        awaitUntil(withGrace(deadline.getNow(time.nanos())), call -> call.isAwaited(ofBean), destroy);
-    }
-
-    private long withGrace(long end) {
-        long endOfGrace = time.nanos() + GRACE;
-        return endOfGrace - end <= 0 || isIdle() ? end : endOfGrace;
-    }
-
-    private void awaitUntil(long limit, Predicate<Call> which, Predicate<List<Class<?>>> destroy) {
-        long end = limit;
-        long start = time.nanos();
-        boolean told = false;
-        for (List<Call> left = running(which); !left.isEmpty() && end - time.nanos() > 0; left = running(which)) {
-            long now = time.nanos();
-            if (!told && now - start >= SILENT_WAIT) {
-                told = true;
-                warnings.accept("The shutdown is waiting for locked methods to end, until locker.shutdown-timeout has"
-                        + " passed. names=" + namesOf(left) + " secondsLeft="
-                        + Duration.ofNanos(end - now).toSeconds());
-            }
-            if (destroy.test(left.stream().<Class<?>>map(call -> call.bean).toList())) {
-                end = withGrace(end);
-            }
+    /** Returns the calls that have not ended in time. */
+    private List<Call> awaitUntil(long end, Predicate<Call> which) {
+        List<Call> left = awaited(which);
+        for (long now = time.nanos(); !left.isEmpty() && end - now > 0; now = time.nanos()) {
             time.await(
                     now + Math.min(end - now, POLL_INTERVAL),
                     CompletableFuture.allOf(
                             left.stream().map(call -> call.ended).toArray(CompletableFuture<?>[]::new)));
+            left = awaited(which);
         }
+        return left;
     }
 
-    private List<Call> running(Predicate<Call> which) {
-        return Stream.concat(
-                        calls.stream().filter(call -> which.test(call) && !call.awaitsShutdown()),
-                        children.stream().flatMap(child -> child.running(which).stream()))
-                .toList();
+    private List<Call> awaited(Predicate<Call> which) {
+        return all().filter(call -> which.test(call) && !call.awaitsShutdown()).toList();
+    }
+
+    private Stream<Call> all() {
+        return Stream.concat(calls.stream(), children.stream().flatMap(RunningCalls::all));
     }
 
     private static List<String> namesOf(List<Call> calls) {
@@ -258,18 +221,49 @@ public final class RunningCalls {
     }
 
     /**
-     * Refuses further calls, and gives the running ones a last second. Returns true if the client may be closed, and
-     * false if a call still runs, so that the client must be abandoned.
+     * Closes the client on this thread if no call runs. Otherwise returns at once, and the client stays open until the
+     * last call has ended, because the process may live on for longer than a lease. The action runs at most once.
      */
-    public boolean finish() {
-        finished = true;
-        awaitUntil(time.nanos() + LAST_WAIT, call -> call.needsLock, beans -> false);
-        List<String> names = namesOf(running(call -> call.needsLock));
-        if (!names.isEmpty()) {
-            warnings.accept("Locked methods are still running at the end of the shutdown. Their holds are lost, and"
-                    + " their locks stay taken until the lease expires; set or raise locker.shutdown-timeout to let"
-                    + " them finish. names=" + names);
+    public void closeAfterLastCall(Runnable closeClient) {
+        all().filter(Call::awaitsShutdown).forEach(call -> call.needsLock = false);
+        closer = closeClient;
+        if (tryMarkAsClosed()) {
+            closeClient.run();
+            return;
         }
-        return names.isEmpty();
+        List<String> names = namesOf(awaited(call -> call.needsLock));
+        if (!names.isEmpty()) {
+            warnings.accept("Locked methods are still running at the end of the shutdown. They keep their locks until"
+                    + " they end; if the process ends first, the locks stay taken until the lease expires. Stop them"
+                    + " sooner, or raise locker.shutdown-timeout. names=" + names);
+        }
+    }
+
+    /** A call may end on an event loop, or on a thread of the client, and closing blocks. */
+    private void callEnded() {
+        for (RunningCalls owner = this; owner != null; owner = owner.parent) {
+            Runnable closeClient = owner.closer;
+            if (closeClient != null && owner.tryMarkAsClosed()) {
+                DaemonThreads.start("locker-close", closeClient);
+            }
+        }
+    }
+
+    private synchronized boolean tryMarkAsClosed() {
+        if (closed || all().anyMatch(call -> call.needsLock)) {
+            return false;
+        }
+        closed = true;
+        return true;
+    }
+
+    private synchronized boolean isMarkedAsClosed() {
+        return closed;
+    }
+
+    /** Takes no mutex until the last step of the shutdown. */
+    private boolean isClientClosed() {
+        RunningCalls owner = parent;
+        return (closer != null && isMarkedAsClosed()) || (owner != null && owner.isClientClosed());
     }
 }

@@ -1,4 +1,4 @@
-/** Supports code that works under a hold: views of the hold, and checks for its loss and for deadlocks. */
+/** Supports code that works under a hold: views of the hold, its loss, deadlocks, and the shutdown. */
 @NullMarked
 @org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.internal.holding;

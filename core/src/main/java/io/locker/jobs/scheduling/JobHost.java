@@ -9,9 +9,8 @@ import java.util.stream.Collectors;
  *
  * @param poolSetting the setting that limits its scheduler's threads
  * @param calls the calls that its shutdown waits for
- * @param bean the class of the job's bean, whose dependencies the shutdown keeps during a run
  */
-public record JobHost(Optional<String> name, String poolSetting, RunningCalls calls, Class<?> bean) {
+public record JobHost(Optional<String> name, String poolSetting, RunningCalls calls) {
     private static final int MAX_NAME_LENGTH = 100;
 
     /** Makes the name fit into one line of a record. */
@@ -22,10 +21,5 @@ public record JobHost(Optional<String> name, String poolSetting, RunningCalls ca
                         .limit(MAX_NAME_LENGTH)
                         .mapToObj(Character::toString)
                         .collect(Collectors.joining()));
-    }
-
-    /** Creates a host whose shutdown does not ask for the job's bean. */
-    public JobHost(Optional<String> name, String poolSetting, RunningCalls calls) {
-        this(name, poolSetting, calls, Object.class);
     }
 }

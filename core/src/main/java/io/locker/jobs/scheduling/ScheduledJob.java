@@ -43,7 +43,6 @@ public final class ScheduledJob {
     private final LockJob job;
     private final Timetable timetable;
     private final RunningCalls calls;
-    private final Class<?> bean;
     private final Hindrances hindrances;
     private final JobLog log;
     private final ScheduleAnnouncer announcer;
@@ -55,7 +54,6 @@ public final class ScheduledJob {
     /** Creates the job. Its holds get a purpose, by which the instances tell each other from other holders. No I/O. */
     public ScheduledJob(LockJob job, Timetable timetable, JobHost host) {
         calls = host.calls();
-        bean = host.bean();
         this.job = job.options().purpose().isEmpty()
                 ? job.withOptions(job.options().purpose("scheduled job"))
                 : job;
@@ -115,7 +113,7 @@ public final class ScheduledJob {
     }
 
     Optional<RunningCalls.Call> beginCall() {
-        return calls.beginTick(job.name().value(), bean);
+        return calls.beginTick(job.name().value());
     }
 
     /** Must precede the end of the attempt's call. */

@@ -1,13 +1,13 @@
 package io.locker.internal.holding;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RunningCallsTest implements TimeSource {
     private final RunningCalls calls = new RunningCalls(this);
     private final List<String> warnings = new ArrayList<>();
+    private final CompletableFuture<Thread> closedOn = new CompletableFuture<>();
     private long now;
 
     @Override
@@ -36,108 +37,95 @@ class RunningCallsTest implements TimeSource {
         calls.warnThrough(warnings::add);
     }
 
-    @Test
-    void aWaitOfOverASecondSaysOnceWhatItWaitsFor() {
-        calls.beginTick("report", Object.class).orElseThrow().detach();
-        calls.begin("outbox").detach();
-        calls.stop(Duration.ofSeconds(20));
-
-        calls.await(bean -> false);
-
-        assertThat(Duration.ofNanos(now)).hasSeconds(20);
-        assertThat(warnings).singleElement().asString().endsWith("names=[report] secondsLeft=19");
-    }
-
-    @Test
-    void aPendingFutureGetsOnlyTheLastSecond() {
-        calls.begin("outbox").detach();
-        calls.stop(Duration.ofSeconds(20));
-
-        calls.await(bean -> true);
-
-        assertThat(calls.finish()).isFalse();
-        assertThat(Duration.ofNanos(now)).hasSeconds(1);
-        assertThat(warnings).singleElement().asString().endsWith("names=[outbox]");
-    }
-
-    /** Begins a call that has left its thread, so that only its method can make the shutdown wait. */
-    private RunningCalls.Call begin(String method, String lock) {
-        RunningCalls.Call call = calls.begin(lock);
-        call.setMethod(method);
+    /** Begins a call that is not on this thread, for which a shutdown would not wait. */
+    private static RunningCalls.Call begin(RunningCalls owner, String name) {
+        RunningCalls.Call call = owner.begin(name);
         call.detach();
         return call;
     }
 
-    @Test
-    void aCallIsAwaitedAlsoIfItsMethodFirstEndedAfterItBegan() {
-        begin("export", "long");
-        begin("relay", "outbox");
-        begin("export", "short").close();
-        calls.stop(Duration.ofSeconds(20));
-
-        calls.await(bean -> false);
-
-        assertThat(warnings).singleElement().asString().endsWith("names=[long] secondsLeft=19");
+    private void closeAfterLastCall() {
+        calls.closeAfterLastCall(() -> closedOn.complete(Thread.currentThread()));
     }
 
     @Test
-    void aLoopThatTheShutdownHasStoppedDoesNotMakeItWaitForItsTwin() {
-        RunningCalls.Call stopped = begin("relay", "east");
-        begin("relay", "west");
+    void aWaitOfOverASecondSaysOnceWhatItWaitsForAndHowToStopIt() {
+        begin(calls, "outbox");
         calls.stop(Duration.ofSeconds(20));
-        stopped.close();
 
-        calls.await(bean -> false);
+        calls.awaitCalls();
+        calls.awaitCalls();
+
+        assertThat(Duration.ofNanos(now)).hasSeconds(20);
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains("ContextClosedEvent", "ShutdownEvent")
+                .endsWith("names=[outbox] secondsLeft=19");
+    }
+
+    @Test
+    void nothingIsAwaitedBeforeTheShutdown() {
+        begin(calls, "outbox");
+
+        calls.awaitStoppedCalls();
 
         assertThat(now).isZero();
     }
 
-    @Test
-    void aBacklogOfCallsIsAwaitedToItsEnd() {
-        begin("step", "earlier").close();
-        List<RunningCalls.Call> steps = new ArrayList<>(List.of(begin("step", "first")));
-        calls.stop(Duration.ofSeconds(20));
-
-        calls.await(bean -> false, beans -> {
-            RunningCalls.Call running = steps.get(steps.size() - 1);
-            if (steps.size() < 15) {
-                steps.add(begin("step", "next"));
-            }
-            running.close();
-            return false;
-        });
-
-        assertThat(steps).hasSize(15);
-        assertThat(calls.isIdle()).isTrue();
-    }
-
     @ParameterizedTest
-    @CsvSource({"0, 0, 20", "18, 0, 23", "20, 0, 25", "30, 0, 35", "20, 10, 35"})
-    void aCallGetsFiveSecondsAfterTheDestroyMethods(long spent, long destroying, long total) {
-        begin("import", "earlier").close();
-        begin("import", "endless");
+    @CsvSource({"0, 25", "20, 25", "30, 35"})
+    void aCallGetsFiveSecondsOnceAfterTheLimitAndTheDestroyMethods(long spent, long total) {
+        begin(calls, "import");
         calls.stop(Duration.ofSeconds(20));
         now = Duration.ofSeconds(spent).toNanos();
-        AtomicBoolean destroyed = new AtomicBoolean();
 
-        calls.await(bean -> true, beans -> {
-            boolean isFirst = !destroyed.getAndSet(true);
-            now += isFirst ? Duration.ofSeconds(destroying).toNanos() : 0;
-            return isFirst;
-        });
-        assertThat(destroyed).isTrue();
+        calls.awaitStoppedCalls();
+        calls.awaitStoppedCalls();
+
         assertThat(Duration.ofNanos(now)).hasSeconds(total);
     }
 
     @Test
-    void aDelayedRecordIsAwaitedButKeepsNoLockTaken() {
+    void aDelayedRecordIsAwaitedButDoesNotKeepTheClientOpen() {
         calls.awaitAtShutdown(new CompletableFuture<>());
         calls.stop(Duration.ofSeconds(20));
 
-        calls.await(bean -> false);
-        calls.await(bean -> true, beans -> true);
+        calls.awaitStoppedCalls();
+        closeAfterLastCall();
 
         assertThat(Duration.ofNanos(now)).hasSeconds(20);
-        assertThat(calls.finish()).isTrue();
+        assertThat(closedOn).isCompletedWithValue(Thread.currentThread());
+    }
+
+    @Test
+    void theLastCallClosesTheClientEvenIfItBeganLate() throws Exception {
+        RunningCalls.Call first = begin(calls, "import");
+        closeAfterLastCall();
+        assertThat(warnings).singleElement().asString().endsWith("names=[import]");
+
+        RunningCalls.Call late = calls.begin("late");
+        first.close();
+        calls.begin("nested").close();
+        calls.begin("nested again").close();
+        assertThat(closedOn).isNotDone();
+        late.close();
+
+        assertThat(closedOn.get()).isNotSameAs(Thread.currentThread());
+        assertThatThrownBy(() -> calls.begin("too late")).hasMessageContaining("has shut down");
+    }
+
+    @Test
+    void theLastCallOfAChildClosesTheClientOfItsParent() throws Exception {
+        RunningCalls child = new RunningCalls(this);
+        calls.include(child);
+        RunningCalls.Call call = begin(child, "import");
+
+        closeAfterLastCall();
+        assertThat(closedOn).isNotDone();
+        call.close();
+
+        closedOn.get();
+        assertThatThrownBy(() -> child.begin("too late")).hasMessageContaining("has shut down");
     }
 }

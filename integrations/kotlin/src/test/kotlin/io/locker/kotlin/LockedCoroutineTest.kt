@@ -77,6 +77,9 @@ class LockedCoroutineTest {
 
         @Locked(value = "a", interruptOnLoss = true)
         open suspend fun interruptible(work: () -> Unit) = withContext(Dispatchers.IO) { work() }
+
+        @Locked("a")
+        open suspend fun blocking(work: () -> Unit) = withContext(Dispatchers.IO) { work() }
     }
 
     open class Ledger {
@@ -220,6 +223,17 @@ class LockedCoroutineTest {
         }
         assertThatThrownBy { runBlocking { stock.interruptible(work) } }.isInstanceOf(LockLostException::class.java)
         Await.until("the interrupt") { interrupted.count == 0L }
+    }
+
+    @Test
+    fun aLossDoesNotInterruptACoroutineByDefault() {
+        val interrupted = CompletableDeferred<Boolean>()
+        val work: () -> Unit = {
+            locks.breakLock("a")
+            interrupted.complete(runCatching { Thread.sleep(300) }.isFailure)
+        }
+        assertThatThrownBy { runBlocking { stock.blocking(work) } }.isInstanceOf(LockLostException::class.java)
+        assertThat(runBlocking { interrupted.await() }).isFalse()
     }
 
     @Test

@@ -157,7 +157,6 @@ class StylesAndEndingsTest {
     }
 
     private fun start(address: String, witness: Witness) = AnnotationConfigApplicationContext().apply {
-        // Without the limit, a subscription outside of a request has only a second to commit.
         environment.propertySources.addFirst(MapPropertySource("test", mapOf("locker.shutdown-timeout" to "10m")))
         registerBean(Locker::class.java, Supplier { Locker.open(address) })
         registerBean(Witness::class.java, Supplier { witness })

@@ -41,8 +41,7 @@ final class BeanCaller implements ScheduledJobs.Caller {
 
     private void call(Method method, Object execution) {
         Thread.currentThread().setContextClassLoader(loader);
-        try (RunningCalls.Call call =
-                calls.beginTick(method.getName(), Object.class).orElse(null)) {
+        try (RunningCalls.Call call = calls.beginTick(method.getName()).orElse(null)) {
             if (call != null) {
                 withBeanOf(method, bean -> invoke(method, bean, execution))
                         .ifPresent(failure -> System.getLogger("io.locker.jobs")

@@ -4,15 +4,10 @@ import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.internal.holding.RunningCalls;
 import io.locker.spi.TimeSource;
-import jakarta.enterprise.context.ContextNotActiveException;
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.enterprise.inject.spi.BeanContainer;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import jakarta.interceptor.InvocationContext;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /**
  * The holds of the {@link Locked} methods that a thread is running. Inject this bean to read a fencing token, or to
@@ -23,20 +18,7 @@ public final class CurrentHolds {
     private final HoldsByOwner holds = new HoldsByOwner();
     private final RunningCalls runningCalls = new RunningCalls(TimeSource.system());
 
-    private BooleanSupplier inRequest = () -> false;
-
     CurrentHolds() {}
-
-    @Inject
-    void findRequestsIn(BeanContainer container) {
-        inRequest = () -> {
-            try {
-                return container.getContext(RequestScoped.class).isActive();
-            } catch (ContextNotActiveException outsideOfRequest) {
-                return false;
-            }
-        };
-    }
 
     /**
      * Returns the hold of the calling thread's innermost {@link Locked} method. No I/O.
@@ -77,28 +59,6 @@ public final class CurrentHolds {
 
     void remove(CountedHold hold) {
         holds.remove(Thread.currentThread(), hold);
-    }
-
-    /** Begins a call that has just got its lock on this thread. */
-    RunningCalls.Call begin(LockName name, InvocationContext invocation) {
-        boolean jobOrRequest = invocation.getInterceptorBinding(LockedJob.class) != null || inRequest.getAsBoolean();
-        RunningCalls.Call call = runningCalls.begin(name.value());
-        call.setBean(invocation.getMethod().getDeclaringClass());
-        call.setMethod(keyOf(invocation));
-        if (jobOrRequest) {
-            call.markAsJobOrRequest();
-        }
-        return call;
-    }
-
-    /** Tells the shutdown that a method has ended, also if it only re-entered its hold. */
-    void methodEnded(InvocationContext invocation) {
-        runningCalls.methodEnded(keyOf(invocation));
-    }
-
-    private static Object keyOf(InvocationContext invocation) {
-        Object bean = invocation.getTarget(); // null for a static method
-        return List.of(invocation.getMethod(), bean == null ? Object.class : bean.getClass());
     }
 
     RunningCalls runningCalls() {

@@ -5,26 +5,18 @@ import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
+import jakarta.enterprise.context.Destroyed;
+import jakarta.enterprise.context.spi.AlterableContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Shutdown;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.BeanContainer;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
-/**
- * Places the steps of {@link RunningCalls} in the container's shutdown. Quarkus closes its persistence units before it
- * calls any destroy method. So a call is awaited first, unless it may be a loop that a destroy method has to stop: its
- * method has never ended, and the application has set no limit.
- */
+/** Places the steps of {@link RunningCalls} in the container's shutdown. */
 @Singleton
 final class GracefulShutdown {
 
@@ -32,7 +24,6 @@ final class GracefulShutdown {
     private final RunningCalls calls;
     private final LockerFactory factory;
     private final BeanContainer container;
-    private final AtomicBoolean closed = new AtomicBoolean();
 
     @Inject
     GracefulShutdown(Settings settings, CurrentHolds holds, LockerFactory factory, BeanContainer container) {
@@ -50,12 +41,7 @@ final class GracefulShutdown {
     /** Runs after those observers, which may tell the calls to end, and before extensions close what the calls use. */
     void await(@Observes @Priority(Integer.MAX_VALUE) Shutdown event) {
         stop(event);
-        if (settings.shutdownTimeout().isPresent()) {
-            calls.awaitAll();
-        } else {
-            Map<Class<?>, Boolean> stoppable = new HashMap<>();
-            calls.await(type -> !stoppable.computeIfAbsent(type, this::isStoppable));
-        }
+        calls.awaitCalls();
     }
 
     /** A failed start sends no {@link Shutdown}, and an observer that throws keeps it from the later ones. */
@@ -63,54 +49,43 @@ final class GracefulShutdown {
         await(new Shutdown());
     }
 
-    private boolean isStoppable(Class<?> type) {
-        return container.getBeans(Object.class, Any.Literal.INSTANCE).stream()
-                .anyMatch(bean -> canStop(bean.getBeanClass(), type));
+    /** Closes the client while the data source is open, unless a destroy method may still have to stop a call. */
+    void closeIfIdle(@Observes @Priority(Integer.MAX_VALUE) @BeforeDestroyed(ApplicationScoped.class) Object event) {
+        if (calls.isIdle()) {
+            closeClient();
+        }
     }
 
-    /** Returns whether a bean has a destroy method, and is the other bean or has it in a field. */
-    private static boolean canStop(Class<?> bean, Class<?> other) {
-        List<Class<?>> classes = Stream.<Class<?>>iterate(bean, Objects::nonNull, Class::getSuperclass)
-                .toList();
+    /** Quarkus destroys the singletons next, in no order, and one that stops a call must come before this one. */
+    void destroyOthersFirst(@Observes @Priority(Integer.MAX_VALUE) @Destroyed(ApplicationScoped.class) Object event) {
+        if (!calls.isIdle() && container.getContext(Singleton.class) instanceof AlterableContext singletons) {
+            container.getBeans(Object.class, Any.Literal.INSTANCE).stream()
+                    .filter(bean -> bean.getScope() == Singleton.class && bean.getBeanClass() != getClass())
+                    .filter(bean -> singletons.get(bean) != null
+                            && bean.getTypes().contains(bean.getBeanClass())
+                            && hasDestroyMethod(bean.getBeanClass()))
+                    .forEach(singletons::destroy);
+        }
+    }
+
+    private static boolean hasDestroyMethod(Class<?> bean) {
         try {
-            return (other.isAssignableFrom(bean)
-                            || classes.stream()
-                                    .flatMap(each -> Stream.of(each.getDeclaredFields()))
-                                    .anyMatch(field -> refersTo(field.getGenericType(), other)))
-                    && classes.stream()
-                            .flatMap(each -> Stream.of(each.getDeclaredMethods()))
-                            .anyMatch(method -> method.isAnnotationPresent(PreDestroy.class));
-        } catch (LinkageError | TypeNotPresentException needsAnAbsentLibrary) {
+            return Stream.<Class<?>>iterate(bean, Objects::nonNull, Class::getSuperclass)
+                    .flatMap(type -> Stream.of(type.getDeclaredMethods()))
+                    .anyMatch(method -> method.isAnnotationPresent(PreDestroy.class));
+        } catch (LinkageError needsAnAbsentLibrary) {
             return false;
         }
     }
 
-    /** Also looks into a type such as {@code Instance<T>}. A type of the JDK, such as {@code Object}, tells nothing. */
-    private static boolean refersTo(Type field, Class<?> bean) {
-        return field instanceof ParameterizedType generic
-                ? refersTo(generic.getRawType(), bean)
-                        || Stream.of(generic.getActualTypeArguments()).anyMatch(each -> refersTo(each, bean))
-                : field instanceof Class<?> type
-                        && !type.getName().startsWith("java.")
-                        && (type.isAssignableFrom(bean) || bean.isAssignableFrom(type));
-    }
-
-    /** Closes the client while the data source is open, unless a destroy method may still have to stop a call. */
-    void closeIfIdle(@Observes @Priority(Integer.MAX_VALUE) @BeforeDestroyed(ApplicationScoped.class) Object event) {
-        if (calls.isIdle()) {
-            close();
-        }
-    }
-
-    /** Quarkus destroys singletons after all other beans. A client of the application's own stays open. */
     @PreDestroy
     void close() {
-        factory.opened().filter(locker -> !closed.getAndSet(true)).ifPresent(locker -> {
-            if (calls.finish()) {
-                locker.close();
-            } else {
-                locker.abandon();
-            }
-        });
+        calls.awaitStoppedCalls();
+        closeClient();
+    }
+
+    /** A client of the application's own stays open. */
+    private void closeClient() {
+        factory.opened().ifPresent(locker -> calls.closeAfterLastCall(locker::close));
     }
 }

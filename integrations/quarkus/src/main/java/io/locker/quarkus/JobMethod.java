@@ -134,6 +134,11 @@ final class JobMethod {
         }
 
         @Override
+        public boolean interruptOnLoss() {
+            return job.interruptOnLoss();
+        }
+
+        @Override
         public String holdAtLeast() {
             return "";
         }

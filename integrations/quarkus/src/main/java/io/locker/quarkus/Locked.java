@@ -18,8 +18,9 @@ import java.lang.annotation.Target;
  *
  * <ul>
  *   <li>The lock is taken before the method's transaction begins, and is released after that has ended.
- *   <li>If the hold is lost, the call ends with a {@link LockLostException}, and no transaction of the call begins to
- *       commit. The thread is not interrupted; long-running work should call {@link Hold#check()}.
+ *   <li>If the hold is lost, the method is {@linkplain #interruptOnLoss() interrupted}, the call ends with a
+ *       {@link LockLostException}, and no transaction of the call begins to commit. Long work that does not respond to
+ *       an interrupt should call {@link Hold#check()}.
  *   <li>{@link CurrentHolds} returns the hold, and thus its fencing token.
  *   <li>A nested call that needs the same lock uses the same hold.
  *   <li>The call blocks. It is refused on an event loop, and for a method that returns a future or a reactive type.
@@ -60,6 +61,15 @@ public @interface Locked {
     /** {@return the time after which the hold is lost; by default, unlimited} */
     @Nonbinding
     String maxHold() default "";
+
+    /**
+     * Says whether the loss of the hold interrupts the thread that runs the method. The caller's thread does not stay
+     * interrupted. A method that sets this to false is still interrupted if a locked caller loses its hold.
+     *
+     * @return whether to interrupt the method
+     */
+    @Nonbinding
+    boolean interruptOnLoss() default true;
 
     /** {@return the minimum time from the grant for which the lock stays held, even if the method returns earlier} */
     @Nonbinding

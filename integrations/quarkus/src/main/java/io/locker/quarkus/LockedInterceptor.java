@@ -4,6 +4,7 @@ import io.locker.Locker;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
+import io.locker.internal.holding.InterruptOnLoss;
 import io.locker.internal.holding.LossCheck;
 import jakarta.annotation.Priority;
 import jakarta.inject.Inject;
@@ -52,7 +53,7 @@ final class LockedInterceptor {
                 call.getMethod(),
                 called -> new LockedMethod(called, call.getInterceptorBinding(Locked.class), settings.waitTime()));
         refuseEventLoop(method);
-        return run(call, method, call::proceed);
+        return run(call, method);
     }
 
     static void refuseEventLoop(LockedMethod method) {
@@ -62,6 +63,20 @@ final class LockedInterceptor {
         }
     }
 
+    /** Runs the method under its lock. */
+    @Nullable
+    Object run(InvocationContext call, LockedMethod method) throws Exception {
+        return run(call, method, () -> proceed(call, method));
+    }
+
+    /** Runs the method, whose lock the thread has just entered. */
+    @Nullable
+    Object proceed(InvocationContext call, LockedMethod method) throws Exception {
+        return method.annotation().interruptOnLoss()
+                ? InterruptOnLoss.run(List.of(current.get()), call::proceed)
+                : call.proceed();
+    }
+
     /** Runs the rest of a call under the method's lock. */
     @Nullable
     Object run(InvocationContext call, LockedMethod method, Callable<@Nullable Object> rest) throws Exception {
@@ -69,14 +84,14 @@ final class LockedInterceptor {
         boolean joins = transaction.isActive() && !runsOutsideCallersTransaction(call);
         CountedHold hold;
         try {
-            hold = enter(call, method, name, joins);
+            hold = enter(method, name, joins);
         } catch (LockTimeoutException busy) {
             if (method.annotation().onBusy() == OnBusy.SKIP) {
                 return method.emptyResult();
             }
             throw busy;
         }
-        return runAndLeave(call, rest, method, hold, joins);
+        return runAndLeave(rest, method, hold, joins);
     }
 
     private static boolean runsOutsideCallersTransaction(InvocationContext call) {
@@ -86,7 +101,7 @@ final class LockedInterceptor {
     }
 
     /** Enters the hold of an outer call or of the caller's transaction, or else acquires one. */
-    private CountedHold enter(InvocationContext call, LockedMethod method, LockName name, boolean joins) {
+    private CountedHold enter(LockedMethod method, LockName name, boolean joins) {
         Optional<CountedHold> held = current.find(name).or(() -> transaction.find(name));
         if (held.isPresent()) {
             checkMode(held.get(), method.annotation().mode());
@@ -103,7 +118,7 @@ final class LockedInterceptor {
         if (joins) {
             transaction.warnOfOlderTransaction(method);
         }
-        return new CountedHold(method.acquire(locker.get(), name), current.begin(name, call));
+        return new CountedHold(method.acquire(locker.get(), name), current.runningCalls().begin(name.value()));
     }
 
     private static void checkMode(CountedHold held, LockMode wanted) {
@@ -115,12 +130,7 @@ final class LockedInterceptor {
     }
 
     private @Nullable Object runAndLeave(
-            InvocationContext call,
-            Callable<@Nullable Object> rest,
-            LockedMethod method,
-            CountedHold hold,
-            boolean joins)
-            throws Exception {
+            Callable<@Nullable Object> rest, LockedMethod method, CountedHold hold, boolean joins) throws Exception {
         Object result = null;
         Exception failure = null;
         LossCheck check;
@@ -137,7 +147,6 @@ final class LockedInterceptor {
         } finally {
             current.remove(hold);
             check = LossCheck.atEndOfWork(List.of(hold));
-            current.methodEnded(call); // before the next call can get the lock
             hold.leave();
         }
         if (check.failureOf(result, failure).orElse(null) instanceof Exception thrown) {

@@ -40,6 +40,10 @@ public @interface LockedJob {
     @Nonbinding
     String maxHold() default "";
 
+    /** {@return whether the loss of the hold interrupts the thread that runs the method} */
+    @Nonbinding
+    boolean interruptOnLoss() default true;
+
     /** {@return what a direct call does if the job is running: {@code THROW} after its wait, or {@code SKIP}} */
     @Nonbinding
     OnBusy onBusy() default OnBusy.THROW;

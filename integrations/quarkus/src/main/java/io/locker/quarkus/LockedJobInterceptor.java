@@ -43,12 +43,12 @@ final class LockedJobInterceptor {
         LockedInterceptor.refuseEventLoop(job.locked());
         job.scheduled().job().requireSupport();
         if (current.find(name).isPresent()) {
-            return locking.run(call, job.locked(), call::proceed);
+            return locking.run(call, job.locked());
         }
         RunOffer offer = job.offerOf(call.getParameters()[0]).orElse(null);
         if (offer == null) {
             return locking.run(call, job.locked(), () -> {
-                job.scheduled().runUnder(current.get(), hold -> call.proceed());
+                job.scheduled().runUnder(current.get(), hold -> locking.proceed(call, job.locked()));
                 return null;
             });
         }
@@ -61,7 +61,7 @@ final class LockedJobInterceptor {
         CountedHold lent = new CountedHold(hold, running);
         current.add(lent);
         try (running) {
-            locking.run(call, method, call::proceed);
+            locking.run(call, method);
         } finally {
             current.remove(lent);
         }

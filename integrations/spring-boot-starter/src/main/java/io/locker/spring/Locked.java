@@ -27,9 +27,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  *       function for each call. Only a suspending handler of Spring MVC blocks while the lock is busy. After a
  *       cancellation, the lock is held until their transactions, threads and coroutines have ended. It also covers the
  *       body of a functional {@code ServerResponse}.
- *   <li>If the hold is lost, the call ends with a {@link LockLostException}. A future or a subscription is cancelled; a
- *       thread is interrupted only with {@link #interruptOnLoss()}; other long-running work should call
- *       {@link Hold#check()}.
+ *   <li>If the hold is lost, the call ends with a {@link LockLostException}. A blocking method is
+ *       {@linkplain #interruptOnLoss() interrupted}, and a future, a subscription or a coroutine is cancelled. Long work
+ *       that does not respond to an interrupt should call {@link Hold#check()}.
  *   <li>A parameter of type {@link Hold} or {@link FencingToken} receives this call's hold or token, whatever the
  *       caller passes.
  *   <li>A thread that holds the lock through this annotation re-enters under the same hold. So do the nested calls of a
@@ -112,8 +112,16 @@ public @interface Locked {
     /** {@return whether a Spring MVC handler takes its lock before or after binding; other methods ignore this} */
     LockTiming timing() default LockTiming.AUTO;
 
-    /** {@return whether the loss of the hold interrupts the thread that runs the method or its coroutine} */
-    boolean interruptOnLoss() default false;
+    /**
+     * Says whether the loss of the hold interrupts the thread that runs the method. The caller's thread does not stay
+     * interrupted. A method that sets this to false is still interrupted if a locked caller loses its hold.
+     *
+     * <p>A subscription or a coroutine is cancelled in any case. The thread of a coroutine is interrupted only if
+     * {@code interruptOnLoss = true} is written out.
+     *
+     * @return whether to interrupt the method
+     */
+    boolean interruptOnLoss() default true;
 
     /** {@return how long to wait; by default {@code locker.wait-time} for {@link OnBusy#THROW}, and otherwise zero} */
     String waitTime() default "";

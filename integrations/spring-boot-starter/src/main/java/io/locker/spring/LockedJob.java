@@ -46,7 +46,7 @@ public @interface LockedJob {
 
     /** {@return whether the loss of the hold interrupts the thread that runs the method} */
     @AliasFor(annotation = Locked.class)
-    boolean interruptOnLoss() default false;
+    boolean interruptOnLoss() default true;
 
     /** {@return the time after which the hold is lost; by default, unlimited} */
     @AliasFor(annotation = Locked.class)

@@ -217,7 +217,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
             });
             Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(result), bean);
             jobMethods.forEach(method -> jobs.add(method.addBean(target, result.getClass()), beanName));
-            shutdown.addBean(beanClass, Objects.requireNonNullElse(beanName, ""));
+            shutdown.addBean(Objects.requireNonNullElse(beanName, ""));
             moveInsideAsync(proxy);
             addInnerAdvisors(proxy);
             for (String lockerName : beans.getBeanNamesForType(Locker.class, false, false)) {

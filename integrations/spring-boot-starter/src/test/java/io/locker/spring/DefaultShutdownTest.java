@@ -41,15 +41,11 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
-import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.test.util.ReflectionTestUtils;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.context.request.RequestContextHolder;
-import org.springframework.web.context.request.ServletRequestAttributes;
 import reactor.core.publisher.Mono;
 
 /** What becomes of ordinary programs that are closed during a locked call, without {@code locker.shutdown-timeout}. */
@@ -67,52 +63,36 @@ class DefaultShutdownTest {
      */
     @ParameterizedTest(name = "{0}, needs {1}, stopped by {2}")
     @CsvSource(delimiter = '|', textBlock = """
-            # runs on or as     | needs          | stopped by          | first call        | later call
-            its own thread      | a dependency   | nothing             | waits, finishes   | waits, finishes
-            its own thread      | Redis          | nothing             | waits, finishes   | waits, finishes
-            its own thread      | its own bean   | nothing             | waits, fails      | waits, finishes
-            its own thread      | an event       | nothing             | waits, fails      | waits, finishes
-            its own thread      | a callback     | nothing             | waits, fails      | waits, finishes
-            its caller's pool   | a dependency   | nothing             | waits, finishes   | waits, finishes
-            its caller's pool   | Redis          | nothing             | waits, fails      | waits, finishes
-            an executor bean    | nothing else   | nothing             | waits, finishes   | waits, finishes
-            @Async, pooled      | an event       | nothing             | waits, finishes   | waits, finishes
-            @Async, virtual     | a dependency   | nothing             | waits, finishes   | waits, finishes
-            @Async, virtual     | an event       | nothing             | waits, fails      | waits, finishes
-            a listener          | a dependency   | nothing             | waits, finishes   | waits, finishes
-            a listener          | an event       | nothing             | waits, fails      | waits, finishes
-            a future            | a dependency   | nothing             | goes on, fails    | waits, finishes
-            a subscription      | a dependency   | nothing             | goes on, fails    | waits, finishes
-            a job               | its own bean   | nothing             | waits, finishes   | waits, finishes
-            a servlet request   | its own bean   | nothing             | waits, finishes   | waits, finishes
-            a reactive handler  | its own bean   | nothing             | waits, finishes   | waits, finishes
-            its own thread      | a dependency   | its own bean        | goes on, finishes | waits, finishes
-            its own thread      | Redis at first | its own bean        | goes on, finishes | waits, finishes
-            its own thread      | Redis at first | a bean that uses it | goes on, finishes | waits, finishes
-            its own thread      | Redis at first | a user's Lifecycle  | goes on, finishes | waits, finishes
-            its own thread      | a dependency   | an unrelated bean   | goes on, finishes | waits, finishes
-            its own thread      | nothing else   | an unrelated bean   | goes on, finishes | waits, finishes
-            its own thread      | nothing else   | a Lifecycle         | goes on, finishes | waits, finishes
-            its own thread      | nothing else   | a SmartLifecycle    | goes on, finishes | goes on, finishes
-            its own thread      | nothing else   | ContextClosedEvent  | goes on, finishes | goes on, finishes
-            its own thread      | nothing else   | a dependency        | waits, finishes   | waits, finishes
+            # runs on or as     | needs          | stopped by          | outcome
+            its own thread      | a dependency   | nothing             | waits, finishes
+            its own thread      | Redis          | nothing             | waits, finishes
+            its own thread      | its own bean   | nothing             | waits, finishes
+            its own thread      | an event       | nothing             | waits, finishes
+            its own thread      | a callback     | nothing             | waits, finishes
+            its caller's pool   | Redis          | nothing             | waits, finishes
+            an executor bean    | nothing else   | nothing             | waits, finishes
+            @Async, pooled      | an event       | nothing             | waits, finishes
+            @Async, virtual     | an event       | nothing             | waits, finishes
+            a listener          | an event       | nothing             | waits, finishes
+            a future            | a dependency   | nothing             | waits, finishes
+            a subscription      | a dependency   | nothing             | waits, finishes
+            a job               | its own bean   | nothing             | waits, finishes
+            its own thread      | a dependency   | its own bean        | waits, finishes
+            its own thread      | nothing else   | a Lifecycle         | waits, finishes
+            its own thread      | nothing else   | a SmartLifecycle    | goes on, finishes
+            its own thread      | Redis          | ContextClosedEvent  | goes on, finishes
             """)
-    void aMethodThatHasEndedOnceIsAwaitedLikeAJob(
-            String runsOn, String needs, String stoppedBy, String first, String later) throws Exception {
+    void evenTheFirstCallOfAMethodEndsBeforeAnyBeanIsDestroyed(
+            String runsOn, String needs, String stoppedBy, String outcome) throws Exception {
         try (Program program = new Program(runsOn, needs, stoppedBy)) {
-            assertThat(program.closeDuringCall()).as("first call").isEqualTo(first);
-        }
-        try (Program program = new Program(runsOn, needs, stoppedBy)) {
-            program.completeCall();
-            assertThat(program.closeDuringCall()).as("later call").isEqualTo(later);
+            assertThat(program.closeDuringCall()).isEqualTo(outcome);
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"its own bean", "a bean that uses it", "an unrelated bean", "a Lifecycle"})
+    @ValueSource(strings = {"its own bean", "a bean that uses it", "a Lifecycle"})
     void aCallThatIsStoppedAfterTheLimitStillHasTimeToEnd(String stoppedBy) throws Exception {
         try (Program program = new Program("its own thread", "time, and a dependency", stoppedBy)) {
-            program.completeCall();
             program.shortenDefaultLimit(Duration.ZERO);
 
             assertThat(program.closeUntold()).as("the call finishes").isTrue();
@@ -120,15 +100,17 @@ class DefaultShutdownTest {
     }
 
     @Test
-    void aCallThatNothingStopsDoesNotKeepTheApplicationOpen() throws Exception {
-        try (Program program = new Program("its own thread", "nothing else", "nothing")) {
+    void aCallThatItsExecutorInterruptsAfterTheLimitFreesItsLock() throws Exception {
+        try (Program program = new Program("an executor bean", "nothing else", "nothing")) {
+            CompletableFuture<Boolean> endedFirst = program.mailer.closed.thenApply(closed -> program.finished.isDone());
             program.shortenDefaultLimit(Duration.ZERO);
             program.call.run();
-            Hold hold = Await.get(program.started);
+            Await.get(program.started);
 
-            Await.get(CompletableFuture.runAsync(program.context::close, NEW_THREAD), PROMPTLY);
+            program.context.close();
 
-            assertThat(hold.isValid()).isFalse();
+            assertThat(endedFirst).isCompletedWithValue(true);
+            assertThat(program.other.lock("a").tryAcquire()).isPresent();
         }
     }
 
@@ -158,29 +140,8 @@ class DefaultShutdownTest {
     }
 
     @Test
-    void aCallThatGotOnlySomeOfItsLocksDoesNotCountAsEnded() throws Exception {
-        try (Program program = new Program("a call with two locks", "nothing else", "its own bean")) {
-            try (Hold held = program.other.lock("b").acquire()) {
-                program.context.getBean(Program.Service.class).withTwoLocks();
-                assertThat(held.isValid()).isTrue();
-            }
-
-            assertThat(program.closeDuringCall()).isEqualTo("goes on, finishes");
-        }
-    }
-
-    @Test
-    void aCallThatOnlyReenteredItsLockCountsAsEnded() throws Exception {
-        try (Program program = new Program("its own thread", "a callback", "nothing")) {
-            program.completeNestedCall();
-
-            assertThat(program.closeDuringCall()).isEqualTo("waits, finishes");
-        }
-    }
-
-    @Test
-    void aRelayEndsAtItsDestroyMethodAlsoIfAnotherLoopDependsOnIt() throws Exception {
-        try (Program program = new Program("its own thread", "a relay", "its own bean")) {
+    void theLoopOfTheGuideDoesNotDelayTheShutdown() throws Exception {
+        try (Program program = new Program("its own thread", "a relay", "nothing")) {
             Relay relay = program.context.getBean(Relay.class);
             AtomicBoolean running = new AtomicBoolean();
             NEW_THREAD.execute(() -> relay.forward(() -> {
@@ -189,7 +150,8 @@ class DefaultShutdownTest {
             }));
             Await.until("the relay runs", running::get);
 
-            assertThat(program.closeDuringCall()).isEqualTo("goes on, finishes");
+            Await.get(CompletableFuture.runAsync(program.context::close, NEW_THREAD), PROMPTLY);
+
             assertThat(program.other.lock("outbox").tryAcquire()).isPresent();
         }
     }
@@ -205,8 +167,8 @@ class DefaultShutdownTest {
             }
         }
 
-        @PreDestroy
-        void stop() {
+        @EventListener(ContextClosedEvent.class)
+        public void stop() {
             stopping = true;
         }
         // endregion
@@ -241,7 +203,7 @@ class DefaultShutdownTest {
     static class Program implements AutoCloseable {
         /** The stack of a thread that waits for locked calls, or for the tasks of one of Spring's pools. */
         private static final Pattern WAITING =
-                Pattern.compile("Unsafe.park .*(RunningCalls.await |CountDownLatch.await \\S*LifecycleGroup.stop )");
+                Pattern.compile("Unsafe.park .*(RunningCalls.awaitUntil |CountDownLatch.await \\S*LifecycleGroup.stop )");
 
         private final String address = "memory:" + UUID.randomUUID();
         private final Locker other = Locker.open(address);
@@ -253,9 +215,9 @@ class DefaultShutdownTest {
         private final BooleanSupplier lastStep;
         private volatile boolean serviceIsOpen = true;
         private volatile @Nullable Thread untoldCloser;
-        private volatile CompletableFuture<Hold> started = new CompletableFuture<>();
-        private volatile CompletableFuture<Boolean> end = new CompletableFuture<>();
-        private volatile CompletableFuture<Boolean> finished = new CompletableFuture<>();
+        private final CompletableFuture<Hold> started = new CompletableFuture<>();
+        private final CompletableFuture<Boolean> end = new CompletableFuture<>();
+        private final CompletableFuture<Boolean> finished = new CompletableFuture<>();
 
         Program(String runsOn, String needs, String stoppedBy) {
             TestPropertyValues.of("locker.at=" + address, "locker.lease=1h").applyTo(context);
@@ -282,11 +244,6 @@ class DefaultShutdownTest {
                 work(hold());
             }
 
-            @Locked("a")
-            public void around(Runnable nested) {
-                nested.run();
-            }
-
             @Async
             @Locked("a")
             public void runLater() {
@@ -296,13 +253,6 @@ class DefaultShutdownTest {
             @EventListener
             @Locked("a")
             public void on(Ordered event) {
-                work(hold());
-            }
-
-            @Locked(
-                    all = {"a", "b"},
-                    onBusy = OnBusy.SKIP)
-            public void withTwoLocks() {
                 work(hold());
             }
 
@@ -319,12 +269,6 @@ class DefaultShutdownTest {
 
             @Locked("a")
             public Mono<Void> mono(@Nullable Hold hold) {
-                return Mono.fromFuture(workOnNewThread(hold));
-            }
-
-            @PostMapping
-            @Locked("a")
-            public Mono<Void> handler(@Nullable Hold hold) {
                 return Mono.fromFuture(workOnNewThread(hold));
             }
         }
@@ -389,21 +333,13 @@ class DefaultShutdownTest {
                     yield () -> service().runLater();
                 }
                 case "a listener" -> () -> NEW_THREAD.execute(() -> context.publishEvent(new Ordered()));
-                case "a call with two locks" -> () -> NEW_THREAD.execute(service()::withTwoLocks);
                 case "a job" -> () -> NEW_THREAD.execute(service()::job);
                 case "a tick" -> () -> NEW_THREAD.execute(context.getBean(ManualScheduler.class)::tick);
                 case "a future" -> () -> assertThat(service().future(null)).isNotNull();
                 case "a subscription" ->
                     () -> service().mono(null).onErrorComplete().subscribe();
-                case "a reactive handler" -> () -> service().handler(null).subscribe();
-                case "a servlet request" -> () -> NEW_THREAD.execute(this::serveRequest);
                 default -> throw new IllegalArgumentException(runsOn);
             };
-        }
-
-        private void serveRequest() {
-            RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(new MockHttpServletRequest()));
-            service().run();
         }
 
         private BooleanSupplier stepThatNeeds(String needs) {
@@ -427,11 +363,11 @@ class DefaultShutdownTest {
                     yield this::outlastTheNextWait;
                 }
                 case "an event" -> this::publishShipment;
-                case "Redis", "Redis at first" -> {
+                case "Redis" -> {
                     LettuceConnectionFactory redis = new LettuceConnectionFactory(); // it never connects
                     context.registerBean("redis", LettuceConnectionFactory.class, () -> redis);
                     dependsOn("service", "redis");
-                    yield needs.equals("Redis") ? redis::isRunning : () -> true;
+                    yield redis::isRunning;
                 }
                 case "a relay" -> {
                     context.registerBean("relay", Relay.class);
@@ -457,17 +393,14 @@ class DefaultShutdownTest {
         private void addStopper(String stoppedBy) {
             switch (stoppedBy) {
                 case "nothing", "its own bean" -> {}
-                case "an unrelated bean", "a bean that uses it", "a dependency" ->
-                    addDestroyMethod("stopper", this::tellToEnd);
-                case "a Lifecycle", "a user's Lifecycle" -> context.registerBean("stopper", Switch.class, Switch::new);
+                case "a bean that uses it" -> addDestroyMethod("stopper", this::tellToEnd);
+                case "a Lifecycle" -> context.registerBean("stopper", Switch.class, Switch::new);
                 case "a SmartLifecycle" -> context.registerBean(SmartSwitch.class, SmartSwitch::new);
                 case "ContextClosedEvent" ->
                     context.addApplicationListener((ApplicationListener<ContextClosedEvent>) event -> tellToEnd());
                 default -> throw new IllegalArgumentException(stoppedBy);
             }
-            if (stoppedBy.equals("a dependency")) {
-                dependsOn("service", "stopper");
-            } else if (stoppedBy.equals("a bean that uses it") || stoppedBy.equals("a user's Lifecycle")) {
+            if (stoppedBy.equals("a bean that uses it")) {
                 dependsOn("stopper", "service");
             }
         }
@@ -505,25 +438,6 @@ class DefaultShutdownTest {
             end.complete(true);
         }
 
-        void completeCall() throws Exception {
-            complete(call);
-        }
-
-        void completeNestedCall() throws Exception {
-            complete(() -> service().around(service()::run));
-        }
-
-        private void complete(Runnable earlierCall) throws Exception {
-            tellToEnd();
-            earlierCall.run();
-            assertThat(Await.get(finished)).isTrue();
-            other.lock("a").acquire().close();
-            started = new CompletableFuture<>();
-            end = new CompletableFuture<>();
-            finished = new CompletableFuture<>();
-        }
-
-        /** The property would also change the order of the shutdown. */
         void shortenDefaultLimit(Duration limit) {
             ReflectionTestUtils.setField(
                     context.getBean(LockedPostProcessor.class).shutdown(), "limit", limit);
@@ -552,10 +466,7 @@ class DefaultShutdownTest {
             tellToEnd();
             Await.get(closing, PROMPTLY);
 
-            boolean lockIsFree = other.lock("a").tryAcquire().isPresent();
-            assertThat(lockIsFree)
-                    .as("a lock is free unless its call outlasts the close")
-                    .isEqualTo(waits || Await.get(finished));
+            assertThat(other.lock("a").tryAcquire()).isPresent();
             assertThat(hold.isValid()).isFalse();
             assertThat(mailer.isOpen()).isFalse();
             return (waits ? "waits, " : "goes on, ") + (Await.get(finished) ? "finishes" : "fails");

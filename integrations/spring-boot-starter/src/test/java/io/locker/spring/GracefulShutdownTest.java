@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.test.util.TestPropertyValues;
@@ -138,15 +139,35 @@ class GracefulShutdownTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"method", "future", "mono", "tick"})
-    void aCallThatPassesTheLimitLosesItsHoldButTheLockStaysTaken(String kind) throws Exception {
-        CompletableFuture<?> unused = call(start("0s"), kind);
+    @CsvSource({"method, false", "method, true", "future, false", "mono, false", "tick, false"})
+    void aCallThatOutlastsTheShutdownKeepsItsLockAndThenClosesTheClient(String kind, boolean ownClient)
+            throws Exception {
+        if (ownClient) {
+            context.registerBean(Locker.class, () -> Locker.open(address));
+        }
+        CompletableFuture<?> call = call(start("0s"), kind);
         Hold hold = Await.get(started);
+        Hold witness = context.getBean(Locker.class).lock("witness").acquire();
 
         context.close();
 
-        assertThat(Await.get(hold.lost()).reason()).isEqualTo(Loss.Reason.CLOSED);
-        assertThat(other.lock("a").tryAcquire()).isEmpty();
+        assertThat(hold.isValid()).isTrue();
+        assertThat(witness.isValid()).isTrue();
+        finish.complete(true);
+        Await.get(call);
+        assertThat(Await.get(witness.lost()).reason()).isEqualTo(Loss.Reason.CLOSED);
+        assertThat(other.lock("a").tryAcquire()).isPresent();
+        assertThat(other.job("a").inspect().runs()).allMatch(run -> run.state() == JobState.SUCCEEDED);
+    }
+
+    @Test
+    void aClientThatNoAnnotationUsesIsClosedToo() throws Exception {
+        start("1h");
+        Hold hold = context.getBean(Locker.class).lock("witness").acquire();
+
+        context.close();
+
+        assertThat(hold.isValid()).isFalse();
     }
 
     @Test

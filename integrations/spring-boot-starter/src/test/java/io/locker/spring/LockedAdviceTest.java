@@ -94,7 +94,13 @@ class LockedAdviceTest {
             }
         }
 
-        @Locked(value = "a", interruptOnLoss = true)
+        @Locked(value = "a", interruptOnLoss = false)
+        public boolean undisturbed(Runnable first) {
+            first.run();
+            return Thread.currentThread().isInterrupted();
+        }
+
+        @Locked("a")
         public void endless(Runnable first) throws InterruptedException {
             first.run();
             new CountDownLatch(1).await();
@@ -164,6 +170,22 @@ class LockedAdviceTest {
                 .isInstanceOf(LockLostException.class)
                 .hasCauseInstanceOf(InterruptedException.class);
         assertThat(Thread.interrupted()).isFalse();
+    }
+
+    @Test
+    void aMethodCanRefuseTheInterrupt() {
+        CurrentHolds holds = application.bean(CurrentHolds.class);
+        Runnable lose = () -> {
+            CompletableFuture<?> told = holds.get("a").lost();
+            locks.breakLock("a");
+            told.join();
+            Await.always(Duration.ofMillis(100), "no interrupt", () -> !Thread.currentThread()
+                    .isInterrupted());
+        };
+        assertThatThrownBy(() -> orders.undisturbed(lose))
+                .isInstanceOfSatisfying(
+                        LockLostException.class,
+                        lost -> assertThat(lost.result()).isEqualTo(false));
     }
 
     @Test

@@ -3,10 +3,10 @@ package io.locker.spring.call;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.api.LockTimeoutException;
+import io.locker.internal.holding.InterruptOnLoss;
 import io.locker.internal.holding.LossCheck;
 import io.locker.spring.Locked;
 import io.locker.spring.hold.Body;
-import io.locker.spring.hold.InterruptScope;
 import io.locker.spring.hold.ReentrantHold;
 import io.locker.spring.method.LockedMethod;
 import io.locker.spring.method.MethodSecurity;
@@ -127,14 +127,7 @@ public final class BlockingCall {
     }
 
     private @Nullable Object proceed(MethodInvocation inner) throws Throwable {
-        return method.annotation().interruptOnLoss() ? proceedInterruptibly(inner) : inner.proceed();
-    }
-
-    private @Nullable Object proceedInterruptibly(MethodInvocation inner) throws Throwable {
-        try (InterruptScope scope = new InterruptScope()) {
-            locks.holds().forEach(hold -> hold.lost().thenRun(scope::interrupt));
-            return inner.proceed();
-        }
+        return method.interruptsOnLoss() ? InterruptOnLoss.run(locks.holds(), inner::proceed) : inner.proceed();
     }
 
     /** As {@link #run()}, with the failures of the lock in the future. */
@@ -208,7 +201,6 @@ public final class BlockingCall {
             check = LossCheck.atEndOfWork(locks.holds());
             locks.entered().forEach(ReentrantHold::leave);
         }
-        locks.methodEnded();
         return outcome(check, result, failure);
     }
 

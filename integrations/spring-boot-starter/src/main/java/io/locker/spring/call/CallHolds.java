@@ -229,10 +229,6 @@ public final class CallHolds {
             awaited = request.name();
             ReentrantHold held = threadHolds.acquire(request);
             awaited = null;
-            method.tellShutdown(held.call());
-            if (entered.size() + 1 < requests.size()) {
-                held.call().setMethod(null); // a further lock may be busy
-            }
             own.add(held.hold());
             return held;
         } finally {
@@ -244,11 +240,6 @@ public final class CallHolds {
 
     private static boolean isConnected() {
         return CallersTransaction.isActive() || PersistenceContexts.isConnected();
-    }
-
-    /** Tells the shutdown that the method has ended, which a hold that it only re-entered does not. */
-    void methodEnded() {
-        threadHolds.runningCalls().methodEnded(method);
     }
 
     void leaveAll() {

@@ -8,6 +8,7 @@ import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.holding.InterruptScope;
 import io.locker.internal.holding.WaitCycleSearch;
 import io.locker.spi.TimeSource;
 import io.locker.spring.Locked;

@@ -47,7 +47,7 @@ public final class ReentrantHold {
         return hold;
     }
 
-    public RunningCalls.Call call() {
+    RunningCalls.Call call() {
         return call;
     }
 
@@ -189,7 +189,6 @@ public final class ReentrantHold {
 
     private void releaseIf(boolean unused) {
         if (unused) {
-            call.markAsEnded(); // before the next call can get the lock
             try (call) {
                 hold.close();
             }
@@ -198,7 +197,6 @@ public final class ReentrantHold {
 
     /** Releases after the last future has ended. */
     public CompletableFuture<?> releaseAsync() {
-        call.markAsEnded();
         return hold.releaseAsync().whenComplete((release, failure) -> call.close());
     }
 

@@ -47,7 +47,6 @@ public final class JobMethod {
     private static final Pattern PROXY_SUFFIX = Pattern.compile("\\$\\$SpringCGLIB\\$\\$\\d+");
 
     private final Method method;
-    private final Class<?> beanClass;
     private final Locked annotation;
     private final JobName name;
     private final AcquireOptions options;
@@ -63,7 +62,7 @@ public final class JobMethod {
     public JobMethod(LockedMethod locked, CallContext context, ConfigurableListableBeanFactory beans) {
         method = locked.method();
         annotation = locked.annotation();
-        beanClass = locked.beanClass();
+        Class<?> beanClass = locked.beanClass();
         LockedMethod.require(!method.isAnnotationPresent(Locked.class), "A job must not also be @Locked.");
         LockedMethod.require(
                 locked.returnKind() != ReturnKind.FUTURE && !ReturnKind.isAsync(method, beanClass),
@@ -164,8 +163,7 @@ public final class JobMethod {
                         Optional.ofNullable(beans.resolveEmbeddedValue("${spring.application.name:}"))
                                 .filter(application -> !application.startsWith("${")),
                         poolSetting(),
-                        context.threads().runningCalls(),
-                        beanClass));
+                        context.threads().runningCalls()));
         return new BeanJob(this, jobName, timetable, SingletonSupplier.of(scheduled)::obtain);
     }
 

@@ -1,25 +1,22 @@
 package io.locker.spring.method;
 
-import io.locker.spring.LockedJob;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.stream.Stream;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Controller;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.context.request.RequestContextHolder;
 
-/** Tells whether a method is called for a schedule, a message or a web request. Spring Web may be missing. */
+/** Tells whether a method is called for a message or a web request. Spring Web may be missing. */
 public final class CallOrigin {
     private static final boolean HAS_SERVLETS = Stream.of(
                     "org.springframework.web.context.request.RequestContextHolder", "jakarta.servlet.Servlet")
             .allMatch(name -> ClassUtils.isPresent(name, CallOrigin.class.getClassLoader()));
 
     private final boolean handler;
-    private final boolean job;
     private final boolean listener;
 
     CallOrigin(Method method, Class<?> beanClass) {
@@ -28,7 +25,6 @@ public final class CallOrigin {
         handler = (annotations.isPresent("org.springframework.web.bind.annotation.RequestMapping")
                         || annotations.isPresent("org.springframework.web.service.annotation.HttpExchange"))
                 && (!Proxy.isProxyClass(beanClass) || AnnotatedElementUtils.hasAnnotation(beanClass, Controller.class));
-        job = annotations.isPresent(LockedJob.class) || annotations.isPresent(Scheduled.class);
         // The listener annotations of Kafka, RabbitMQ and JMS all carry this one.
         listener = annotations.isPresent("org.springframework.messaging.handler.annotation.MessageMapping");
     }
@@ -39,11 +35,6 @@ public final class CallOrigin {
 
     public boolean isHandler() {
         return handler;
-    }
-
-    /** Also returns true for a method that the calling thread runs on behalf of a servlet request. */
-    boolean isJobOrRequest() {
-        return job || handler || isInServletRequest();
     }
 
     /** Returns whether the calling thread serves a servlet request. */

@@ -7,7 +7,6 @@ import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
-import io.locker.internal.holding.RunningCalls;
 import io.locker.spring.Locked;
 import io.locker.spring.LockedJob;
 import io.locker.spring.OnBusy;
@@ -56,6 +55,7 @@ public final class LockedMethod {
     private final boolean transactional;
     private final CallOrigin origin;
     private final boolean suspending;
+    private final boolean interruptsOnLoss;
     private final LazyResults lazyResults;
     private final @Nullable String jobName;
 
@@ -80,6 +80,7 @@ public final class LockedMethod {
                     "A proxy cannot intercept a private, static or final method.");
             returnKind = ReturnKind.of(method, beanClass);
             suspending = ReturnKind.isSuspending(method);
+            interruptsOnLoss = locked.interruptOnLoss() && (!hasCoroutines() || ExplicitInterrupt.isOn(method));
             ResolvableType declared = ResolvableType.forMethodReturnType(method, beanClass);
             lazyResults = new LazyResults(
                     suspending || returnKind == ReturnKind.VALUE ? declared : declared.getGeneric(), warnings);
@@ -140,9 +141,6 @@ public final class LockedMethod {
         require(
                 !locked.guard() || !returnKind.isReactive() || TransactionGuard.HAS_R2DBC,
                 "The guard of a reactive or suspending method needs an R2DBC transaction; add spring-r2dbc.");
-        require(
-                !locked.interruptOnLoss() || !returnKind.isReactive() || hasCoroutines(),
-                "interruptOnLoss must not be set for a Mono or Flux, which is cancelled when the lock is lost.");
     }
 
     private void checkSkipping() {
@@ -235,13 +233,9 @@ public final class LockedMethod {
         return origin;
     }
 
-    /** Tells the shutdown the bean of a call that has just begun on this thread, and whether it ends by itself. */
-    public void tellShutdown(RunningCalls.Call call) {
-        call.setBean(beanClass);
-        call.setMethod(this);
-        if (origin.isJobOrRequest()) {
-            call.markAsJobOrRequest();
-        }
+    /** Returns whether the loss of a hold interrupts the thread that runs the method or its coroutine. */
+    public boolean interruptsOnLoss() {
+        return interruptsOnLoss;
     }
 
     /** Returns whether the method is a suspending function of Kotlin. */

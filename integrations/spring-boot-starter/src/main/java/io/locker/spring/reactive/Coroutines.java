@@ -1,6 +1,6 @@
 package io.locker.spring.reactive;
 
-import io.locker.spring.hold.InterruptScope;
+import io.locker.internal.holding.InterruptScope;
 import io.locker.spring.method.LockedMethod;
 import io.locker.spring.reflect.PrivateField;
 import java.util.Objects;
@@ -49,7 +49,7 @@ final class Coroutines extends AbstractCoroutineContextElement implements Thread
     }
 
     private static Coroutines of(LockedMethod method, HoldScope scope) {
-        Coroutines coroutines = new Coroutines(scope, method.annotation().interruptOnLoss());
+        Coroutines coroutines = new Coroutines(scope, method.interruptsOnLoss());
         if (coroutines.interruptsOnLoss) {
             Disposable watch = Mono.firstWithSignal(
                             scope.holds().map(ScopedHold::lost).toList())

@@ -101,11 +101,6 @@ final class ReactiveCall {
     private void begin() {
         RunningCalls.Call running =
                 assembly.threads().runningCalls().begin(method.method().getName());
-        method.tellShutdown(running);
-        // WebFlux and Spring's scheduler give each request and each task an observation, even one that does nothing.
-        if (context.hasKey(ScopeLocks.OBSERVATION_KEY)) {
-            running.markAsJobOrRequest();
-        }
         running.detach();
         HoldScope transaction =
                 scope.transaction() != null && !method.suspendsTransaction() && ReactiveTransactions.isActive(context)

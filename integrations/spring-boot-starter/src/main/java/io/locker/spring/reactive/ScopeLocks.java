@@ -33,7 +33,7 @@ import reactor.util.context.ContextView;
  */
 final class ScopeLocks {
     /** The value of {@code ObservationThreadLocalAccessor.KEY}, whose class needs an optional library. */
-    static final String OBSERVATION_KEY = "micrometer.observation";
+    private static final String OBSERVATION_KEY = "micrometer.observation";
 
     private final LockedMethod method;
     private final HoldScope scope;

@@ -140,7 +140,6 @@ final class TransactionHolds {
             });
             ReentrantHold kept = used.get(name);
             if (kept != null) {
-                method.tellShutdown(kept.call());
                 kept.leave();
             }
         });

@@ -1,4 +1,4 @@
-package io.locker.spring.hold;
+package io.locker.internal.holding;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 
@@ -12,6 +12,7 @@ public final class InterruptScope implements AutoCloseable {
     @GuardedBy("this")
     private boolean interrupted;
 
+    /** Interrupts the thread, unless the scope is closed or an interrupt is already pending. */
     public synchronized void interrupt() {
         if (!closed && !thread.isInterrupted()) {
             interrupted = true;

@@ -1,0 +1,61 @@
+package io.locker.internal.holding;
+
+import io.locker.api.Hold;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Interrupts the work of a thread when one of its holds is lost. The interrupt ends with the work, unless the work that
+ * encloses it has lost a hold too.
+ */
+public final class InterruptOnLoss {
+    private static final ThreadLocal<@Nullable InterruptOnLoss> INNERMOST = new ThreadLocal<>();
+
+    private final @Nullable InterruptOnLoss enclosing = INNERMOST.get();
+    private final InterruptScope scope = new InterruptScope();
+    private volatile boolean lost;
+
+    /** The work, which may throw whatever an intercepted method throws. */
+    @FunctionalInterface
+    public interface Work<R extends @Nullable Object, X extends Throwable> {
+        /** Does the work. */
+        R run() throws X;
+    }
+
+    private InterruptOnLoss() {}
+
+    /** Runs the work on this thread. It is left to the caller to report a loss. */
+    public static <R extends @Nullable Object, X extends Throwable> R run(List<Hold> holds, Work<R, X> work) throws X {
+        InterruptOnLoss watch = new InterruptOnLoss();
+        List<CompletableFuture<?>> losses =
+                holds.stream().<CompletableFuture<?>>map(Hold::lost).toList();
+        INNERMOST.set(watch);
+        try {
+            losses.forEach(loss -> loss.thenRun(watch::interrupt));
+            return work.run();
+        } finally {
+            watch.end();
+            // A hold may outlast any number of calls that re-enter it, and must not collect their watches.
+            losses.forEach(loss -> loss.complete(null));
+        }
+    }
+
+    private void interrupt() {
+        lost = true;
+        scope.interrupt();
+    }
+
+    /** Holds are often lost together, and the inner work may have used up the interrupt that was meant for both. */
+    private void end() {
+        scope.close();
+        INNERMOST.set(enclosing);
+        if (lost) {
+            for (InterruptOnLoss outer = enclosing; outer != null; outer = outer.enclosing) {
+                if (outer.lost) {
+                    outer.scope.interrupt();
+                }
+            }
+        }
+    }
+}
