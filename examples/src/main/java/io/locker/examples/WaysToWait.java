@@ -59,7 +59,7 @@ final class WaysToWait {
         } catch (BackendUnavailableException e) {
             return "Not done, and a retry is safe: " + e.getMessage();
         } catch (LockLostException e) {
-            return "Done, but the lock was lost meanwhile: " + e.loss().explain();
+            return "Perhaps partly done, because the lock was lost: " + e.loss().explain();
         }
         // endregion
     }

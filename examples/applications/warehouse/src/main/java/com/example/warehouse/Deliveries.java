@@ -3,10 +3,11 @@ package com.example.warehouse;
 import io.locker.quarkus.Locked;
 import io.locker.quarkus.LockedJob;
 import io.quarkus.logging.Log;
+import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.ScheduledExecution;
-import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
@@ -14,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 @ApplicationScoped
 public class Deliveries {
     private final Stock stock;
-    private final CompletableFuture<Boolean> destroyed = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> stopping = new CompletableFuture<>();
 
     Deliveries(Stock stock) {
         this.stock = stock;
@@ -27,7 +28,7 @@ public class Deliveries {
         addOnceListed("bread");
     }
 
-    /** It also waits for a method that has ended before. */
+    /** It also waits for any other locked method. */
     @Locked("delivery/{name}")
     public void receive(String name) {
         addOnceListed(name);
@@ -41,15 +42,14 @@ public class Deliveries {
         stock.add(name);
     }
 
-    /** This method has never ended, so the shutdown goes on to the destroy method. */
+    /** An endless method must be stopped when the shutdown begins. */
     @Locked("gate")
     public void watchGate() {
         Log.info("Watching the gate");
-        destroyed.join();
+        stopping.join();
     }
 
-    @PreDestroy
-    void stop() {
-        destroyed.complete(true);
+    void stop(@Observes ShutdownEvent event) {
+        stopping.complete(true);
     }
 }

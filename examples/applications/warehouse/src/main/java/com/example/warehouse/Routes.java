@@ -12,7 +12,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import java.time.Duration;
-import java.util.List;
 import javax.sql.DataSource;
 import org.jboss.resteasy.reactive.RestResponse;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
@@ -74,11 +73,11 @@ public class Routes {
         stock.addAndLoseTheLock(name);
     }
 
-    /** Receives the items in turn, on a thread that outlives the request. */
+    /** Receives the item on a thread that outlives the request. */
     @POST
-    @Path("deliveries/{names}")
-    public void expect(String names) {
-        new Thread(() -> List.of(names.split(",")).forEach(deliveries::receive)).start();
+    @Path("deliveries/{name}")
+    public void expect(String name) {
+        new Thread(() -> deliveries.receive(name)).start();
     }
 
     @POST
