@@ -90,12 +90,6 @@
     <dependency>
       <groupId>io.locker</groupId>
       <artifactId>locker-redis</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>io.lettuce</groupId>
-          <artifactId>lettuce-core</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.locker</groupId>

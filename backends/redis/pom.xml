@@ -25,13 +25,11 @@
       <groupId>io.locker</groupId>
       <artifactId>locker-core</artifactId>
     </dependency>
-    <!--
-      Only for the methods of RedisOptions that take Lettuce's types. It is not optional, because programs that call
-      them need not declare it. Any other program may exclude it.
-    -->
+    <!-- Only for the methods of RedisOptions that take Lettuce's types. -->
     <dependency>
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.locker</groupId>

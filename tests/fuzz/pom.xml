@@ -46,12 +46,6 @@
       <groupId>io.locker</groupId>
       <artifactId>locker-redis</artifactId>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>io.lettuce</groupId>
-          <artifactId>lettuce-core</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.locker</groupId>
