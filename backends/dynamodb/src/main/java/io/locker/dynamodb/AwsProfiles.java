@@ -53,7 +53,7 @@ final class AwsProfiles {
         try {
             byte[] bytes = UserFile.bytes(file);
             // Without a mark, the SDK tolerates other encodings, as in a comment.
-            byte[] plain = UserFile.markedCharset(bytes).isEmpty()
+            byte[] plain = !UserFile.hasByteOrderMark(bytes)
                     ? bytes
                     : UserFile.decode(bytes).getBytes(UTF_8);
             return ProfileFile.builder()
@@ -96,7 +96,7 @@ final class AwsProfiles {
     private static void replaceIfMarked(Path file, ProfileFileSystemSetting setting) {
         try {
             byte[] bytes = UserFile.bytes(file);
-            if (UserFile.markedCharset(bytes).isPresent()) {
+            if (UserFile.hasByteOrderMark(bytes)) {
                 Path copy = Files.createTempFile("locker-aws-", "");
                 copy.toFile().deleteOnExit();
                 COPIES.push(new Copy(copy, setting.property(), System.getProperty(setting.property())));

@@ -253,7 +253,7 @@ final class DynamoDbIdentityTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"config, UTF-8", "keys, UTF-8", "config, UTF-16LE"})
+    @CsvSource({"config, UTF-8", "keys, UTF-8"})
     void profilesMayHaveAByteOrderMark(String file, Charset charset) throws IOException {
         Files.writeString(
                 folder.resolve(file),

@@ -1,6 +1,5 @@
 package io.locker.kubernetes;
 
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -150,7 +149,7 @@ final class ClusterLocatorTest {
     @Test
     void aKubeconfigMayBeSavedOnWindowsOrAsJson() throws IOException {
         Path file = folder.resolve("config");
-        Files.writeString(file, "\ufeff---\r\n" + CONFIG.replace("\n", "\r\n") + "---\r\n", UTF_16LE);
+        Files.writeString(file, "\ufeff---\r\n" + CONFIG.replace("\n", "\r\n") + "---\r\n");
         assertThat(token(locate("kubernetes:?kubeconfig=" + file))).isEqualTo("secret");
 
         Files.writeString(file, """

@@ -41,10 +41,9 @@ final class AccountPasswordDeriver {
         List<byte[]> forms = new ArrayList<>();
         try {
             byte[] bytes = UserFile.bytes(file);
-            UserFile.markedCharset(bytes)
-                    .ifPresent(charset -> forms.add(new String(bytes, charset)
-                            .replaceFirst("^" + UserFile.BYTE_ORDER_MARK, "")
-                            .getBytes(StandardCharsets.UTF_8)));
+            if (UserFile.hasByteOrderMark(bytes)) {
+                forms.add(new String(bytes, StandardCharsets.UTF_8).substring(1).getBytes(StandardCharsets.UTF_8));
+            }
             forms.add(bytes);
         } catch (IOException e) {
             throw new IllegalArgumentException(

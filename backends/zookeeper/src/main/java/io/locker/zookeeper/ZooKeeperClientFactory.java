@@ -87,8 +87,7 @@ final class ZooKeeperClientFactory {
 
     /** ZooKeeper can read such a file itself, so the client needs no writable temporary directory. */
     private static boolean isPlainFile(Path file) throws IOException {
-        return Files.isRegularFile(file)
-                && UserFile.markedCharset(UserFile.bytes(file)).isEmpty();
+        return Files.isRegularFile(file) && !UserFile.hasByteOrderMark(UserFile.bytes(file));
     }
 
     private static void setPemFile(ZKClientConfig config, String store, @Nullable Path file) {

@@ -1,6 +1,5 @@
 package io.locker.zookeeper;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
@@ -97,8 +96,9 @@ final class ZooKeeperSecurityTest {
         try (server) {
             String address = "zookeepers://127.0.0.1:" + port;
             ZooKeeperTestStore.takeTurns(address + "?ca=" + made.certificate() + "&keyStore=" + both);
-            Path wide = Files.writeString(folder.resolve("wide.pem"), Files.readString(made.certificate()), UTF_16);
-            ZooKeeperTestStore.takeTurns(address + "?ca=" + wide + "&keyStore=" + both);
+            Path marked =
+                    Files.writeString(folder.resolve("marked.pem"), "\ufeff" + Files.readString(made.certificate()));
+            ZooKeeperTestStore.takeTurns(address + "?ca=" + marked + "&keyStore=" + both);
 
             for (String incomplete : List.of("?ca=" + made.certificate(), "?keyStore=" + both)) {
                 assertThatThrownBy(() -> ZooKeeperTestStore.open(address + incomplete, Duration.ofSeconds(3)))

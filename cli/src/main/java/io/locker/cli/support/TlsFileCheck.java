@@ -34,7 +34,7 @@ final class TlsFileCheck {
 
     /** Drivers differ in what they accept beyond that. DER begins with the tag of a sequence, which reads as a zero. */
     private static void requirePemOrDer(byte[] bytes) throws IOException {
-        String text = new String(bytes, UserFile.markedCharset(bytes).orElse(StandardCharsets.ISO_8859_1));
+        String text = new String(bytes, StandardCharsets.ISO_8859_1);
         if (!text.contains("-BEGIN") && !text.startsWith("0")) {
             throw new IOException("The file is not in the PEM format.");
         }

@@ -33,7 +33,7 @@ public final class PasswordFile {
         String password = lines.isEmpty() ? "" : lines.get(0);
         String oddity = oddity(password, lines.size() > 1 && !lines.get(1).isBlank());
         String hint = oddity.isEmpty() ? "" : " hint=\"" + oddity + "\" file=" + file;
-        return new PasswordFile(password, hint, UserFile.markedCharset(bytes).isPresent());
+        return new PasswordFile(password, hint, UserFile.hasByteOrderMark(bytes));
     }
 
     private static String oddity(String password, boolean hasMoreText) {

@@ -6,17 +6,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -24,8 +21,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /**
  * Reads the files that users write: passwords, tokens, settings, rules, certificates and keys.
  *
- * <p>Such a file is a regular file or a pipe of at most {@value #MAX_BYTES} bytes. A small heap lowers that limit, and
- * the heap also limits the words of a text, so that parsing does not exhaust it. The message of each exception is a
+ * <p>Such a file is a regular file or a pipe of at most {@value #MAX_BYTES} bytes. The message of each exception is a
  * complete sentence for the user, without the file's name or any of its contents. This class is thread-safe.
  */
 public final class UserFile {
@@ -34,16 +30,6 @@ public final class UserFile {
 
     /** The character that some editors write at the start of a file. */
     public static final char BYTE_ORDER_MARK = '\ufeff';
-
-    private static final long HEAP = Runtime.getRuntime().maxMemory();
-
-    /** A sixteenth of the heap, rounded up to whole MiB. Decoding takes up to eight times the size of a file. */
-    private static final int BYTE_LIMIT = (int) Math.min(MAX_BYTES >> 20, ((HEAP - 1) >> 24) + 1) << 20;
-
-    /** A parser builds objects of several hundred bytes for a word, however short it is. */
-    private static final long WORD_LIMIT = HEAP / 1024;
-
-    private static final String MORE_HEAP = " Shorten the file, or raise the JVM's -Xmx.";
 
     private static final int FILE_TYPE = 0170000;
     private static final int PIPE = 0010000;
@@ -124,7 +110,7 @@ public final class UserFile {
         if (attributes.isOther() && !isPipe(file) && !READABLE_DEVICES.contains(file.toString())) {
             throw new IOException("The path names a device or a socket, not a file.");
         }
-        if (attributes.size() > BYTE_LIMIT) {
+        if (attributes.size() > MAX_BYTES) {
             throw tooLarge();
         }
         return attributes;
@@ -138,8 +124,8 @@ public final class UserFile {
     private static byte[] readUpToLimit(Path file) throws IOException {
         // The filter reads in a plain loop. In Java 21, the file's own readNBytes seeks, which fails on a pipe.
         try (InputStream in = new FilterInputStream(Files.newInputStream(file)) {}) {
-            byte[] bytes = in.readNBytes(BYTE_LIMIT + 1);
-            if (bytes.length > BYTE_LIMIT) {
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
                 throw tooLarge();
             }
             return bytes;
@@ -147,75 +133,34 @@ public final class UserFile {
     }
 
     private static IOException tooLarge() {
-        return new IOException("The file is too large; the limit is " + (BYTE_LIMIT >> 20) + " MiB."
-                + (BYTE_LIMIT < MAX_BYTES ? MORE_HEAP : ""));
+        return new IOException("The file is too large; the limit is " + (MAX_BYTES >> 20) + " MiB.");
     }
 
     /**
-     * Decodes the contents of a file: UTF-8, or the UTF-16 or UTF-32 that a byte order mark announces.
+     * Decodes the contents of a file as UTF-8.
      *
-     * @return the text without the mark, in which each line break is a line feed
-     * @throws IllegalArgumentException if the contents are not text in one of these encodings, or have too many words
+     * @return the text without a byte order mark, in which each line break is a line feed
+     * @throws IllegalArgumentException if the contents are not text in that encoding
      */
     public static String decode(byte[] bytes) {
-        Optional<Charset> marked = markedCharset(bytes);
-        if (marked.isEmpty() && bytes.length >= 2 && bytes.length % 2 == 0 && isHalfZeros(bytes)) {
-            throw new IllegalArgumentException(
-                    "The file seems to be UTF-16 without a byte order mark; save it as UTF-8.");
-        }
-        Charset charset = marked.orElse(StandardCharsets.UTF_8);
-        ByteBuffer in = ByteBuffer.wrap(bytes);
         CharBuffer out = CharBuffer.allocate(bytes.length);
-        boolean isText = !charset.newDecoder().decode(in, out, true).isError();
+        boolean isMalformed = StandardCharsets.UTF_8
+                .newDecoder()
+                .decode(ByteBuffer.wrap(bytes), out, true)
+                .isError();
         String text = out.flip().toString().replace("\r\n", "\n").replace('\r', '\n');
-        if (!isText) {
-            long line = 1 + text.chars().filter(c -> c == '\n').count();
-            throw new IllegalArgumentException("The file is not " + charset + " text; save it as UTF-8. line=" + line);
+        // ASCII in UTF-16 is valid UTF-8 as well, in which every second character is NUL.
+        if (isMalformed || text.indexOf(0) >= 0) {
+            long line = 1
+                    + text.chars().takeWhile(c -> c != 0).filter(c -> c == '\n').count();
+            throw new IllegalArgumentException("The file is not UTF-8 text; save it as UTF-8. line=" + line);
         }
-        if (countWords(text) > WORD_LIMIT) {
-            throw new IllegalArgumentException(
-                    "The file has too many words for this heap." + MORE_HEAP + " limit=" + WORD_LIMIT);
-        }
-        return text.indexOf(BYTE_ORDER_MARK) == 0 ? text.substring(1) : text;
+        return hasByteOrderMark(bytes) ? text.substring(1) : text;
     }
 
-    /** Counts the words, which blanks or commas separate. An empty line and a line of comment count as one. */
-    private static int countWords(String text) {
-        int words = 0;
-        boolean inComment = false;
-        char last = '\n';
-        for (int at = 0; at < text.length(); at++) {
-            char next = text.charAt(at);
-            if (last == '\n') {
-                inComment = next == '#';
-                words++;
-            } else if (!inComment && !isBlank(next) && (isBlank(last) || ",[{".indexOf(last) >= 0)) {
-                words++;
-            }
-            last = next;
-        }
-        return words;
-    }
-
-    /** Returns the encoding that a byte order mark announces; empty if the bytes do not begin with a mark. */
-    public static Optional<Charset> markedCharset(byte[] bytes) {
-        String start = HexFormat.of().formatHex(bytes, 0, Math.min(4, bytes.length));
-        if (start.equals("fffe0000") || start.equals("0000feff")) {
-            return Optional.of(Charset.forName(bytes[0] == 0 ? "UTF-32BE" : "UTF-32LE"));
-        }
-        if (start.startsWith("fffe") || start.startsWith("feff")) {
-            return Optional.of(start.startsWith("fffe") ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_16BE);
-        }
-        return start.startsWith("efbbbf") ? Optional.of(StandardCharsets.UTF_8) : Optional.empty();
-    }
-
-    /** ASCII in UTF-16 is valid UTF-8 as well, in which every second character is NUL. */
-    private static boolean isHalfZeros(byte[] bytes) {
-        int zeros = 0;
-        for (byte each : bytes) {
-            zeros += each == 0 ? 1 : 0;
-        }
-        return zeros * 3L > bytes.length && zeros < bytes.length;
+    /** Returns whether the contents of a file begin with the byte order mark of UTF-8. */
+    public static boolean hasByteOrderMark(byte[] bytes) {
+        return new String(bytes, 0, Math.min(3, bytes.length), StandardCharsets.UTF_8).indexOf(BYTE_ORDER_MARK) == 0;
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.locker.internal.tls;
 
-import io.locker.internal.text.UserFile;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -80,7 +79,7 @@ public final class Pem {
     }
 
     private static Matcher blocks(byte[] file) {
-        return BLOCK.matcher(new String(file, UserFile.markedCharset(file).orElse(StandardCharsets.US_ASCII)));
+        return BLOCK.matcher(new String(file, StandardCharsets.US_ASCII));
     }
 
     private static PrivateKey decode(byte[] pkcs8, PublicKey publicKey) {

@@ -1,7 +1,6 @@
 package io.locker.jdbc.postgresql;
 
 import static io.locker.testsupport.Failures.REFUSED_LOGIN;
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -198,13 +197,13 @@ final class PostgresSecurityTest {
         }
 
         @Test
-        void trustsACertificateSavedAsUtf16() throws Exception {
+        void trustsACertificateSavedWithAByteOrderMark() throws Exception {
             assumeFalse(Files.exists(Path.of(System.getProperty("user.home"), ".postgresql")));
             certify("san=ip:127.0.0.1");
-            Path wide =
-                    Files.writeString(folder.resolve("wide"), Files.readString(folder.resolve("server.crt")), UTF_16);
+            Path marked = Files.writeString(
+                    folder.resolve("marked"), "\ufeff" + Files.readString(folder.resolve("server.crt")));
 
-            try (StoreBackend store = PostgresTestSchema.open(testSchema.address("ca=" + wide), Await.SOON)) {
+            try (StoreBackend store = PostgresTestSchema.open(testSchema.address("ca=" + marked), Await.SOON)) {
                 assertThat(store.names("", "", 1)).isEmpty();
             }
         }

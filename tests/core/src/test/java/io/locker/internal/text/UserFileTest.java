@@ -20,7 +20,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files as editors and shells save them, and paths that name something else. */
 final class UserFileTest {
@@ -31,11 +30,10 @@ final class UserFileTest {
         return Files.writeString(folder.resolve("file"), text, charset);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-    void everyByteOrderMarkAndLineBreakGivesTheSameText(Charset charset) throws IOException {
+    @Test
+    void aByteOrderMarkIsDroppedAndEveryLineBreakGivesTheSameText() throws IOException {
         for (String lineBreak : List.of("\n", "\r\n", "\r")) {
-            Path file = file("\ufeffp\u00e4ss \ud83d\udd12" + lineBreak + "two" + lineBreak, charset);
+            Path file = file("\ufeffp\u00e4ss \ud83d\udd12" + lineBreak + "two" + lineBreak, UTF_8);
 
             assertThat(UserFile.text(file)).isEqualTo("p\u00e4ss \ud83d\udd12\ntwo\n");
             assertThat(PasswordFile.read(file).password()).isEqualTo("p\u00e4ss \ud83d\udd12");
@@ -45,10 +43,11 @@ final class UserFileTest {
     @ParameterizedTest
     @CsvSource({
         "ISO-8859-1, 'not UTF-8 text; save it as UTF-8. line=2'",
-        "UTF-16LE, UTF-16 without a byte order mark",
-        "UTF-16BE, UTF-16 without a byte order mark"
+        "UTF-16, save it as UTF-8. line=1",
+        "UTF-16LE, save it as UTF-8. line=1",
+        "UTF-32BE, save it as UTF-8. line=1"
     })
-    void anEncodingThatMustBeGuessedIsRefused(Charset charset, String reason) throws IOException {
+    void anotherEncodingIsRefused(Charset charset, String reason) throws IOException {
         Path file = file("secret\np\u00e4ss\n", charset);
 
         assertThatIOException()
@@ -59,9 +58,9 @@ final class UserFileTest {
 
     @Test
     void aFileThatEndsInsideACharacterIsRefused() throws IOException {
-        Path file = file("\u00ff\u00fea\0b", ISO_8859_1);
+        Path file = file("a\u00c3", ISO_8859_1);
 
-        assertThatIOException().isThrownBy(() -> UserFile.text(file)).withMessageContaining("not UTF-16LE text");
+        assertThatIOException().isThrownBy(() -> UserFile.text(file)).withMessageContaining("not UTF-8 text");
     }
 
     @Test
