@@ -1,10 +1,8 @@
 package io.locker.server.http.request;
 
-import java.io.ByteArrayOutputStream;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,12 +14,10 @@ final class StrictUrlDecoder {
     /** Decodes UTF-8. */
     static String utf8(byte[] bytes, String where) {
         try {
-            CharBuffer text = StandardCharsets.UTF_8
+            return StandardCharsets.UTF_8
                     .newDecoder()
-                    .onMalformedInput(CodingErrorAction.REPORT)
-                    .onUnmappableCharacter(CodingErrorAction.REPORT)
-                    .decode(ByteBuffer.wrap(bytes));
-            return text.toString();
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
         } catch (CharacterCodingException e) {
             throw Problem.malformed("The text is not valid UTF-8. where=" + where)
                     .refused();
@@ -30,35 +26,23 @@ final class StrictUrlDecoder {
 
     /** Decodes a path segment. */
     static String part(String raw) {
-        return decode(raw, false);
+        return decode(raw.replace("+", "%2B"));
     }
 
-    private static String decode(String raw, boolean plusIsBlank) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream(raw.length());
-        for (int i = 0; i < raw.length(); i++) {
-            char c = raw.charAt(i);
-            if (c == '%') {
-                int high = hex(raw, i + 1);
-                int low = hex(raw, i + 2);
-                if (high < 0 || low < 0) {
-                    throw Problem.malformed("A percent sign must be followed by two hexadecimal digits. index=" + i)
-                            .refused();
-                }
-                out.write(high * 16 + low);
-                i += 2;
-            } else if (c > 0x7f || c <= ' ') {
-                throw Problem.malformed(
-                                "A path must consist of visible ASCII characters; escape all others. index=" + i)
-                        .refused();
-            } else {
-                out.write(c == '+' && plusIsBlank ? ' ' : c);
-            }
+    /** Netty would accept other characters, and replace malformed UTF-8, so it only turns the escapes into bytes. */
+    private static String decode(String raw) {
+        if (raw.chars().anyMatch(c -> c > 0x7f || c <= ' ')) {
+            throw Problem.malformed("A path must consist of visible ASCII characters; escape all others.")
+                    .refused();
         }
-        return utf8(out.toByteArray(), "path");
-    }
-
-    private static int hex(String raw, int at) {
-        return at < raw.length() && raw.charAt(at) < 0x80 ? Character.digit(raw.charAt(at), 16) : -1;
+        String bytes;
+        try {
+            bytes = QueryStringDecoder.decodeComponent(raw, StandardCharsets.ISO_8859_1);
+        } catch (IllegalArgumentException e) {
+            throw Problem.malformed("A percent sign must be followed by two hexadecimal digits.")
+                    .refused();
+        }
+        return utf8(bytes.getBytes(StandardCharsets.ISO_8859_1), "path");
     }
 
     /** Decodes a query string. */
@@ -73,8 +57,8 @@ final class StrictUrlDecoder {
                 throw Problem.malformed("A query must consist of key=value pairs, joined by &.")
                         .refused();
             }
-            String key = decode(pair.substring(0, equals), true);
-            if (fields.put(key, decode(pair.substring(equals + 1), true)) != null) {
+            String key = decode(pair.substring(0, equals));
+            if (fields.put(key, decode(pair.substring(equals + 1))) != null) {
                 throw Problem.malformed("A query parameter must not be repeated. field=" + key)
                         .refused();
             }
