@@ -196,12 +196,12 @@ class UserPermissionsTest {
     class Breaking {
 
         @Test
-        void aUserWhoMayOnlyBreakGetsASessionButNoHold() {
+        void aUserWhoMayOnlyBreakGetsNoSession() {
             UserTestClient max = server.guest("max");
-            max.open("s");
 
-            assertThat(max.denied(max.acquire("s", 1, "jobs/1", UserTestClient.shared())))
-                    .contains("verb=share");
+            assertThatThrownBy(() -> max.open("s"))
+                    .isInstanceOf(NotPermittedException.class)
+                    .hasMessageContaining("verb=share");
         }
 
         @Test
