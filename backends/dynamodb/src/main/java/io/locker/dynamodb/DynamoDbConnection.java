@@ -85,16 +85,16 @@ record DynamoDbConnection(
                 identity.close();
             }
         };
+        DynamoDbConnection connection =
+                new DynamoDbConnection(client, identity, http::suspend, close, http::proxyField);
         try {
+            if (!connection.usesTls()) {
+                UnenforcedTls.check(request.uri(), request.uri().parameters(), "an https:// endpoint");
+            }
             identity.prefetch();
         } catch (RuntimeException e) {
             close.run();
             throw e;
-        }
-        DynamoDbConnection connection =
-                new DynamoDbConnection(client, identity, http::suspend, close, http::proxyField);
-        if (!connection.usesTls()) {
-            UnenforcedTls.warn(request.uri(), request.uri().parameters(), "an https:// endpoint");
         }
         return connection;
     }

@@ -83,7 +83,7 @@ record KafkaAddress(
             this.security = security;
             settings = security.addTo(access(uri));
             if (!usesTls()) {
-                UnenforcedTls.warn(uri, settings, "security.protocol=SSL or SASL_SSL");
+                UnenforcedTls.check(uri, settings, "security.protocol=SSL or SASL_SSL");
             }
         }
 

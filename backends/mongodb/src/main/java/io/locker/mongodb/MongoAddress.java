@@ -64,7 +64,7 @@ record MongoAddress(
         MongoAddress address = new MongoAddress(uri, namespace, authority, usesTls(uri) ? StoreTls.of(normal) : null);
         address.validate();
         if (address.tls == null) {
-            UnenforcedTls.warn(uri, uri.parameters(), "tls=true");
+            UnenforcedTls.check(uri, uri.parameters(), "tls=true");
         }
         return address;
     }

@@ -50,10 +50,10 @@ record RabbitAddress(
                 vhost.isEmpty() ? "/" : vhost,
                 stream(parameters.getOrDefault("stream", "locker")),
                 maxBytes(parameters.get("maxBytes")),
-                TlsOptions.toleratingCa(uri, tls, "rabbitmqs"),
+                TlsOptions.of(uri, tls, "rabbitmqs"),
                 MultiLockSetting.of(uri));
         if (!tls) {
-            UnenforcedTls.warn(uri, parameters, "rabbitmqs://");
+            UnenforcedTls.check(uri, parameters, "rabbitmqs://");
         }
         return address;
     }

@@ -2,6 +2,7 @@ package io.locker.rabbitmq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.internal.credentials.PasswordSource;
 import io.locker.spi.BackendUri;
@@ -99,7 +100,7 @@ final class RabbitAddressTest {
 
     @Test
     void onlyTheSchemeTurnsTlsOn() {
-        assertThat(of("rabbitmq://one?ca=ca.pem").tls()).isNull();
+        assertThatThrownBy(() -> of("rabbitmq://one?ca=ca.pem")).hasMessageContaining("require TLS; use rabbitmqs://");
         assertThat(of("rabbitmqs://one?ca=ca.pem").tls()).isNotNull();
     }
 }

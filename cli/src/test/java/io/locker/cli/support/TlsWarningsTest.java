@@ -51,10 +51,7 @@ final class TlsWarningsTest {
             mysql://HOST/db?trustServerCertificate=true                     | trustServerCertificate
             mysql://HOST/db?useSSL=false&verifyServerCertificate=true       | verifyServerCertificate
             mysql://HOST/db?verifyServerCertificate=false&keyStore=k        | keyStore
-            redis://:secret@HOST?ca=ca.pem                                  | ca
-            valkey://HOST?ssl=false&ssl_ca_certs=ca.pem                     | ssl_ca_certs
             redis://HOST?ssl_cert_reqs=required                             | ssl_cert_reqs
-            rabbitmq://HOST?ca=ca.pem                                       | ca
             mongodb://HOST/db?tlsinsecure=true                              | tlsInsecure
             mongodb://HOST/db?tlsAllowInvalidCertificates=true              | tlsAllowInvalidCertificates
             kafka://HOST?ssl.truststore.location=t                          | ssl.truststore.location
@@ -124,6 +121,28 @@ final class TlsWarningsTest {
         assertThat(warnings(address)).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "redis://:secret@HOST?ca=ca.pem",
+                "redis-sentinel://:secret@HOST/0?ca=ca.pem&sentinelMasterId=primary",
+                "valkey://HOST?ssl=false&ssl_ca_certs=ca.pem",
+                "rabbitmq://me:secret@HOST?ca=ca.pem",
+                "etcd://me:secret@HOST?ca=ca.pem",
+                "zookeeper://me:secret@HOST/locks?ca=ca.pem",
+                "locker://HOST?ca=ca.pem",
+                "postgresql://me:secret@HOST/db?sslmode=prefer&ca=ca.pem",
+                "mysql://me:secret@HOST/db?sslMode=PREFERRED&ca=ca.pem",
+                "mongodb://me:secret@HOST/db?tls=false&ca=ca.pem",
+                "kafka://HOST?security.protocol=PLAINTEXT&ca=ca.pem",
+                "jdbc:wrapper:postgresql://HOST/db?ca=ca.pem",
+                "jdbc:sqlserver://HOST;encrypt=false;cert=c;key=k"
+            })
+    void filesForTlsAreRefusedWithoutIt(String address) throws Exception {
+        assertThat(warnings(address, IllegalArgumentException.class, "ca, cert"))
+                .isEmpty();
+    }
+
     @Test
     void theSettingsInKafkasFileCountToo(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("client.properties"), "securty.protocol=SSL\n");
@@ -134,8 +153,13 @@ final class TlsWarningsTest {
                 .contains("settings=[securty.protocol]");
     }
 
-    /** A socket that is bound but does not listen keeps its port closed, and tells this test's warnings from others. */
     private static List<String> warnings(String address) throws IOException, SQLException {
+        return warnings(address, LockException.class, "");
+    }
+
+    /** A socket that is bound but does not listen keeps its port closed, and tells this test's warnings from others. */
+    private static List<String> warnings(String address, Class<? extends Exception> failure, String text)
+            throws IOException, SQLException {
         List<String> messages = new CopyOnWriteArrayList<>();
         Handler handler = new StreamHandler() {
             @Override
@@ -154,7 +178,8 @@ final class TlsWarningsTest {
             try {
                 assertThatThrownBy(() -> Locker.open(address.replace("HOST", host), hasty)
                                 .close())
-                        .isInstanceOf(LockException.class);
+                        .isInstanceOf(failure)
+                        .hasMessageContaining(text);
             } finally {
                 DriverManager.deregisterDriver(driver);
             }

@@ -82,20 +82,15 @@ public final class TlsOptions {
                     uri.file("key").orElse(null));
         }
         if (PARAMETERS.stream().anyMatch(uri.parameters()::containsKey)) {
-            throw new IllegalArgumentException(
-                    "The parameters ca, cert and key require TLS; use " + tlsScheme + "://. address=" + uri);
+            throw requiresTls(uri, tlsScheme + "://");
         }
         return null;
     }
 
-    /**
-     * Returns the options of an address as {@link #of} does, but accepts a lone {@code ca} without TLS, on which
-     * programs rely. The caller {@linkplain UnenforcedTls#warn warns} of it.
-     */
-    public static @Nullable TlsOptions toleratingCa(BackendUri uri, boolean enabled, String tlsScheme) {
-        boolean hasIdentity =
-                uri.parameters().containsKey("cert") || uri.parameters().containsKey("key");
-        return enabled || hasIdentity ? of(uri, enabled, tlsScheme) : null;
+    /** Returns the error for files in an address without TLS, given what would turn TLS on. */
+    static IllegalArgumentException requiresTls(BackendUri uri, String enforcement) {
+        return new IllegalArgumentException(
+                "The parameters ca, cert and key require TLS; use " + enforcement + ". address=" + uri);
     }
 
     /**

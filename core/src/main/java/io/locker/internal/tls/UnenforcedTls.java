@@ -8,8 +8,9 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Warns of settings for TLS in an address whose client may connect without it. Whoever wrote them expects encryption,
- * but programs rely on such an address being accepted.
+ * Finds settings for TLS in an address whose client may connect without it. Whoever wrote them expects encryption.
+ * Locker's own parameters are refused. A driver's settings get a warning, because they can only be guessed from their
+ * names.
  */
 public final class UnenforcedTls {
     /** The name of the logger. */
@@ -44,14 +45,19 @@ public final class UnenforcedTls {
     }
 
     /**
-     * Logs one warning if any setting concerns TLS, unless it is empty or {@linkplain #allowsPlainText off}. Beside a
-     * switch that is off, a setting that waives a check does not count either. The warning shows no values.
+     * Refuses {@code ca}, {@code cert} and {@code key}. Logs one warning if any other setting concerns TLS, unless it
+     * is empty or {@linkplain #allowsPlainText off}. Beside a switch that is off, a setting that waives a check does
+     * not count either. The warning shows no values.
      *
      * @param uri an address that does not enforce TLS
      * @param settings its parameters, and settings from elsewhere that seem to apply to it
      * @param enforcement what would enforce TLS, such as {@code rediss://}
+     * @throws IllegalArgumentException if the settings have one of {@link TlsOptions#PARAMETERS}
      */
-    public static void warn(BackendUri uri, Map<String, ?> settings, String enforcement) {
+    public static void check(BackendUri uri, Map<String, ?> settings, String enforcement) {
+        if (TlsOptions.PARAMETERS.stream().anyMatch(settings::containsKey)) {
+            throw TlsOptions.requiresTls(uri, enforcement);
+        }
         Function<String, String> value =
                 name -> String.valueOf(settings.get(name)).strip();
         boolean declined = settings.keySet().stream().anyMatch(name -> declinesTls(name, value.apply(name)));

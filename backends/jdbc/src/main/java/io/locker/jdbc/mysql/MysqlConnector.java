@@ -63,7 +63,7 @@ final class MysqlConnector implements ConnectionOpener {
     /** Returns a target that compares the writable hosts, unless the reader is null. */
     static SqlTarget target(MysqlAddress address, OpenRequest request, @Nullable LockReader reader) {
         if (!address.enforcesTls()) {
-            UnenforcedTls.warn(request.uri(), request.uri().parameters(), "sslMode=VERIFY_IDENTITY");
+            UnenforcedTls.check(request.uri(), request.uri().parameters(), "sslMode=VERIFY_IDENTITY");
         }
         return new SqlTarget(
                 new MysqlConnector(address, reader),

@@ -83,7 +83,7 @@ final class JdbcAddress implements ConnectionOpener {
         if (UNENFORCED_TLS.matcher(uri.rest()).matches()) {
             Map<String, String> settings = new HashMap<>();
             SETTING.matcher(url).results().forEach(setting -> settings.put(setting.group(1), setting.group(2)));
-            UnenforcedTls.warn(uri, settings, "the driver's own switch for TLS");
+            UnenforcedTls.check(uri, settings, "the driver's own switch for TLS");
         }
     }
 

@@ -80,7 +80,7 @@ final class PostgresConnector implements ConnectionOpener {
             if (!settings.containsKey(PGProperty.SSL_MODE.getName())) {
                 settings.computeIfAbsent("PGSSLMODE", System::getenv);
             }
-            UnenforcedTls.warn(request.uri(), settings, "sslmode=verify-full");
+            UnenforcedTls.check(request.uri(), settings, "sslmode=verify-full");
         }
         return new SqlTarget(
                 new PostgresConnector(address, new Driver(), reader),

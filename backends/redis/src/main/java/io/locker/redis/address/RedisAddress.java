@@ -118,9 +118,9 @@ public record RedisAddress(
     private static @Nullable TlsOptions tls(BackendUri uri, BackendUri given) {
         boolean enabled = Set.of("rediss", "rediss-sentinel", "valkeys").contains(uri.scheme());
         String tlsScheme = uri.scheme().replaceFirst("redis|valkey", "$0s");
-        TlsOptions tls = TlsOptions.toleratingCa(uri, enabled, tlsScheme);
+        TlsOptions tls = TlsOptions.of(uri, enabled, tlsScheme);
         if (tls == null) {
-            UnenforcedTls.warn(given, given.parameters(), tlsScheme + "://");
+            UnenforcedTls.check(given, given.parameters(), tlsScheme + "://");
         }
         return tls;
     }

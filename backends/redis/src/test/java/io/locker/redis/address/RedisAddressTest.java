@@ -186,7 +186,7 @@ final class RedisAddressTest {
 
     @Test
     void onlyTheSchemeTurnsTlsOn() {
-        assertThat(of("redis://one?ca=ca.pem").tls()).isNull();
+        assertThatThrownBy(() -> of("redis://one?ca=ca.pem")).hasMessageContaining("require TLS; use rediss://");
         assertThat(of("rediss://one?ca=ca.pem").tls()).isNotNull();
     }
 }

@@ -87,7 +87,7 @@ final class R2dbcAddress {
         BackendUri uri = BackendUri.parse(driver + "://" + login() + hosts() + "/"
                 + encode(text("database").orElse("")) + (query.isEmpty() ? "" : "?" + query));
         if (UnenforcedTls.allowsPlainText(sslMode())) {
-            UnenforcedTls.warn(uri, tlsOptions(), "an sslMode that requires TLS");
+            UnenforcedTls.check(uri, tlsOptions(), "an sslMode that requires TLS");
         }
         return uri;
     }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,13 +35,14 @@ class TlsOptionsTest {
     }
 
     @Test
-    void onlyALoneCaIsToleratedWithoutTls() {
-        assertThat(TlsOptions.toleratingCa(BackendUri.parse("redis://a?ca=a"), false, "rediss"))
-                .isNull();
-        assertThat(TlsOptions.toleratingCa(BackendUri.parse("rediss://a?ca=a"), true, "rediss"))
-                .isNotNull();
-        assertThatThrownBy(() -> TlsOptions.toleratingCa(BackendUri.parse("redis://a?cert=b&key=c"), false, "rediss"))
-                .hasMessageContaining("require TLS");
+    void filesAreRefusedWithoutTls() {
+        for (String files : List.of("ca=a", "cert=b&key=c")) {
+            BackendUri uri = BackendUri.parse("redis://a?" + files);
+
+            assertThatThrownBy(() -> TlsOptions.of(uri, false, "rediss")).hasMessageContaining("require TLS");
+            assertThatThrownBy(() -> UnenforcedTls.check(uri, uri.parameters(), "rediss://"))
+                    .hasMessageContaining("require TLS; use rediss://");
+        }
     }
 
     @Test
