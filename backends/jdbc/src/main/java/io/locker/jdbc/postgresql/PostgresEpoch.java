@@ -2,6 +2,7 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.api.LockException;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
+import io.locker.jdbc.product.PostgresSafeguards;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,7 +23,8 @@ final class PostgresEpoch {
         this.calls = calls;
         draw = "select " + schema + ".locker_draw()";
         raise = "update " + schema + ".locker_epoch set base = (? >> 42) + 1 - timeline"
-                + " where base + timeline <= (? >> 42) returning base + timeline, " + schema + ".locker_begin(?)";
+                + " where base + timeline <= (? >> 42) returning base + timeline, " + schema + ".locker_begin(?), "
+                + PostgresSafeguards.REPLICATED;
     }
 
     /** Returns the highest revision seen so far. Every later write must get a higher one. */

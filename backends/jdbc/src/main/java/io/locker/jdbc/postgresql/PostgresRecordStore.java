@@ -90,7 +90,7 @@ final class PostgresRecordStore implements GroupCommit.Sender<SwapRequest, SwapR
                 new GroupCommit.Limits(calls.parallelism(), LARGEST_BATCH, Integer.MAX_VALUE, longestWait),
                 TimeSource.system());
         String columns = "select revision, written_at, document, inbox_ids, inbox_requests, at, "
-                + PostgresSafeguards.WARNED + ", " + PostgresStandbyAck.column(schema);
+                + PostgresSafeguards.REPLICATED_AND_WARNED + ", " + PostgresStandbyAck.column(schema);
         read = columns + " from " + schema + ".locker_read(?)";
         readAll = "select r.* from unnest(?::text[]) with ordinality u (name, place), " + schema
                 + ".locker_read(u.name) r order by u.place";

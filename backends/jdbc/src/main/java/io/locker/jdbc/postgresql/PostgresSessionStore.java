@@ -64,21 +64,21 @@ final class PostgresSessionStore implements StoreSessions {
         this.calls = calls;
         this.watch = watch;
         open = "select " + schema + ".locker_open(?, ?, ?, ?, ?), " + PostgresWakeKey.column(schema) + ", "
-                + PostgresSafeguards.WARNED;
+                + PostgresSafeguards.REPLICATED_AND_WARNED;
         String renew = "select " + schema + ".locker_beat(?, ?, ?)";
-        beat = renew + ", " + PostgresSafeguards.WARNED;
+        beat = renew + ", " + PostgresSafeguards.REPLICATED_AND_WARNED;
         beatAndCheck = renew + ", case when set_config('lock_timeout', '50ms', true) is not null then"
                 + " array(select u.name from unnest(?::text[], ?::text[]) u (name, marker), " + schema
                 + ".locker_read(u.name) r"
-                + " where strpos(r.document, u.marker) > 0) end, " + PostgresSafeguards.WARNED;
+                + " where strpos(r.document, u.marker) > 0) end, " + PostgresSafeguards.REPLICATED_AND_WARNED;
         // One scan is far cheaper than a call for each name. But it waits for a locked table before any timeout is set,
         // which a regular heartbeat must not do.
         earlyBeat = renew + ", array(select l.name from (select ?::text[], ?::text[]) u (names, markers), " + schema
                 + ".locker_lock l where l.name = any (u.names)"
                 + " and strpos(l.document, u.markers[array_position(u.names, l.name)]) > 0), "
-                + PostgresSafeguards.WARNED;
-        end = "select " + schema + ".locker_end(?, ?)";
-        bury = "select " + schema + ".locker_bury(?, ?)";
+                + PostgresSafeguards.REPLICATED_AND_WARNED;
+        end = "select " + schema + ".locker_end(?, ?), " + PostgresSafeguards.REPLICATED;
+        bury = "select id, " + PostgresSafeguards.REPLICATED + " from " + schema + ".locker_bury(?, ?) id";
         findExpired = "select u.id from unnest(?::text[]) u (id) where not exists (select from " + schema
                 + ".locker_session s where s.id = u.id and s.expires_at > clock_timestamp())";
     }

@@ -2,6 +2,7 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.jdbc.connection.SwapRequest;
 import io.locker.jdbc.postgresql.PostgresRequestSender.Request;
+import io.locker.jdbc.product.PostgresSafeguards;
 import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;
 import io.locker.spi.Swap;
@@ -20,7 +21,7 @@ final class UncontendedSwapSender {
 
     UncontendedSwapSender(PostgresRequestSender calls, String schema, boolean hasFunction) {
         this.calls = calls;
-        statement = "select " + schema + ".locker_swap_uncontended(?, ?, ?, ?, ?, ?)";
+        statement = "select " + schema + ".locker_swap_uncontended(?, ?, ?, ?, ?, ?), " + PostgresSafeguards.REPLICATED;
         usable = hasFunction;
     }
 

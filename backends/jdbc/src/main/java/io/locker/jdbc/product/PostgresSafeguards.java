@@ -19,13 +19,26 @@ public final class PostgresSafeguards {
     /** The state of the error for a commit that the synchronous standbys may lack. */
     public static final String UNCONFIRMED = "LK003";
 
-    /** A column expression that makes this transaction's commit wait for the log. It changes no session. */
-    public static final String SYNCHRONOUS = "case when current_setting('synchronous_commit') = 'off'"
+    /**
+     * A column expression that makes this transaction's commit wait for the log and for the synchronous standbys. It
+     * changes no session.
+     */
+    public static final String SYNCHRONOUS = "case when current_setting('synchronous_commit') in ('off', 'local')"
+            + " then set_config('synchronous_commit', 'on', true) end";
+
+    /**
+     * A column expression that raises only {@code local}, for a statement that calls a function of the native store.
+     * Those functions raise {@code off} themselves, and set it for a commit that need not wait.
+     */
+    public static final String REPLICATED = "case when current_setting('synchronous_commit') = 'local'"
             + " then set_config('synchronous_commit', 'on', true) end";
 
     /** A column expression that makes sure that the server sends its warning about a cancelled wait. */
     public static final String WARNED = "case when current_setting('client_min_messages') = 'error'"
             + " then set_config('client_min_messages', 'warning', true) end";
+
+    /** One column expression that does the work of {@link #REPLICATED} and of {@link #WARNED}. */
+    public static final String REPLICATED_AND_WARNED = "concat(" + REPLICATED + ", " + WARNED + ")";
 
     /**
      * A column expression for whether the transaction is read-only, as on a standby, even if it had nothing to write.

@@ -166,8 +166,7 @@ public final class PostgresServerChecks {
             checkup.notChecked(
                     Check.REPLICATION, "Neon replicates in its storage service, which a client cannot examine.");
         } else {
-            new PostgresStandbys(setting("synchronous_standby_names"), setting("synchronous_commit"), checkup)
-                    .examine(queries);
+            new PostgresStandbys(setting("synchronous_standby_names"), checkup).examine(queries);
         }
         try {
             examineSubscriptions();

@@ -29,16 +29,14 @@ final class PostgresStandbys {
     private static final Pattern REQUIRED = Pattern.compile("(?i)\\s*(?:(?:any|first)\\s+)?([0-9]{1,9})\\s*\\(");
 
     private final String names;
-    private final String commit;
     private final Checkup checkup;
 
     /** A receiver of the log, whose state is empty if this user may not see it. */
     private record Receiver(String name, String state, boolean isStandby) {}
 
-    /** Creates the check for the values of {@code synchronous_standby_names} and {@code synchronous_commit}. */
-    PostgresStandbys(String names, String commit, Checkup checkup) {
+    /** Creates the check for the value of {@code synchronous_standby_names}. */
+    PostgresStandbys(String names, Checkup checkup) {
         this.names = names;
-        this.commit = commit;
         this.checkup = checkup;
     }
 
@@ -67,8 +65,8 @@ final class PostgresStandbys {
                 .map(Receiver::name)
                 .toList();
         boolean isHidden = standbyStates.contains("");
-        String fields = " standbys=" + standbyStates.size() + " synchronous_standby_names='" + names
-                + "' synchronous_commit=" + commit + (others.isEmpty() ? "" : " notPromotable=" + others);
+        String fields = " standbys=" + standbyStates.size() + " synchronous_standby_names='" + names + "'"
+                + (others.isEmpty() ? "" : " notPromotable=" + others);
         if (confirming.size() < required) {
             checkup.finding(
                     Check.REPLICATION,
@@ -86,8 +84,7 @@ final class PostgresStandbys {
                     Check.REPLICATION,
                     "A grant does not wait for a standby, so a failover can give a lock two holders." + fields,
                     Guarantee.LINEARIZABLE,
-                    "Name only standbys in synchronous_standby_names and set synchronous_commit = on, or protect the"
-                            + " resource with a guard."
+                    "Name only standbys in synchronous_standby_names, or protect the resource with a guard."
                             + (isHidden
                                     ? " To tell an archiver from a standby, this user needs pg_read_all_stats."
                                     : ""));
@@ -105,7 +102,7 @@ final class PostgresStandbys {
 
     /** Returns the number of receivers for which a commit waits. */
     private int required() {
-        if (names.isEmpty() || commit.equals("local")) {
+        if (names.isEmpty()) {
             return 0;
         }
         Matcher number = REQUIRED.matcher(names);

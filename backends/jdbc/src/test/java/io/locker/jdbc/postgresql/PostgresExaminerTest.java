@@ -174,7 +174,9 @@ final class PostgresExaminerTest extends HealthContract {
             assertThat(findings(schema)).anyMatch(finding -> finding.startsWith("REPLICATION PROGRESS"));
 
             set(schema, "synchronous_commit", "local");
-            assertThat(findings(schema)).anyMatch(finding -> finding.startsWith("REPLICATION LINEARIZABLE"));
+            assertThat(findings(schema))
+                    .as("grants wait for the standby all the same")
+                    .anyMatch(finding -> finding.startsWith("REPLICATION PROGRESS"));
         }
     }
 
