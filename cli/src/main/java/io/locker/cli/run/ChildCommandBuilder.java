@@ -1,17 +1,15 @@
 package io.locker.cli.run;
 
-import io.locker.cli.run.RunOptions.DieWithParent;
 import io.locker.cli.support.CallerEnvironment;
 import io.locker.cli.support.CommandException;
-import io.locker.cli.support.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 
 /**
- * The command as it is started: in the middle of small system programs that replace themselves by it, so that it has
- * the process id of the first of them.
+ * The command as it is started: behind {@code env} where its signals need that. That program replaces itself by the
+ * command, which so gets its process id.
  */
 final class ChildCommandBuilder {
     /** The first Java that starts processes which can be sent QUIT; the others leave it blocked. */
@@ -27,17 +25,8 @@ final class ChildCommandBuilder {
     static List<String> prepare(RunOptions options, Executables executables) {
         String command = options.command().get(0);
         executables.check(command);
-        List<String> words = new ArrayList<>();
-        if (options.care().dieWithParent() != DieWithParent.NEVER) {
-            if (executables.knows("setpriv", "pdeathsig")) {
-                words.addAll(List.of("setpriv", "--pdeathsig", "TERM", "--"));
-            } else if (options.care().dieWithParent() == DieWithParent.ALWAYS) {
-                throw new CommandException(
-                        ExitCode.CONFIGURATION,
-                        "--die-with-parent needs setpriv of util-linux 2.33 or later, which was not found.");
-            }
-        }
-        words.addAll(options.command());
+        Watchdog.requireIfDemanded(options.care().dieWithParent(), Watchdog.programs());
+        List<String> words = new ArrayList<>(options.command());
         // env would take such a word for a variable.
         if (!words.get(0).contains("=")) {
             words.addAll(0, withSignals(executables, Long.getLong("locker.caller.ignored", 0)));

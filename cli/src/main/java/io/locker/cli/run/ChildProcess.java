@@ -32,8 +32,6 @@ final class ChildProcess {
     /**
      * Starts the command with the streams of this process.
      *
-     * <p>To be called by the main thread: when a process dies with its parent, the system means the parent's thread.
-     *
      * @param events where its end is put
      * @throws CommandException if the system cannot start it
      */
@@ -106,6 +104,10 @@ final class ChildProcess {
             // A system without a shell: TERM is what Java itself can send.
             process.destroy();
         }
+    }
+
+    long pid() {
+        return process.pid();
     }
 
     boolean wasToldToEnd() {

@@ -8,6 +8,7 @@ import io.locker.cli.run.RunEvent.Ended;
 import io.locker.cli.run.RunEvent.InDanger;
 import io.locker.cli.run.RunEvent.Lost;
 import io.locker.cli.run.RunEvent.Signalled;
+import io.locker.cli.run.RunOptions.DieWithParent;
 import io.locker.cli.run.RunOptions.History;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.Durations;
@@ -44,6 +45,7 @@ final class ChildSupervisor {
     private final Hold hold;
     private final BlockingQueue<RunEvent> events;
     private final Duration killAfter;
+    private final DieWithParent dieWithParent;
     private final TerminationSchedule times;
     private final boolean resultIsRecorded;
     private int stopSignal;
@@ -53,6 +55,7 @@ final class ChildSupervisor {
         this.hold = hold;
         this.events = events;
         this.killAfter = options.care().killAfter();
+        this.dieWithParent = options.care().dieWithParent();
         this.times = new TerminationSchedule(options.claim().lease(), killAfter);
         resultIsRecorded =
                 options.claim().oncePer() != null || options.care().visibility().history() != History.OFF;
@@ -71,10 +74,17 @@ final class ChildSupervisor {
         }
         CompletableFuture<Void> unused = hold.lost().thenAccept(loss -> events.add(new Lost(loss)));
         hold.onDanger(times.danger(), () -> events.add(new InDanger()));
-        ChildProcess child = ChildProcess.start(command, mark, events);
+        try (Watchdog watchdog = Watchdog.start(dieWithParent, mark.session(), times.graceWithin(times.danger()))) {
+            ChildProcess child = ChildProcess.start(command, mark, events);
+            watchdog.watch(child.pid());
+            return supervise(child, watchdog);
+        }
+    }
+
+    private int supervise(ChildProcess child, Watchdog watchdog) throws InterruptedException {
         boolean attended = false;
         try (GroupSignalDetector witness = GroupSignalDetector.start()) {
-            int code = attend(child, witness);
+            int code = attend(child, witness, watchdog);
             attended = true;
             return code;
         } finally {
@@ -84,7 +94,7 @@ final class ChildSupervisor {
         }
     }
 
-    private int attend(ChildProcess child, GroupSignalDetector witness) throws InterruptedException {
+    private int attend(ChildProcess child, GroupSignalDetector witness, Watchdog watchdog) throws InterruptedException {
         RunEvent next = events.poll(QUIT_DELAY_MILLIS, TimeUnit.MILLISECONDS);
         if (next == null) {
             QuitSignalListener.begin(events);
@@ -94,8 +104,10 @@ final class ChildSupervisor {
             if (next instanceof Ended ended) {
                 return ended(child, witness, ended.exitCode());
             } else if (next instanceof Lost lost) {
+                watchdog.hurry();
                 return lost(child, lost.loss());
             } else if (next instanceof InDanger && isInDanger()) {
+                watchdog.hurry();
                 return inDanger(child);
             } else if (next instanceof Signalled signal) {
                 noteIfStopping(signal);
@@ -179,9 +191,7 @@ final class ChildSupervisor {
         Duration left = hold.remaining();
         Terminal.say("The lease cannot be renewed; stopping the command before the lease expires. name=" + hold.name()
                 + " token=" + hold.token() + " left=" + Durations.describe(left));
-        new ProcessTreeTerminator(child.tree())
-                .end(TerminationSchedule.greatest(
-                        TerminationSchedule.least(killAfter, left.minus(times.margin())), Duration.ZERO));
+        new ProcessTreeTerminator(child.tree()).end(times.graceWithin(left));
         return ExitCode.LOCK_LOST;
     }
 

@@ -9,6 +9,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds programs as the system would find them. */
 final class Executables {
@@ -59,16 +60,23 @@ final class Executables {
      * @param option the option without dashes, as the program must have it in its texts
      */
     boolean knows(String program, String option) {
+        Path file = find(program).orElse(null);
+        try {
+            return file != null
+                    && Files.readString(file, StandardCharsets.ISO_8859_1).contains(option);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Returns the file that the system would start for a program. */
+    Optional<Path> find(String program) {
         for (Path file : candidates(program)) {
             if (isExecutable(file)) {
-                try {
-                    return Files.readString(file, StandardCharsets.ISO_8859_1).contains(option);
-                } catch (IOException e) {
-                    return false;
-                }
+                return Optional.of(file);
             }
         }
-        return false;
+        return Optional.empty();
     }
 
     private List<Path> candidates(String command) {

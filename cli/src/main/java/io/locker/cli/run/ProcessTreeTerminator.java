@@ -2,12 +2,17 @@ package io.locker.cli.run;
 
 import io.locker.cli.support.Terminal;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** The end of a command and all that came out of it: TERM, and KILL for what is still there after a grace. */
+/**
+ * The end of a command and all that came out of it: TERM, and KILL for what is still there after a grace.
+ *
+ * <p>A process that starts after TERM may be a step of a clean-up. It gets TERM only when all that were told have
+ * ended.
+ */
 final class ProcessTreeTerminator {
     private static final long POLL_MILLIS = 20;
     /** How long to wait for the system to carry out KILL; a process in the middle of I/O may take its time. */
@@ -16,6 +21,8 @@ final class ProcessTreeTerminator {
     private final ProcessTree tree;
     private final Set<ProcessHandle> told;
     private final Set<ProcessHandle> warned;
+    /** The processes that are to end now; those that have started since are spared while one of these runs. */
+    private Set<ProcessHandle> ending = Set.of();
 
     ProcessTreeTerminator(ProcessTree tree) {
         this(tree, Set.of(), Set.of());
@@ -52,11 +59,14 @@ final class ProcessTreeTerminator {
         kill();
     }
 
-    /** Sends TERM to whoever has not had it, and returns whether nobody is left. */
+    /** Sends TERM to whoever is to end and has not had it, and returns whether nobody is left. */
     private boolean tellToEnd(boolean late) {
-        Collection<ProcessHandle> running = tree.running();
+        Set<ProcessHandle> running = tree.running();
+        if (Collections.disjoint(ending, running)) {
+            ending = running;
+        }
         for (ProcessHandle process : running) {
-            if ((late || !warned.contains(process)) && told.add(process)) {
+            if (ending.contains(process) && (late || !warned.contains(process)) && told.add(process)) {
                 process.destroy();
             }
         }

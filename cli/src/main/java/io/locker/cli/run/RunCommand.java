@@ -38,8 +38,7 @@ public final class RunCommand {
     }
 
     /**
-     * Runs a command under a lock, given the words after {@code run}, and returns the exit code. To be called by the
-     * main thread.
+     * Runs a command under a lock, given the words after {@code run}, and returns the exit code.
      *
      * @throws CommandException if the run ends before the command is started; the message gives the reason
      * @throws InterruptedException if the thread was interrupted

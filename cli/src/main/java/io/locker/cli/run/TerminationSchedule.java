@@ -23,6 +23,11 @@ record TerminationSchedule(Duration lease, Duration killAfter) {
         return least(killAfter.plus(margin()), lease.dividedBy(2));
     }
 
+    /** How long after TERM comes KILL, if so much of the lease is left. */
+    Duration graceWithin(Duration left) {
+        return greatest(least(killAfter, left.minus(margin())), Duration.ZERO);
+    }
+
     static Duration least(Duration one, Duration other) {
         return one.compareTo(other) < 0 ? one : other;
     }

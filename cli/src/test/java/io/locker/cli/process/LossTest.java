@@ -13,6 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A command does not go on without its lock. */
 @Tag("ci")
@@ -51,19 +53,26 @@ final class LossTest extends CommandTest {
             assertThat(run.exitCode()).isEqualTo(79);
         }
 
-        @Test
-        void givesTimeToCleanUp() {
-            TestProcess run = run(
-                            "a",
-                            "--",
-                            "sh",
-                            "-c",
-                            "trap 'sleep 0.3; echo clean; exit 0' TERM; echo held; sleep 60 & wait")
-                    .awaitOut("held");
+        @ParameterizedTest
+        @ValueSource(strings = {"exec sh job", "sh job; echo never"})
+        void givesTimeToCleanUp(String command) throws IOException {
+            Files.writeString(file("job"), KilledRunTest.CLEANS_UP);
+            TestProcess run =
+                    run("--kill-after", "1m", "a", "--", "sh", "-c", command).awaitOut("held");
             assertThat(locker("unlock", "--force", "a", "--reason", "a test").exitCode())
                     .isZero();
             assertThat(run.exitCode()).isEqualTo(79);
-            assertThat(run.out()).contains("clean");
+            assertThat(run.out()).isEqualTo("held\nclean\n");
+        }
+
+        @Test
+        void endsWhatACleanUpLeavesBehind() {
+            String script = "trap 'sleep 600 & exit' TERM; echo held; while :; do sleep 0.05; done";
+            TestProcess run =
+                    run("--kill-after", "10m", "a", "--", "sh", "-c", script).awaitOut("held");
+            assertThat(locker("unlock", "--force", "a", "--reason", "a test").exitCode())
+                    .isZero();
+            assertThat(run.exitCode()).isEqualTo(79);
         }
     }
 

@@ -25,8 +25,8 @@ import java.util.function.Supplier;
  * locked.
  *
  * <p>A client that can lock another session's byte knows that its process has ended, and removes the session
- * immediately. If the process is alive but frozen, its heartbeat stops, and a client that has observed this for a whole
- * lease removes the session too.
+ * immediately, unless it has {@linkplain SessionWatchdogs a watchdog}. If the process is alive but frozen, its
+ * heartbeat stops, and a client that has observed this for a whole lease removes the session too.
  */
 final class FileSessionStore implements StoreSessions {
     /** The number of unused pages that is tolerated, which is a few megabytes. */
@@ -180,6 +180,10 @@ final class FileSessionStore implements StoreSessions {
             }
         } catch (IOException e) {
             throw errors.locksUnavailable(e);
+        }
+        if (!free.isEmpty()) {
+            Set<String> watched = SessionWatchdogs.watchedSessions();
+            rows.stream().filter(row -> watched.contains(row.id)).forEach(row -> free.remove(row.number));
         }
         List<Row> over = rows.stream()
                 .filter(row ->
