@@ -11,9 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 class QuickStartTest {
 
     @Test
-    void theFirstLockPrintsItsToken(@TempDir Path state) {
-        String output = TestProcess.java(List.of(), FirstLock.class)
-                .environment("XDG_STATE_HOME", state.toString())
+    void theFirstLockPrintsItsToken(@TempDir Path home) {
+        String output = TestProcess.java(List.of("-Duser.home=" + home), FirstLock.class)
                 .run()
                 .requireSuccess();
 
@@ -21,13 +20,12 @@ class QuickStartTest {
     }
 
     @Test
-    void itShipsTheOrderAndLeavesNoLock(@TempDir Path state) {
-        String output = TestProcess.java(List.of(), QuickStart.class)
-                .environment("XDG_STATE_HOME", state.toString())
+    void itShipsTheOrderAndLeavesNoLock(@TempDir Path home) {
+        String output = TestProcess.java(List.of("-Duser.home=" + home), QuickStart.class)
                 .run()
                 .requireSuccess();
 
         assertThat(output).contains("Order 42 is shipped.");
-        assertThat(state.resolve("locker").resolve("locker.db")).exists();
+        assertThat(home.resolve(".local/state/locker/locker.db")).exists();
     }
 }

@@ -109,6 +109,7 @@ class ReadmeCommandsTest {
         Map<String, String> environment = Map.of(
                 "JAVA_HOME", System.getProperty("java.home"),
                 "XDG_STATE_HOME", state.resolve("state").toString(),
+                "LOCKER_JAVA_OPTIONS", "-Duser.home=" + state,
                 "XDG_CACHE_HOME", cache.toString());
         return new Shell(directory, environment).run(AT_MOST, List.of("bash", "-euo", "pipefail", "-c", commands));
     }

@@ -68,7 +68,7 @@ final class MissingStoreTest extends CommandTest {
     void aMissingDefaultStoreIsNotAnError() {
         TestProcess list = start(
                 List.of(Installation.shared().command().get(0), "ls"),
-                Map.of("LOCKER_AT", "", "XDG_STATE_HOME", file("state").toString()),
+                Map.of("LOCKER_AT", "", "XDG_STATE_HOME", "", "JAVA_TOOL_OPTIONS", "-Duser.home=" + file("home")),
                 Redirect.PIPE);
 
         assertThat(list.exitCode()).isZero();

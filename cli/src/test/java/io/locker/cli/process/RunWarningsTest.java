@@ -6,6 +6,7 @@ import io.locker.testkit.TestProcess;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +18,7 @@ final class RunWarningsTest extends CommandTest {
     private final String locker = Installation.shared().quoted();
 
     private Map<String, String> defaultStore() {
-        return Map.of("LOCKER_AT", "", "XDG_STATE_HOME", file("state").toString());
+        return Map.of("LOCKER_AT", "", "XDG_STATE_HOME", "", "JAVA_TOOL_OPTIONS", "-Duser.home=" + file("home"));
     }
 
     private TestProcess finish(List<String> command, Map<String, String> environment) {
@@ -45,12 +46,31 @@ final class RunWarningsTest extends CommandTest {
 
     @Test
     void aUserWithoutADefaultStoreIsToldOfAt() throws IOException {
-        Files.writeString(file("state"), "a file in its place");
+        Files.writeString(file("home"), "a file in its place");
 
         TestProcess run = finish(List.of("sh", "-c", locker + " run a -- true"), defaultStore());
 
         assertThat(run.exitCode()).isEqualTo(69);
-        assertThat(run.err()).contains("--at", "path=" + file("state/locker")).hasLineCount(1);
+        assertThat(run.err())
+                .contains("--at", "path=" + file("home/.local/state/locker"))
+                .hasLineCount(1);
+    }
+
+    @Test
+    void aStoreThatTheDefaultWouldLeaveBehindIsNamed() {
+        assertThat(run("--at", "file:" + file("state/locker"), "a", "--", "true")
+                        .exitCode())
+                .isZero();
+        Map<String, String> environment = new HashMap<>(defaultStore());
+        environment.put("XDG_STATE_HOME", file("state").toString());
+
+        for (String words : List.of(" run a -- true", " ls")) {
+            TestProcess refused = finish(List.of("sh", "-c", locker + words), environment);
+
+            assertThat(refused.exitCode()).isEqualTo(78);
+            assertThat(refused.err()).contains("--at", "other=" + file("state/locker"));
+        }
+        assertThat(file("home")).doesNotExist();
     }
 
     @Test

@@ -34,6 +34,18 @@ final class DataFileCreator {
 
     private DataFileCreator() {}
 
+    /** Returns whether this user may write to a directory, or may create it if it is missing. */
+    static boolean mayCreateFilesIn(Path directory) {
+        Path existing = directory;
+        while (existing != null && !Files.exists(existing, NOFOLLOW_LINKS)) {
+            existing = existing.getParent();
+        }
+        return existing != null
+                && Files.isDirectory(existing)
+                && Files.isWritable(existing)
+                && Files.isExecutable(existing);
+    }
+
     /** Creates the directory and its parents, unless they exist. */
     static void make(Path directory) throws IOException {
         if (Files.isDirectory(directory)) {

@@ -21,6 +21,8 @@ import java.util.regex.Pattern;
  * @param lookAgain the maximum interval at which a waiter polls
  */
 record FileAddress(Path directory, Duration lookAgain) {
+    static final String DATABASE = "locker.db";
+
     private static final String LOOK_AGAIN = "lookAgain";
     private static final Duration DEFAULT_POLL_INTERVAL = Duration.ofMillis(250);
 
@@ -36,6 +38,20 @@ record FileAddress(Path directory, Duration lookAgain) {
         return of(uri, System.getenv(), System.getProperty("user.home", ""));
     }
 
+    /**
+     * Parses an address that is about to be opened.
+     *
+     * @throws IllegalArgumentException also if other clients of the address may be using another directory
+     */
+    static FileAddress unambiguous(BackendUri uri) {
+        FileAddress location = of(uri);
+        LiteralPathDirectoryCheck.refuse(uri, location);
+        if (uri.rest().isEmpty()) {
+            DefaultStore.of(System.getenv(), UserHome.ofThisProcess()).requireNoOtherStore();
+        }
+        return location;
+    }
+
     static FileAddress of(BackendUri uri, Map<String, String> environment, String home) {
         uri.allowOnly(Set.of(LOOK_AGAIN));
         Duration lookAgain = uri.duration(LOOK_AGAIN, TimeUnit.MILLISECONDS, Duration.ofMillis(1), Duration.ofHours(3))
@@ -45,7 +61,7 @@ record FileAddress(Path directory, Duration lookAgain) {
 
     /** The database. SQLite keeps two more files beside it, {@code -wal} and {@code -shm}. */
     Path database() {
-        return directory.resolve("locker.db");
+        return directory.resolve(DATABASE);
     }
 
     /** Returns the empty file in which each live session keeps one byte locked. */
@@ -57,7 +73,7 @@ record FileAddress(Path directory, Duration lookAgain) {
         UserHome user = new UserHome(environment, home);
         String path = uri.rest();
         if (path.isEmpty()) {
-            return stateDirectory(environment, user).resolve("locker");
+            return DefaultStore.of(environment, user).directory();
         }
         if (path.startsWith("//")) {
             if (!path.startsWith("///")) {
@@ -79,12 +95,6 @@ record FileAddress(Path directory, Duration lookAgain) {
         } catch (InvalidPathException e) {
             throw new IllegalArgumentException("The address is not a path on this system. address=" + uri, e);
         }
-    }
-
-    /** Returns the XDG base directory for state that outlives a process but needs no back-up. */
-    private static Path stateDirectory(Map<String, String> environment, UserHome user) {
-        String state = environment.getOrDefault("XDG_STATE_HOME", "");
-        return state.startsWith("/") ? Path.of(state) : user.directory().resolve(".local/state");
     }
 
     static String decode(String text, BackendUri uri) {
@@ -110,14 +120,6 @@ record FileAddress(Path directory, Duration lookAgain) {
 
     /** Returns whether the database is missing, and this user could create it. */
     boolean wouldCreateStore() {
-        Path existing = database();
-        while (existing != null && !Files.exists(existing, LinkOption.NOFOLLOW_LINKS)) {
-            existing = existing.getParent();
-        }
-        return existing != null
-                && !existing.equals(database())
-                && Files.isDirectory(existing)
-                && Files.isWritable(existing)
-                && Files.isExecutable(existing);
+        return !Files.exists(database(), LinkOption.NOFOLLOW_LINKS) && DataFileCreator.mayCreateFilesIn(directory);
     }
 }

@@ -12,8 +12,8 @@ import java.util.Set;
  *
  * <p>{@code file:/var/lib/app/locks} names a directory, which is created if it is missing. {@code file:~/locks} is in
  * the user's home, and {@code file:locks} is relative to the working directory. {@code file:} alone is
- * {@code $XDG_STATE_HOME/locker}, or {@code ~/.local/state/locker}. The only parameter is {@code lookAgain}, the
- * maximum interval in milliseconds at which a waiter polls.
+ * {@code ~/.local/state/locker}, or {@code $XDG_STATE_HOME/locker} if the home cannot be written. The only parameter is
+ * {@code lookAgain}, the maximum interval in milliseconds at which a waiter polls.
  */
 public final class FileBackendProvider implements BackendProvider {
     private static final String SCHEME = "file";
@@ -30,20 +30,18 @@ public final class FileBackendProvider implements BackendProvider {
 
     @Override
     public Backend open(OpenRequest request) {
-        FileAddress location = FileAddress.of(request.uri());
-        LiteralPathDirectoryCheck.refuse(request.uri(), location);
+        FileAddress location = FileAddress.unambiguous(request.uri());
         return FileBackend.open(location, request.requestTimeout(), request.time());
     }
 
     @Override
     public Backend openExisting(OpenRequest request) {
-        FileAddress location = FileAddress.of(request.uri());
-        LiteralPathDirectoryCheck.refuse(request.uri(), location);
+        FileAddress location = FileAddress.unambiguous(request.uri());
         return FileBackend.open(location, request.requestTimeout(), request.time(), false);
     }
 
     /**
-     * Returns the absolute directory that a {@code file:} address names, without accessing it.
+     * Returns the absolute directory that a {@code file:} address names, without creating it.
      *
      * @throws IllegalArgumentException if the address is invalid
      */
@@ -58,8 +56,6 @@ public final class FileBackendProvider implements BackendProvider {
      * @throws IllegalArgumentException if opening would refuse the address
      */
     public static boolean wouldCreateStore(BackendUri uri) {
-        FileAddress location = FileAddress.of(uri);
-        LiteralPathDirectoryCheck.refuse(uri, location);
-        return location.wouldCreateStore();
+        return FileAddress.unambiguous(uri).wouldCreateStore();
     }
 }

@@ -73,9 +73,6 @@ final class FileAddressTest {
 
     @Test
     void withoutAPathTheStateDirectoryIsUsed() {
-        assertThat(FileAddress.of(BackendUri.parse("file:"), Map.of("XDG_STATE_HOME", "/state"), HOME.toString())
-                        .directory())
-                .isEqualTo(Path.of("/state/locker"));
         assertThat(FileAddress.of(BackendUri.parse("file:"), Map.of("HOME", "/elsewhere"), HOME.toString())
                         .directory())
                 .isEqualTo(HOME.resolve(".local/state/locker"));
