@@ -30,7 +30,7 @@ final class UiCommand implements Callable<Integer> {
             description = "Where to listen; port 0 is any free port. Default: 127.0.0.1:7430.")
     String listen = "7430";
 
-    @Option(names = "--allow-break", description = "Let viewers with the printed token break locks.")
+    @Option(names = "--allow-break", description = "Let viewers break locks.")
     boolean allowBreak;
 
     @Option(names = "--keep-observing", description = "Read the backend also while nobody views the page.")
@@ -64,7 +64,9 @@ final class UiCommand implements Callable<Integer> {
     }
 
     private void serve(Monitor monitor, InetSocketAddress address) throws InterruptedException {
-        try (UiServer server = UiServer.start(monitor, MonitorSources.cluster(where), address, allowBreak)) {
+        try (UiServer server = demo
+                ? UiServer.startDemo(monitor, address)
+                : UiServer.start(monitor, MonitorSources.cluster(where), address, allowBreak)) {
             if (!address.getAddress().isLoopbackAddress()) {
                 Terminal.say(
                         "The page and its token cross the network unencrypted; prefer an SSH tunnel. listen=" + listen);

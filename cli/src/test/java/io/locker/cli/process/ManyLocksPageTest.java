@@ -44,7 +44,7 @@ final class ManyLocksPageTest extends CommandTest {
     private void measure() {
         long launched = System.nanoTime();
         TestProcess ui = locker("ui", "--listen", "0");
-        String url = ui.awaitOut("/\n").out().strip();
+        String url = ui.awaitOut("\n").out().strip();
         long listening = System.nanoTime();
 
         assertThat(await(url, "\"state\":\"live\"")).contains("\"complete\":false", "\"readUpTo\":\"orders/");
@@ -66,7 +66,7 @@ final class ManyLocksPageTest extends CommandTest {
     private static String await(String url, String expected) {
         String[] json = {""};
         Await.until(PATIENCE, expected, () -> {
-            json[0] = MonitorCommandsTest.get(url + "api/locks");
+            json[0] = MonitorCommandsTest.get(url, "api/locks");
             if (!json[0].contains(expected)) {
                 Await.letPass(Duration.ofMillis(200));
             }

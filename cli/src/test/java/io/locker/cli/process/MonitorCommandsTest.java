@@ -9,6 +9,7 @@ import io.locker.testkit.TestProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.stream.Stream;
@@ -60,21 +61,27 @@ final class MonitorCommandsTest extends CommandTest {
         try (Locker client = Locker.open(at(), LockerOptions.defaults().withRequestTimeout(Await.SOON))) {
             client.lock("orders/42").acquire();
 
-            String url = locker("ui", "--listen", "0").awaitOut("/\n").out().strip();
+            String url = locker("ui", "--listen", "0").awaitOut("\n").out().strip();
 
-            assertThat(url).matches("http://127\\.0\\.0\\.1:[0-9]+/");
+            assertThat(url).matches("http://127\\.0\\.0\\.1:[0-9]+/#token=[0-9a-f]{48}");
             Await.until(
                     FILLS_CACHE,
                     "the page lists the lock",
-                    () -> get(url + "api/locks").contains("orders/42"));
-            assertThat(get(url + "api/status")).contains("\"breaking\":\"off\"");
-            assertThat(get(url + "icon.svg")).contains("<svg");
+                    () -> get(url, "api/locks").contains("orders/42"));
+            assertThat(get(url, "api/status")).contains("\"breaking\":\"off\"");
+            assertThat(get(url, "icon.svg")).contains("<svg");
         }
     }
 
-    static String get(String url) {
-        try (var body = URI.create(url).toURL().openStream()) {
-            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+    /** Reads a path with the token of the URL that {@code locker ui} has printed. */
+    static String get(String printed, String path) {
+        URI page = URI.create(printed);
+        try {
+            URLConnection connection = page.resolve(path).toURL().openConnection();
+            connection.setRequestProperty("Authorization", page.getFragment().replace("token=", "Bearer "));
+            try (var body = connection.getInputStream()) {
+                return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

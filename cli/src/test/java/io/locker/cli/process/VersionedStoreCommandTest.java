@@ -64,13 +64,13 @@ abstract class VersionedStoreCommandTest extends CommandTest {
         assertThat(rival.exitCode(FILLS_CACHE)).as(rival.err()).isEqualTo(75);
         assertThat(succeed("ls")).contains("orders/42", "pid " + holder.pid());
         assertThat(succeed("top", "--once")).contains("orders/42");
-        try (TestProcess ui = locker("ui", "--listen", "0").awaitOut("/\n")) {
+        try (TestProcess ui = locker("ui", "--listen", "0").awaitOut("\n")) {
             String url = ui.out().strip();
             Await.until(
                     FILLS_CACHE,
                     "the page lists the lock",
-                    () -> MonitorCommandsTest.get(url + "api/locks").contains("orders/42"));
-            shown.add(MonitorCommandsTest.get(url + "api/status") + ui.err());
+                    () -> MonitorCommandsTest.get(url, "api/locks").contains("orders/42"));
+            shown.add(MonitorCommandsTest.get(url, "api/status") + ui.err());
         }
     }
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A server that serves the web page over plain HTTP. A random token, made at start-up, is the only login. It is
- * required to break a lock, and also to read unless the server listens on a loopback address.
+ * required on loopback too, because other users of the machine may have no access to the backend.
  *
  * <p>The token travels in the URL's fragment, and then in a header. Browsers do not send a fragment, and without
  * cookies other sites cannot use the login.
@@ -45,13 +45,9 @@ public final class UiServer implements AutoCloseable {
     private final ExecutorService workers = Executors.newFixedThreadPool(THREADS, DaemonThreads.factory("locker-ui"));
 
     /** What the token is needed for. */
-    record Access(boolean allowBreak, boolean readsNeedToken) {
-        static Access of(InetSocketAddress listen, boolean allowBreak) {
-            return new Access(allowBreak, !listen.getAddress().isLoopbackAddress());
-        }
-    }
+    private record Access(boolean allowBreak, boolean readsNeedToken) {}
 
-    UiServer(Monitor monitor, @Nullable ClusterMonitor cluster, InetSocketAddress listen, Access access)
+    private UiServer(Monitor monitor, @Nullable ClusterMonitor cluster, InetSocketAddress listen, Access access)
             throws IOException {
         api = new UiApi(monitor, cluster);
         source = monitor.source();
@@ -67,10 +63,20 @@ public final class UiServer implements AutoCloseable {
     public static UiServer start(
             Monitor monitor, @Nullable ClusterMonitor cluster, InetSocketAddress listen, boolean allowBreak)
             throws IOException {
-        return new UiServer(monitor, cluster, listen, Access.of(listen, allowBreak)).serve();
+        return new UiServer(monitor, cluster, listen, new Access(allowBreak, true)).serve();
     }
 
-    UiServer serve() {
+    /** Starts a server for invented locks, which allows breaking. On loopback, reading needs no token. */
+    public static UiServer startDemo(Monitor monitor, InetSocketAddress listen) throws IOException {
+        return new UiServer(
+                        monitor,
+                        null,
+                        listen,
+                        new Access(true, !listen.getAddress().isLoopbackAddress()))
+                .serve();
+    }
+
+    private UiServer serve() {
         server.setExecutor(workers);
         server.createContext("/", this::handle);
         server.start();
@@ -85,9 +91,9 @@ public final class UiServer implements AutoCloseable {
                 + server.getAddress().getPort() + "/");
     }
 
-    /** Returns the address of the page, with the token in its fragment if reading or breaking locks requires it. */
+    /** Returns the address of the page, with the token in its fragment. */
     public URI loginUrl() {
-        return access.allowBreak() || access.readsNeedToken() ? URI.create(url() + "#token=" + token) : url();
+        return URI.create(url() + "#token=" + token);
     }
 
     /** Returns the login token. */

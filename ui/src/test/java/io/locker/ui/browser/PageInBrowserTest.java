@@ -35,6 +35,7 @@ import org.openqa.selenium.Keys;
 final class PageInBrowserTest {
     private static final String MARKUP = "<img src=icon.svg id=planted>\"'&amp;#?=%+</td>";
     private static final String NAMES = "tbody a.lock";
+    private static final String LOG_IN = ".banner [data-action=login]";
     private static final String BREAK = "[data-action=break]";
 
     private static Chromium browser;
@@ -212,12 +213,13 @@ final class PageInBrowserTest {
     void aBreakNeedsALoginAndAReason() throws Exception {
         Hold hold = page.client("alice").lock("stuck").acquire();
         Future<Hold> next = page.client("bob").lock("stuck").acquireAsync();
-        open("#/lock?name=stuck");
-        browser.click(BREAK);
+        browser.open(page.server().url() + "#/lock?name=stuck");
+        browser.click(LOG_IN);
         browser.type("#login-token", "wrong", Keys.ENTER);
         browser.awaitText("#login-error", "token");
         browser.type(
                 "#login-token", Keys.chord(Keys.CONTROL, "a"), page.server().token(), Keys.ENTER);
+        browser.click(BREAK);
 
         browser.awaitText("#break-hold", hold.token().toString());
         browser.type("#break-reason", Keys.ENTER);
@@ -255,12 +257,14 @@ final class PageInBrowserTest {
         page.close();
         page = new ServedPage(false);
         page.client("alice").lock("a").acquire();
-        open("#token=of-an-earlier-start");
+        browser.open(page.server().url() + "#token=of-an-earlier-start");
+        browser.click(LOG_IN);
+        browser.type("#login-token", page.server().token(), Keys.ENTER);
         browser.click(NAMES);
 
         browser.awaitText("[data-key=holders]", "alice");
         browser.awaitText("#connection", "Read-only");
-        assertThat(browser.texts("[data-action]")).isEmpty();
+        assertThat(browser.texts(BREAK)).isEmpty();
     }
 
     @Test
@@ -436,6 +440,8 @@ final class PageInBrowserTest {
     }
 
     private void open(String fragment) {
+        browser.open(page.server().loginUrl().toString());
+        Await.until("the page to take the token", () -> !browser.url().contains("#token="));
         browser.open(page.server().url() + fragment);
     }
 

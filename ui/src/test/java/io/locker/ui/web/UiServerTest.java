@@ -87,7 +87,9 @@ final class UiServerTest {
         "[::1]:7430, 200"
     })
     void onlyHostNamesThatAreSafeFromDnsRebindingAreServed(String host, int status) throws IOException {
-        assertThat(send(start(false), "GET /api/status", "", "Host: " + host, "Origin: http://" + host))
+        UiServer server = start(false);
+
+        assertThat(send(server, "GET /api/status", "", "Host: " + host, "Origin: http://" + host, login(server)))
                 .startsWith("HTTP/1.1 " + status);
     }
 
@@ -103,7 +105,9 @@ final class UiServerTest {
         "GET /%2e%2e/page/icon.svg, 404"
     })
     void everyResponseHasTheStrictPolicy(String request, int status) throws IOException {
-        assertThat(send(start(false), request, "", HOST))
+        UiServer server = start(false);
+
+        assertThat(send(server, request, "", HOST, login(server)))
                 .startsWith("HTTP/1.1 " + status)
                 .containsIgnoringCase("Content-Security-Policy: default-src 'none'; script-src 'self';")
                 .contains("frame-ancestors 'none'", "nosniff")
@@ -115,7 +119,6 @@ final class UiServerTest {
     void thePageIsReadOnlyUnlessBreakingIsSwitchedOn() throws IOException {
         UiServer server = start(false);
 
-        assertThat(server.loginUrl()).isEqualTo(server.url());
         assertThat(breakLock(server, BREAK)).startsWith("HTTP/1.1 403 ").contains("read-only");
         assertThat(source.breaks()).isEmpty();
     }
@@ -155,15 +158,22 @@ final class UiServerTest {
         assertThat(breakLock(server, BREAK)).startsWith("HTTP/1.1 504 ").contains("outcome-unknown");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"locks", "status", "lock?name=a"})
+    void anotherUserOfTheMachineCannotRead(String route) throws IOException {
+        UiServer server = start(false);
+
+        assertThat(send(server, "GET /api/" + route, "", HOST)).startsWith("HTTP/1.1 401 ");
+        assertThat(send(server, "GET /api/" + route, "", HOST, login(server))).startsWith("HTTP/1.1 200 ");
+        assertThat(server.loginUrl()).hasFragment("token=" + server.token());
+    }
+
     @Test
-    void beyondLoopbackReadingNeedsTheTokenToo() throws IOException {
-        UiServer server = new UiServer(monitor, null, LOOPBACK, new UiServer.Access(false, true)).serve();
+    void theDemoNeedsTheTokenOnlyForABreak() throws IOException {
+        UiServer server = UiServer.startDemo(monitor, LOOPBACK);
         servers.add(server);
 
-        assertThat(send(server, "GET /api/locks", "", HOST)).startsWith("HTTP/1.1 401 ");
-        assertThat(send(server, "GET /api/locks", "", HOST, login(server))).startsWith("HTTP/1.1 200 ");
-        assertThat(breakLock(server, BREAK)).startsWith("HTTP/1.1 403 ");
-        assertThat(UiServer.Access.of(new InetSocketAddress(0), false).readsNeedToken())
-                .isTrue();
+        assertThat(send(server, "GET /api/locks", "", HOST)).startsWith("HTTP/1.1 200 ");
+        assertThat(send(server, "POST /api/break", BREAK, HOST, FORM)).startsWith("HTTP/1.1 401 ");
     }
 }
