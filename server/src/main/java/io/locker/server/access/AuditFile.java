@@ -3,16 +3,21 @@ package io.locker.server.access;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.System.Logger.Level;
+import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An append-only file with rotation. When it is full it is renamed to {@code file.1}, the previous {@code file.1} to
- * {@code file.2}, and so on; the oldest is deleted. Used by one thread.
+ * {@code file.2}, and so on; the oldest is deleted. A new file is private to its owner, because it names locks. Used by
+ * one thread.
  */
 final class AuditFile implements AutoCloseable {
     static final int OLDER_FILES = 7;
@@ -43,10 +48,19 @@ final class AuditFile implements AutoCloseable {
     }
 
     private OutputStream begin() throws IOException {
-        OutputStream begun = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        OutputStream begun = Channels.newOutputStream(
+                Files.newByteChannel(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND), ownerOnly()));
         out = begun;
         bytes = Files.size(file);
         return begun;
+    }
+
+    private FileAttribute<?>[] ownerOnly() {
+        return file.getFileSystem().supportedFileAttributeViews().contains("posix")
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+                }
+                : new FileAttribute<?>[0];
     }
 
     void add(String line) {

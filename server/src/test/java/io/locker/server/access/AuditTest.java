@@ -9,11 +9,14 @@ import io.locker.statemachine.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class AuditTest {
@@ -92,6 +95,20 @@ class AuditTest {
                     .allMatch(one -> one.toFile().length() <= 100);
         }
         assertThat(Files.readString(file)).contains("line 99");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void otherUsersCanReadNeitherTheFirstFileNorItsSuccessor() throws IOException {
+        try (AuditFile small = AuditFile.open(folder.resolve("small.log"), 10)) {
+            small.add("payroll/ann");
+            small.add("payroll/bob");
+        }
+
+        for (String name : List.of("small.log", "small.log.1")) {
+            assertThat(Files.getPosixFilePermissions(folder.resolve(name)))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        }
     }
 
     @Test
