@@ -14,6 +14,7 @@ module io.locker.core {
     exports io.locker.internal.concurrent;
     exports io.locker.internal.credentials;
     exports io.locker.internal.failure;
+    exports io.locker.internal.framework;
     exports io.locker.internal.holding;
     exports io.locker.internal.hosts;
     exports io.locker.internal.payload;

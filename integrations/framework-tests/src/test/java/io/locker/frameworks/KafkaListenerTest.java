@@ -16,18 +16,18 @@ import io.locker.testkit.Await;
 import io.locker.testsupport.server.KafkaLaunchConfig;
 import io.locker.testsupport.server.TestServers;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.logging.Logger;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -138,27 +138,33 @@ class KafkaListenerTest {
         }
     }
 
-    static class AsynchronousListeners {
+    static class MonoListener {
         @KafkaListener(topics = "${orders.topic}")
         @Locked("a")
-        public Mono<Void> mono(Order order, Hold hold) {
+        public Mono<Void> onOrder(Order order, Hold hold) {
             return Mono.empty();
         }
+    }
 
+    static class FutureListener {
         @KafkaListener(topics = "${orders.topic}")
         @Locked("a")
-        public CompletableFuture<Void> future(Order order) {
+        public CompletableFuture<Void> onOrder(Order order) {
             return CompletableFuture.allOf();
         }
+    }
 
+    static class AsyncListener {
         @KafkaListener(topics = "${orders.topic}")
         @Locked("a")
         @Async
-        public void task(Order order) {}
+        public void onOrder(Order order) {}
+    }
 
+    static class SkippingListener {
         @KafkaListener(topics = "${orders.topic}")
         @Locked(value = "a", onBusy = OnBusy.SKIP)
-        public Mono<Void> skipping(Order order) {
+        public Mono<Void> onOrder(Order order) {
             return Mono.empty();
         }
     }
@@ -198,23 +204,6 @@ class KafkaListenerTest {
 
     @Test
     @Tag("slow")
-    void byDefaultARecordWhoseLockStaysBusyIsSkipped() {
-        onBroker()
-                .withPropertyValues("locker.wait-time=10ms")
-                .withBean(OrderListener.class)
-                .run(context -> {
-                    Hold busy = context.getBean(Locker.class).lock("order/1").acquire();
-
-                    send(context, "1");
-                    send(context, "2");
-
-                    context.getBean(Calls.class).await("order 2 with a token");
-                    busy.close();
-                });
-    }
-
-    @Test
-    @Tag("slow")
     void theRecipeKeepsARecordUntilItsLockIsFree() {
         onBroker()
                 .withPropertyValues("locker.wait-time=10ms")
@@ -240,44 +229,33 @@ class KafkaListenerTest {
                 });
     }
 
-    @Test
-    @Tag("ci")
-    void onlyAListenerThatWouldSkipRecordsIsWarnedOf() {
-        ApplicationContextRunner idle = application
+    private ApplicationContextRunner idle(Class<?> listener, String waitTime) {
+        return application
                 .withPropertyValues("spring.kafka.listener.auto-startup=false", "spring.kafka.admin.auto-create=false")
-                .withBean(OrderListener.class);
-        ApplicationContextRunner limited = idle.withPropertyValues("locker.wait-time=5s");
-
-        assertThat(warningsOf(limited)).singleElement().asString().contains("skips a record", "OrderListener.onOrder");
-        assertThat(warningsOf(limited.withUserConfiguration(Recipe.class))).isEmpty();
-        assertThat(warningsOf(idle)).isEmpty();
+                .withPropertyValues("locker.wait-time=" + waitTime)
+                .withBean(listener);
     }
 
     @Test
     @Tag("ci")
-    void anAsynchronousListenerIsWarnedOfInSpiteOfTheRecipe() {
-        ApplicationContextRunner limited = application
-                .withPropertyValues("spring.kafka.listener.auto-startup=false", "spring.kafka.admin.auto-create=false")
-                .withPropertyValues("locker.wait-time=5s")
-                .withUserConfiguration(Recipe.class)
-                .withBean(AsynchronousListeners.class);
-
-        assertThat(warningsOf(limited))
-                .filteredOn(warning -> warning.contains("asynchronous listener"))
-                .map(warning -> warning.substring(warning.lastIndexOf('.') + 1))
-                .containsExactlyInAnyOrder("mono", "future", "task");
-    }
-
-    private static List<String> warningsOf(ApplicationContextRunner runner) {
-        List<String> warnings = new ArrayList<>();
-        Thread starting = Thread.currentThread();
-        Logger logger = Logger.getLogger(Locked.class.getName());
-        logger.setFilter(logged -> !starting.equals(Thread.currentThread()) || warnings.add(logged.getMessage()));
-        try {
-            runner.run(context -> assertThat(context).hasNotFailed());
-        } finally {
-            logger.setFilter(null);
+    void onlyAListenerThatWouldDropRecordsStopsTheStart() {
+        idle(OrderListener.class, "5s").run(context -> assertThat(context)
+                .getFailure()
+                .hasMessageContainingAll("skips a record", "DefaultErrorHandler", "OrderListener.onOrder"));
+        for (ApplicationContextRunner safe : List.of(
+                idle(OrderListener.class, "5s").withUserConfiguration(Recipe.class),
+                idle(OrderListener.class, ""),
+                idle(SkippingListener.class, "5s"))) {
+            safe.run(context -> assertThat(context).hasNotFailed());
         }
-        return warnings;
+    }
+
+    @ParameterizedTest
+    @Tag("ci")
+    @ValueSource(classes = {MonoListener.class, FutureListener.class, AsyncListener.class})
+    void anAsynchronousListenerStopsTheStartInSpiteOfTheRecipe(Class<?> listener) {
+        idle(listener, "5s").withUserConfiguration(Recipe.class).run(context -> assertThat(context)
+                .getFailure()
+                .hasMessageContainingAll("asynchronous listener", listener.getName() + ".onOrder"));
     }
 }

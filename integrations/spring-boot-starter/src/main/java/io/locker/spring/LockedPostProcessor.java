@@ -209,6 +209,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
             Set<JobMethod> jobMethods = new LinkedHashSet<>();
             forEachLockedMethod(beanClass, method -> {
                 AdvisedMethod advised = parsed(method, beanClass);
+                UnproxiedCalls.refuseIfNotIntercepted(method, beanClass, result.getClass());
                 Optional.ofNullable(advised.job()).ifPresent(jobMethods::add);
                 if (advised.locked().annotation().guard()) {
                     guardTables.add(
@@ -279,7 +280,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         try {
             HandlerSignature handler = new HandlerSignature(method);
             if (method.isJob()) {
-                JobMethod job = new JobMethod(method, calls, beans);
+                JobMethod job = new JobMethod(method, calls, beans, environment);
                 CallStyle style = method.returnKind().isReactive()
                         ? new ReactiveJobStyle(method, job, jobs, calls)
                         : new JobStyle(method, job, jobs, calls);

@@ -33,6 +33,7 @@ import org.springframework.boot.autoconfigure.jdbc.JdbcTemplateAutoConfiguration
 import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
 import org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -137,7 +138,7 @@ class FirstMonthTest {
                     .withConfiguration(AutoConfigurations.of(RedisAutoConfiguration.class))
                     .withPropertyValues("locker.use=redis", "spring.data.redis.url=" + redis.url());
             application.run(this::useWithJob);
-            application.withPropertyValues("locker.at=memory:").run(this::useWithJob);
+            inMemory().run(this::useWithJob);
             application.run(this::use);
         }
 
@@ -146,6 +147,12 @@ class FirstMonthTest {
         assertThat(log.warnings()).allMatch(warning -> warning.contains(ANNOUNCED));
         assertThat(Files.readString(MANUAL.resolve("guide/testing.md"))).contains(ANNOUNCED);
         assertThat(Files.readString(MANUAL.resolve("guide/guards.md"))).contains(RESET);
+    }
+
+    /** The properties of a test are a source of their own, above those of the application. */
+    private ApplicationContextRunner inMemory() {
+        return application.withInitializer(context -> TestPropertyValues.of("locker.at=memory:")
+                .applyTo(context.getEnvironment(), TestPropertyValues.Type.MAP, "higher"));
     }
 
     /** Changes each item that anybody has changed before, and a new one. */
@@ -162,7 +169,7 @@ class FirstMonthTest {
 
     /** The tokens in memory follow a clock, so they may be lower or greater than those of the database. */
     private void testAndUse() {
-        application.withPropertyValues("locker.at=memory:").run(this::use);
+        inMemory().run(this::use);
         application.run(this::use);
         application.withUserConfiguration(TestLockerConfiguration.class).run(context -> {
             context.getBean(TestLocker.class).advance(Duration.ofDays(3650));

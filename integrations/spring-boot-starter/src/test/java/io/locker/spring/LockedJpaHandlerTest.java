@@ -111,17 +111,6 @@ class LockedJpaHandlerTest {
         @PostMapping("/baskets/{id}/intercepted")
         @Locked("baskets")
         public void intercepted(@RequestAttribute Basket basket) {}
-
-        @PostMapping("/baskets/{id}/renamed")
-        @Locked("#{#p0}")
-        public String renamed(@RequestAttribute("name") String name, @ModelAttribute Basket basket, Hold hold) {
-            return hold.name().value();
-        }
-
-        @ModelAttribute
-        public void rename(HttpServletRequest request) {
-            request.setAttribute("name", "after");
-        }
     }
 
     static class BasketService {
@@ -338,14 +327,6 @@ class LockedJpaHandlerTest {
                 .hasSize(2)
                 .anyMatch(text -> text.endsWith("namedByEntity"))
                 .anyMatch(text -> text.endsWith("intercepted"));
-    }
-
-    @Test
-    void theBoundArgumentsDecideIfBindingChangesTheName() throws Exception {
-        assertThat(answer(postWith("/baskets/1/renamed", request -> request.setAttribute("name", "before"))))
-                .isEqualTo("after");
-        assertThat(locks.isLocked("before")).isFalse();
-        assertThat(warnings.containing("Baskets.renamed")).hasSize(1);
     }
 
     @Test

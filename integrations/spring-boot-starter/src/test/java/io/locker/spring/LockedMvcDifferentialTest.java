@@ -35,6 +35,7 @@ import org.springframework.web.servlet.DispatcherServlet;
 @Tag("ci")
 class LockedMvcDifferentialTest {
     private static final String FORM = "application/x-www-form-urlencoded";
+    private static final String REFUSED = "200 [" + IllegalStateException.class + "]";
     private static final Body JSON = new Body("POST", "application/json", "{\"paid\": \"\u00e9\"}", false);
     private static final Body POSTED_FORM = new Body("POST", FORM, "paid=4%32&note=a%20b", false);
     private static final List<Body> BODIES = List.of(
@@ -142,7 +143,9 @@ class LockedMvcDifferentialTest {
                     String plain = send(container + " without locks", path, body);
                     String locked = send(container, path, body);
                     answers.add(plain);
-                    if (!locked.equals(plain)) {
+                    // An id in both the query and the form gives another name after binding.
+                    boolean refused = plain.startsWith("200 [7,7") && locked.startsWith(REFUSED);
+                    if (!locked.equals(plain) && !refused) {
                         differences.add(path + " " + body + ": " + locked + " instead of " + plain);
                     }
                 }
@@ -185,9 +188,15 @@ class LockedMvcDifferentialTest {
     }
 
     @Test
-    void aResolverThatNeedsTheModelGetsIt() throws IOException {
-        assertThat(send("Tomcat", "/model/fromModel/7", JSON)).startsWith("200 [acme]");
-        assertThat(send("Tomcat", "/model/fromModel/7", JSON)).isEqualTo("200 [acme] resolved=model;");
+    void eachRequestFailsIfTheModelChangesTheName() throws IOException {
+        assertThat(send("Tomcat", "/model/fromModel/7", JSON)).startsWith(REFUSED);
+        assertThat(send("Tomcat", "/model/fromModel/7", JSON)).startsWith(REFUSED);
+    }
+
+    @Test
+    void aResolverThatHasNoNameWithoutTheModelGetsIt() throws IOException {
+        assertThat(send("Tomcat", "/model/onlyFromModel/7", JSON)).startsWith("200 [acme]");
+        assertThat(send("Tomcat", "/model/onlyFromModel/7", JSON)).isEqualTo("200 [acme] resolved=model;");
     }
 
     @ParameterizedTest

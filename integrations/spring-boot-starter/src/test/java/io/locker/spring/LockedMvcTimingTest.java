@@ -18,6 +18,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.annotation.AnnotatedBeanDefinitionReader;
 import org.springframework.core.MethodParameter;
 import org.springframework.format.FormatterRegistry;
@@ -30,6 +33,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.bind.annotation.SessionAttribute;
@@ -166,6 +170,20 @@ class LockedMvcTimingTest {
     }
 
     @RestController
+    static class Renaming {
+        @ModelAttribute
+        public void rename(HttpServletRequest request) {
+            request.setAttribute("name", "after");
+        }
+
+        @PostMapping("/renamed")
+        @Locked("#{#name}")
+        public void renamed(@RequestAttribute String name) {
+            throw new AssertionError("The handler has run.");
+        }
+    }
+
+    @RestController
     static class Impossible {
         @PostMapping("/impossible")
         @Locked(value = "a/#{#basket.total}", timing = LockTiming.BEFORE_BINDING)
@@ -270,6 +288,20 @@ class LockedMvcTimingTest {
         assertThat(stepsOf("/forced")).isEqualTo("(number)");
         assertThat(stepsOf("/after")).isEqualTo("balance");
         assertThat(warnings.all()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @NullSource
+    @ValueSource(strings = "before")
+    void aRequestFailsIfBindingChangesTheName(@Nullable String before) {
+        context.registerBean(Renaming.class);
+        start();
+        var request = new MockHttpServletRequest("POST", "/renamed");
+        request.setAttribute("name", before);
+
+        assertThatThrownBy(() -> MockMvcBuilders.webAppContextSetup(context).build().perform(servlet -> request))
+                .hasMessageContainingAll("Renaming.renamed", "timing = AFTER_BINDING", "after=[after]");
+        assertThat(List.of("before", "after")).noneMatch(context.getBean(TestLocker.class)::isLocked);
     }
 
     @Test

@@ -174,6 +174,12 @@ class WebhookApplication implements WebMvcConfigurer, HandlerMethodArgumentResol
             return describe(id);
         }
 
+        @RequestMapping("/onlyFromModel/{id}")
+        @Locked("hook/#{#tenant == 'null' ? null : #tenant}")
+        public String onlyFromModel(@Custom("model") String tenant) {
+            return describe(tenant);
+        }
+
         @RequestMapping("/signedName/{id}")
         @Locked("hook/#{#id.length()}")
         public String signedName(@Custom("stream") String id) {

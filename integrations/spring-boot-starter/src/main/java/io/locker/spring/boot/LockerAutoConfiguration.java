@@ -60,7 +60,7 @@ public final class LockerAutoConfiguration {
     Locker locker(LockerProperties properties, ConfigurableApplicationContext context, LockerLifecycle lifecycle) {
         LockerOptions options =
                 properties.clientOptions(context.getEnvironment().getProperty("spring.application.name"));
-        return new LockerFactory(properties, options, context.getBeanFactory(), lifecycle::isStopped).open();
+        return new LockerFactory(properties, options, context.getBeanFactory(), lifecycle::isStopped).open(context.getEnvironment());
     }
 
     @Bean
@@ -85,6 +85,7 @@ public final class LockerAutoConfiguration {
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static LockedPostProcessor lockedPostProcessor(ConfigurableListableBeanFactory beans, Environment environment) {
+        PropertyChecks.requireUnits(environment);
         return new LockedPostProcessor(beans, environment);
     }
 

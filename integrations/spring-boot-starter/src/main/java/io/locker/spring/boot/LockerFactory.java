@@ -4,6 +4,7 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.concurrent.Uninterruptibly;
+import io.locker.internal.framework.MemoryOverride;
 import io.locker.internal.provider.BackendProviderLookup;
 import io.locker.jdbc.mysql.MysqlBackendProvider;
 import io.locker.jdbc.portable.JdbcBackendProvider;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
@@ -48,18 +50,14 @@ record LockerFactory(
     private static final Pattern REOPENABLE =
             Pattern.compile("io\\.locker\\.(dynamodb|jdbc|kubernetes|mongodb|redis|zookeeper|etcd|nis)\\..*");
 
-    Locker open() {
+    Locker open(Environment environment) {
         String at = Objects.requireNonNullElse(properties.at(), "");
         LockerProperties.Connection use = properties.use();
-        if (at.startsWith("memory:")) {
-            if (use != null) {
-                LOG.log(
-                        Level.WARNING,
-                        "locker.at=memory: overrides locker.use; the locks apply only within this process.");
-            }
+        boolean inMemory = at.startsWith("memory:");
+        if (inMemory && (use == null || MemoryOverride.applies(PropertyChecks.precedenceIn(environment)))) {
             return Locker.open(at, options);
         }
-        checkProperties(at, use);
+        checkProperties(inMemory ? "" : at, use);
         if (use != null && isTestWithout(use)) {
             LOG.log(
                     Level.WARNING,

@@ -14,6 +14,7 @@ import io.locker.spring.call.CallContext;
 import io.locker.spring.hold.Body;
 import io.locker.spring.hold.LockRequest;
 import io.locker.spring.hold.ThreadHolds;
+import io.locker.spring.method.Durations;
 import io.locker.spring.method.LockedMethod;
 import io.locker.spring.method.ReturnKind;
 import java.lang.System.Logger.Level;
@@ -32,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
-import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.env.Environment;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
@@ -59,7 +60,7 @@ public final class JobMethod {
     private final boolean isReactive;
 
     /** Throws an {@link IllegalArgumentException} if the method cannot be a job. */
-    public JobMethod(LockedMethod locked, CallContext context, ConfigurableListableBeanFactory beans) {
+    public JobMethod(LockedMethod locked, CallContext context, ConfigurableListableBeanFactory beans, Environment environment) {
         method = locked.method();
         annotation = locked.annotation();
         Class<?> beanClass = locked.beanClass();
@@ -72,10 +73,11 @@ public final class JobMethod {
         this.context = context;
         options = locked.jobOptions();
         this.beans = beans;
-        name = new JobName(options.nameTemplate(), beans);
+        name = new JobName(options.nameTemplate(), method, beans);
         LockedJob job = Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(method, LockedJob.class));
         overdueAfter = time("overdueAfter", job.overdueAfter());
         catchUp = time("catchUp", job.catchUp()).orElse(Duration.ZERO);
+        JobTimetable.refuseRandomValues(method, environment);
         JobTimetable timetable = newTimetable();
         LockedMethod.require(
                 catchUp.isZero() || timetable.awaitsCron() || !timetable.awaitsInterval(),
@@ -102,7 +104,7 @@ public final class JobMethod {
     private Optional<Duration> time(String attribute, String text) {
         return Optional.ofNullable(beans.resolveEmbeddedValue(text))
                 .filter(StringUtils::hasText)
-                .map(time -> ScheduledJob.checkTime(attribute, DurationStyle.detectAndParse(time.strip())));
+                .map(time -> ScheduledJob.checkTime(attribute, Durations.parse(attribute, time)));
     }
 
     private JobTimetable newTimetable() {

@@ -1,7 +1,9 @@
 package io.locker.spring.jobs;
 
 import io.locker.api.LockName;
+import io.locker.internal.framework.NamePart;
 import io.locker.spring.method.LockedMethod;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -21,10 +23,12 @@ import org.springframework.expression.spel.support.StandardEvaluationContext;
 /** The name of a job, with expressions over the properties of its bean. */
 final class JobName {
     private final String text;
+    private final Method method;
     private final BeanFactory beans;
     private final List<Expression> parts;
 
-    JobName(String text, BeanFactory beans) {
+    JobName(String text, Method method, BeanFactory beans) {
+        this.method = method;
         this.text = text;
         this.beans = beans;
         Expression template = new SpelExpressionParser().parseExpression(text, ParserContext.TEMPLATE_EXPRESSION);
@@ -52,9 +56,10 @@ final class JobName {
     }
 
     private String textOf(@Nullable Object value) {
-        LockedMethod.require(
-                value != null && !value.toString().startsWith(value.getClass().getName() + "@"),
-                "A part of the job's name is null, or has no toString(). template=" + text);
-        return String.valueOf(value);
+        if (value == null) {
+            throw new IllegalArgumentException(
+                    "A part of the job's name is null; use a property that is always set. template=" + text);
+        }
+        return NamePart.textOf(value, text, method);
     }
 }

@@ -18,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.env.Environment;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.TriggerContext;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -33,7 +34,7 @@ final class JobTimetable implements Timetable {
     private final boolean hasInterval;
     private final Optional<Duration> overdueAfter;
 
-    /** The triggers that Spring has scheduled. A placeholder with a random value makes them differ from the above. */
+    /** The triggers that Spring has scheduled. An expression with a varying value makes them differ from the above. */
     private final List<Trigger> triggers = new CopyOnWriteArrayList<>();
 
     /** The clock and the interval are those of the scheduler, and are known once it has the task. */
@@ -69,6 +70,20 @@ final class JobTimetable implements Timetable {
         }
         LockedMethod.require(intervals <= 1, "A job can keep only one fixedRate or fixedDelay; use cron for others.");
         hasInterval = intervals > 0;
+    }
+
+    /** An initial delay may be random, because it has no effect on the ticks or on the interval. */
+    static void refuseRandomValues(Method method, Environment environment) {
+        schedulesOf(method).stream()
+                .flatMap(each -> Stream.of(each.cron(), each.zone(), each.fixedRateString(), each.fixedDelayString()))
+                .flatMap(text -> RandomPlaceholders.firstIn(text, environment).stream())
+                .findFirst()
+                .ifPresent(random -> {
+                    throw new IllegalArgumentException(
+                            "The schedule has a random value, so each instance would have its own; use a fixed"
+                                    + " schedule, or @Locked(onBusy = SKIP) with a holdAtLeast that covers the random"
+                                    + " range. found=" + random);
+                });
     }
 
     static Set<Scheduled> schedulesOf(Method method) {

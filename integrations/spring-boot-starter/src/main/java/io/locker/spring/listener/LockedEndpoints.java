@@ -2,9 +2,9 @@ package io.locker.spring.listener;
 
 import io.locker.spring.Locked;
 import io.locker.spring.OnBusy;
+import io.locker.spring.method.LockedMethod;
 import io.locker.spring.method.ReturnKind;
 import io.locker.spring.reflect.PrivateField;
-import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,13 +15,14 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.context.Lifecycle;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
-/** Prepares the endpoint of a listener for {@link Locked}, and warns of a container that would skip messages. */
+/** Prepares the endpoint of a listener for {@link Locked}, and refuses a container that would skip messages. */
 record LockedEndpoints(Environment environment) {
     /** No endpoint has a public getter for this. */
     private static final String FACTORY = "messageHandlerMethodFactory";
@@ -45,7 +46,7 @@ record LockedEndpoints(Environment environment) {
                         .toList());
         return () -> locked.stream()
                 .filter(method -> givesUp(Objects.requireNonNull(annotationOf(bean, method))))
-                .forEach(method -> warnOfLostRecords(endpoint, registry, method, AopUtils.getTargetClass(bean)));
+                .forEach(method -> refuseLostRecords(endpoint, registry, method, AopUtils.getTargetClass(bean)));
     }
 
     private static PrivateField field(Object endpoint, String name) {
@@ -111,7 +112,7 @@ record LockedEndpoints(Environment environment) {
     }
 
     /** Only Spring Kafka's containers have a common error handler. Without one, they give up after ten tries. */
-    private static void warnOfLostRecords(Object endpoint, Object registry, Method method, Class<?> beanClass) {
+    private static void refuseLostRecords(Object endpoint, Object registry, Method method, Class<?> beanClass) {
         Method lookUp = ClassUtils.getMethod(registry.getClass(), "getListenerContainer", String.class);
         Object found = ReflectionUtils.invokeMethod(lookUp, registry, read(endpoint, "id"));
         BeanWrapper container = found == null ? null : PropertyAccessorFactory.forBeanPropertyAccess(found);
@@ -120,21 +121,27 @@ record LockedEndpoints(Environment environment) {
         }
         Method declared = AopUtils.getMostSpecificMethod(method, beanClass);
         if (ReturnKind.of(declared, beanClass) != ReturnKind.VALUE || ReturnKind.isAsync(declared, beanClass)) {
-            warn(
+            throw refusal(
+                    container,
+                    method,
                     "Spring Kafka acknowledges the record of an asynchronous listener whose lock stays busy, in"
                             + " spite of an error handler that retries; make the listener a plain method that waits for"
-                            + " its work, with block(), join() or runBlocking.",
-                    method);
-        } else if (read(endpoint, "errorHandler") == null && container.getPropertyValue("commonErrorHandler") == null) {
-            warn(
+                            + " its work, with block(), join() or runBlocking.");
+        }
+        if (read(endpoint, "errorHandler") == null && container.getPropertyValue("commonErrorHandler") == null) {
+            throw refusal(
+                    container,
+                    method,
                     "Spring Kafka skips a record whose lock stays busy for ten wait times; declare a"
-                            + " DefaultErrorHandler bean that retries a LockException without a limit.",
-                    method);
+                            + " DefaultErrorHandler bean that retries a LockException without a limit.");
         }
     }
 
-    private static void warn(String text, Method method) {
-        System.getLogger(Locked.class.getName())
-                .log(Level.WARNING, text + " method=" + ClassUtils.getQualifiedMethodName(method));
+    /** The container of a bean that is created after the start is already running. */
+    private static IllegalStateException refusal(BeanWrapper container, Method method, String why) {
+        if (container.getWrappedInstance() instanceof Lifecycle started) {
+            started.stop();
+        }
+        return LockedMethod.refusal(method, why, null);
     }
 }

@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -157,14 +156,14 @@ public final class LockedMethod {
 
     private static AcquireOptions readTimes(Locked locked, Environment environment) {
         AcquireOptions read = locked.onBusy() == OnBusy.THROW
-                ? time("${locker.wait-time:}", environment)
+                ? time("locker.wait-time", "${locker.wait-time:}", environment)
                         .map(AcquireOptions::within)
                         .orElse(AcquireOptions.defaults())
                 : AcquireOptions.within(Duration.ZERO);
-        read = time(locked.waitTime(), environment).map(read::waitAtMost).orElse(read);
-        read = time(locked.lease(), environment).map(read::lease).orElse(read);
-        read = time(locked.maxHold(), environment).map(read::maxHold).orElse(read);
-        read = time(locked.holdAtLeast(), environment).map(read::holdAtLeast).orElse(read);
+        read = time("waitTime", locked.waitTime(), environment).map(read::waitAtMost).orElse(read);
+        read = time("lease", locked.lease(), environment).map(read::lease).orElse(read);
+        read = time("maxHold", locked.maxHold(), environment).map(read::maxHold).orElse(read);
+        read = time("holdAtLeast", locked.holdAtLeast(), environment).map(read::holdAtLeast).orElse(read);
         require(
                 read.maxHold().orElse(read.holdAtLeast()).compareTo(read.holdAtLeast()) >= 0,
                 "maxHold must not be shorter than holdAtLeast.");
@@ -172,9 +171,13 @@ public final class LockedMethod {
     }
 
     public static Optional<Duration> time(String text, Environment environment) {
+        return time(text, text, environment);
+    }
+
+    private static Optional<Duration> time(String setting, String text, Environment environment) {
         return Optional.of(environment.resolveRequiredPlaceholders(text))
                 .filter(StringUtils::hasText)
-                .map(DurationStyle::detectAndParse);
+                .map(value -> Durations.parse(setting, value));
     }
 
     private static @Nullable Method findFallback(Method method, Class<?> beanClass, Locked locked) {

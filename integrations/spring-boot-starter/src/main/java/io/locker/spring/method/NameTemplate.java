@@ -1,6 +1,7 @@
 package io.locker.spring.method;
 
 import io.locker.api.LockName;
+import io.locker.internal.framework.NamePart;
 import io.locker.spring.Locked;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -37,6 +38,7 @@ final class NameTemplate {
     private static final Pattern LIKE_A_VARIABLE = Pattern.compile("#(\\p{javaJavaIdentifierStart}\\w*)");
 
     private final BeanFactory beans;
+    private final Method method;
     private final Expression template;
     private final List<Expression> parts;
     private final Map<String, Integer> positions = new LinkedHashMap<>();
@@ -45,6 +47,7 @@ final class NameTemplate {
     /** Refuses a text that cannot give a name, or that would give the same for all arguments by mistake. */
     NameTemplate(String text, Method method, BeanFactory beans) {
         this.beans = beans;
+        this.method = method;
         if (text.isBlank()) {
             throw new IllegalArgumentException("The lock name must not be blank.");
         }
@@ -156,14 +159,6 @@ final class NameTemplate {
                             + " instead of an entity's id, or give a default with the operator ?: in the expression."
                             + " template=" + template.getExpressionString());
         }
-        String text = value.toString();
-        if (text.startsWith(value.getClass().getName() + "@")) {
-            throw new IllegalArgumentException(
-                    "A part of the lock's name has no toString(), so each caller would take a different lock."
-                            + " template="
-                            + template.getExpressionString() + " type="
-                            + value.getClass().getName());
-        }
-        return text;
+        return NamePart.textOf(value, text(), method);
     }
 }

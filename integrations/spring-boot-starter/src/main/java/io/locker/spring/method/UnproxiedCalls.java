@@ -1,13 +1,16 @@
 package io.locker.spring.method;
 
+import io.locker.internal.framework.Interception;
 import io.locker.spring.Locked;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -31,6 +34,27 @@ public final class UnproxiedCalls {
             throw new IllegalStateException(
                     "@Locked cannot be applied to a class; put the annotation on each method. class="
                             + beanClass.getName());
+        }
+    }
+
+    /** Refuses a method that the proxy cannot override, or that none of the interfaces of a JDK proxy has. */
+    public static void refuseIfNotIntercepted(Method method, Class<?> beanClass, Class<?> proxyClass) {
+        if (!Proxy.isProxyClass(proxyClass)) {
+            if (Interception.isHiddenFrom(proxyClass, method)) {
+                throw LockedMethod.refusal(method, Interception.HIDDEN, null);
+            }
+            return;
+        }
+        Method implementation = AopUtils.getMostSpecificMethod(method, beanClass);
+        if (Stream.of(proxyClass.getInterfaces())
+                .flatMap(type -> Stream.of(type.getMethods()))
+                .filter(exposed -> exposed.getName().equals(method.getName()))
+                .noneMatch(exposed -> AopUtils.getMostSpecificMethod(exposed, beanClass).equals(implementation))) {
+            throw LockedMethod.refusal(
+                    method,
+                    "The bean's proxy has only the methods of its interfaces; declare the method in one of them, or"
+                            + " set spring.aop.proxy-target-class=true.",
+                    null);
         }
     }
 

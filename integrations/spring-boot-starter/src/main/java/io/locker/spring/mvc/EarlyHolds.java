@@ -1,51 +1,99 @@
 package io.locker.spring.mvc;
 
+import io.locker.api.LockName;
 import io.locker.spring.call.CallHolds;
-import java.util.Optional;
+import io.locker.spring.method.LockedMethod;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
 
 /** Passes the locks that were taken before argument binding to the advice of their handler, on the same thread. */
 public final class EarlyHolds {
-    private static final ThreadLocal<@Nullable CallHolds> OFFERED = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable Offer> OFFERED = new ThreadLocal<>();
 
     private EarlyHolds() {}
 
+    private sealed interface Offer {
+        LockedMethod method();
+    }
+
+    private record Locks(CallHolds holds, Runnable onNameChange) implements Offer {
+        @Override
+        public LockedMethod method() {
+            return holds.method();
+        }
+    }
+
+    private record NoName(LockedMethod method, Exception why, BooleanSupplier followsBinding) implements Offer {}
+
     /** Handles a request, and releases the locks that it has offered if it never reaches the handler. */
     static <T extends @Nullable Object> T releasingUntaken(Callable<T> handling) throws Exception {
-        CallHolds outer = OFFERED.get();
+        Offer outer = OFFERED.get();
         OFFERED.remove();
         try {
             return handling.call();
         } catch (RuntimeException e) {
-            Optional.ofNullable(OFFERED.get())
-                    .filter(CallHolds::isComplete)
-                    .ifPresent(locks -> locks.warnIfStarvedByWaiters(e));
+            if (OFFERED.get() instanceof Locks locks && locks.holds.isComplete()) {
+                locks.holds.warnIfStarvedByWaiters(e);
+            }
             throw e;
         } finally {
-            CallHolds untaken = OFFERED.get();
+            Offer untaken = OFFERED.get();
             OFFERED.set(outer);
-            if (untaken != null) {
-                untaken.abandon();
+            if (untaken instanceof Locks locks) {
+                locks.holds.abandon();
             }
         }
     }
 
-    static void offer(CallHolds locks) {
-        OFFERED.set(locks);
+    static void offer(CallHolds locks, Runnable onNameChange) {
+        OFFERED.set(new Locks(locks, onNameChange));
     }
 
-    /** Returns the offered locks if they are the wanted ones, or else the wanted ones: the bound arguments decide. */
+    /**
+     * Notes that the binding runs without a lock, because the request has given no name.
+     *
+     * @param followsBinding says after the binding whether this handler is one of those that lock late, with a warning
+     */
+    static void offerNoName(LockedMethod method, Exception why, BooleanSupplier followsBinding) {
+        OFFERED.set(new NoName(method, why, followsBinding));
+    }
+
+    /**
+     * Returns the locks that were offered to this method, or else the wanted ones.
+     *
+     * @throws IllegalStateException if the binding has changed the name, and so has run without the wanted locks
+     */
     public static CallHolds takeOr(CallHolds wanted, HandlerSignature handler) {
-        CallHolds early = OFFERED.get();
+        Offer early = OFFERED.get();
         if (early != null && early.method().equals(wanted.method())) {
             OFFERED.remove();
-            if (early.names().equals(wanted.names())) {
-                return early;
+            if (early instanceof Locks locks) {
+                if (locks.holds.names().equals(wanted.names())) {
+                    return locks.holds;
+                }
+                locks.onNameChange.run();
+                locks.holds.abandon();
+                throw nameChanged(locks.holds.names(), wanted, null);
             }
-            early.abandon();
+            if (early instanceof NoName none && !none.followsBinding.getAsBoolean()) {
+                throw nameChanged(List.of(), wanted, none.why);
+            }
         }
         handler.warnOfLateLock();
         return wanted;
+    }
+
+    private static IllegalStateException nameChanged(
+            List<LockName> before, CallHolds wanted, @Nullable Exception cause) {
+        return new IllegalStateException(
+                "The name of the handler's lock differs before and after binding, so the binding has run without that"
+                        + " lock. Send the name only in the path, the query or a header, or load the protected data inside"
+                        + " the method and set timing = AFTER_BINDING. method="
+                        + ClassUtils.getQualifiedMethodName(wanted.method().method())
+                        + " before=" + before + " after=" + wanted.names(),
+                cause);
     }
 }

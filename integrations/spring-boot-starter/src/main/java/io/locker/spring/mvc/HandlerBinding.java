@@ -33,6 +33,8 @@ final class HandlerBinding {
     /** Why the lock has to follow all binding, or null. */
     private final @Nullable String obstacle;
 
+    private volatile boolean changesName;
+
     HandlerBinding(
             RequestMappingHandlerAdapter adapter,
             ApplicationContext context,
@@ -112,13 +114,18 @@ final class HandlerBinding {
                 : "The application has replaced the resolvers of its handler adapter.";
     }
 
+    /** Keeps the lock early, so that each request whose name changes is refused, and not only the first. */
+    void noteNameChange() {
+        changesName = true;
+    }
+
     /** Returns whether to lock before binding. Warns if a step that may load data precedes the lock. */
     boolean locksEarly() {
         if (harmless) {
             return false;
         }
         String late =
-                obstacle == null && name.dependsOnBinding() ? "The name's resolver needs an earlier step." : obstacle;
+                obstacle == null && !changesName && name.dependsOnBinding() ? "The name's resolver needs an earlier step." : obstacle;
         if (late != null) {
             if (!signature.hasEntityParameter()) { // which has its own warning
                 signature.warnOfEarlyBinding(late);

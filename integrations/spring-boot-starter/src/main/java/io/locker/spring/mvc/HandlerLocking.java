@@ -2,6 +2,7 @@ package io.locker.spring.mvc;
 
 import io.locker.spring.call.CallContext;
 import io.locker.spring.call.CallHolds;
+import io.locker.spring.method.LockedMethod;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.lang.reflect.Method;
@@ -126,19 +127,22 @@ public final class HandlerLocking {
 
         private void lock(boolean mayWrapRequest) {
             binding.body.parseForm(request);
+            LockedMethod method = signatures.apply(target).method();
             CallHolds locks;
             try {
                 locks = calls.holdsFor(
-                        signatures.apply(target).method(),
+                        method,
                         binding.name.resolve(target, new ServletWebRequest(request, response), binding.body, resolved));
             } catch (FormRefusedException refused) {
                 throw refused;
             } catch (Exception noName) {
-                return; // Spring MVC reports an invalid request in its usual way, or else the advice takes the lock.
+                // Spring MVC reports an invalid request in its usual way.
+                EarlyHolds.offerNoName(method, noName, () -> !binding.locksEarly());
+                return;
             }
             request = binding.body.receiveForm(request, mayWrapRequest);
             locks.enterBeforeBinding(binding.needsConnection);
-            EarlyHolds.offer(locks);
+            EarlyHolds.offer(locks, binding::noteNameChange);
         }
     }
 }

@@ -44,6 +44,7 @@ import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
 import org.springframework.data.redis.connection.RedisConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
@@ -93,7 +94,9 @@ class LockerPropertiesTest {
 
     @Test
     void memoryOverridesTheProductionBackend() {
-        runner.withPropertyValues("locker.use=data-source", "locker.namespace=shop", "locker.at=memory:")
+        runner.withPropertyValues("locker.use=data-source", "locker.namespace=shop")
+                .withInitializer(context -> TestPropertyValues.of("locker.at=memory:")
+                        .applyTo(context.getEnvironment(), TestPropertyValues.Type.MAP, "higher"))
                 .run(LockerPropertiesTest::assertLocks);
     }
 
