@@ -25,6 +25,8 @@
     <microprofile-config.version>3.1</microprofile-config.version>
     <microprofile-health.version>4.0.1</microprofile-health.version>
     <narayana.version>7.3.3.Final</narayana.version>
+    <smallrye-common.version>2.15.0</smallrye-common.version>
+    <smallrye-config.version>3.16.0</smallrye-config.version>
 
     <osgi-versioning.version>1.1.2</osgi-versioning.version>
     <quarkus.version>3.33.2</quarkus.version>
@@ -55,6 +57,13 @@
       <version>${microprofile-config.version}</version>
       <scope>provided</scope>
     </dependency>
+    <!-- Each application on Quarkus has it. It knows the source and the profile of a property. -->
+    <dependency>
+      <groupId>io.smallrye.config</groupId>
+      <artifactId>smallrye-config-core</artifactId>
+      <version>${smallrye-config.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- Only for @LockedJob. -->
     <dependency>
       <groupId>io.quarkus</groupId>
@@ -68,7 +77,19 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The scheduler of Quarkus brings this parser. -->
+    <!-- The scheduler of Quarkus brings these two, with which it reads a schedule. -->
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-scheduler-common</artifactId>
+      <version>${quarkus.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>com.cronutils</groupId>
       <artifactId>cron-utils</artifactId>
@@ -97,6 +118,26 @@
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- The scheduler reads durations with it. -->
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-core</artifactId>
+      <version>${quarkus.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- The converters in quarkus-core do not load without it. -->
+    <dependency>
+      <groupId>io.smallrye.common</groupId>
+      <artifactId>smallrye-common-net</artifactId>
+      <version>${smallrye-common.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- The transaction manager and the pool of Quarkus. -->

@@ -221,11 +221,19 @@ public final class ScheduledJob {
 
     /** Returns the offer for the scheduler's call at a tick. No I/O. */
     public RunOffer offerTick(Instant time, JobScheduler scheduler) {
-        if (timetable.timeAfter(time.minusMillis(1)).filter(time::isBefore).isPresent()) {
-            log.calledOffSchedule(time);
+        return offerTick(time, time, scheduler);
+    }
+
+    /**
+     * Returns the offer for a call that stands for a tick, although the scheduler may have planned it for a later time.
+     * The offer lasts from that time. No I/O.
+     */
+    public RunOffer offerTick(Instant tick, Instant plannedFor, JobScheduler scheduler) {
+        if (timetable.timeAfter(tick.minusMillis(1)).filter(tick::isBefore).isPresent()) {
+            log.calledOffSchedule(tick);
         }
-        log.called(timetable.tickAt(time), timetable.now());
-        return newOffer(time, scheduler);
+        log.called(timetable.tickAt(plannedFor), timetable.now());
+        return newOffer(tick, plannedFor, scheduler);
     }
 
     /** Offers the latest tick that has come since a time, if there is one. */
@@ -237,11 +245,11 @@ public final class ScheduledJob {
                         time -> time.flatMap(timetable::timeAfter))
                 .flatMap(Optional::stream)
                 .max(Comparator.naturalOrder())
-                .ifPresent(latest -> newOffer(latest, scheduler).startOutOfTurn());
+                .ifPresent(latest -> newOffer(latest, latest, scheduler).startOutOfTurn());
     }
 
-    private RunOffer newOffer(Instant tick, JobScheduler scheduler) {
-        RunOffer.Terms terms = new RunOffer.Terms(timetable.tickAt(tick).expiresAt(), false);
+    private RunOffer newOffer(Instant tick, Instant plannedFor, JobScheduler scheduler) {
+        RunOffer.Terms terms = new RunOffer.Terms(timetable.tickAt(plannedFor).expiresAt(), false);
         return new RunOffer(this, onceFor(tick, timetable.timeAfter(tick).orElse(tick)), terms, scheduler);
     }
 

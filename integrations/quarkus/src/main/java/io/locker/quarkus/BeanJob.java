@@ -64,10 +64,19 @@ final class BeanJob {
         }
         timetable.follow(execution.getTrigger());
         JobScheduler scheduler = schedulerOf(execution.getTrigger());
-        return Optional.of(
-                timetable.hasInterval()
-                        ? scheduled.offerInterval(scheduler)
-                        : scheduled.offerTick(execution.getScheduledFireTime(), scheduler));
+        if (timetable.hasInterval()) {
+            return Optional.of(scheduled.offerInterval(scheduler));
+        }
+        Instant time = execution.getScheduledFireTime();
+        return Optional.of(scheduled.offerTick(tickOf(execution.getTrigger(), time), time, scheduler));
+    }
+
+    /**
+     * Quarkus also fires at times that are no ticks: in the hour that the clocks repeat, and after a misfire of Quartz.
+     * Such a call stands for the latest tick. A trigger that the application has built has ticks of its own.
+     */
+    private Instant tickOf(Trigger trigger, Instant time) {
+        return trigger.getMethodDescription() == null ? time : timetable.tickUpTo(time).orElse(time);
     }
 
     private boolean isOwn(ScheduledExecution execution) {

@@ -30,7 +30,7 @@ final class JobMethod {
                 method,
                 new AsLocked(job),
                 defaultWaitTime,
-                () -> new NameTemplate(job.value(), method.getDeclaringClass()));
+                () -> NameTemplate.ofJob(job.value(), method));
         require(
                 method.getParameterCount() == 1
                         && method.getParameterTypes()[0].getName().equals("io.quarkus.scheduler.ScheduledExecution"),
@@ -96,7 +96,7 @@ final class JobMethod {
 
     /** Returns the method as one that locks the given name. */
     LockedMethod locking(LockName name) {
-        return new LockedMethod(method, new AsLocked(job), defaultWaitTime, () -> new NameTemplate(name));
+        return new LockedMethod(method, new AsLocked(job), defaultWaitTime, () -> new NameTemplate(name, method));
     }
 
     /** The annotation that gives a job its lock. */

@@ -15,6 +15,7 @@ import jakarta.interceptor.InvocationContext;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +23,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@link Locked}. It runs after the security checks of Quarkus, and before {@code @Transactional}. */
+/**
+ * Implements {@link Locked}. It takes the lock after the security checks of Quarkus, fault tolerance and validation,
+ * and before {@code @Transactional}.
+ */
 @Locked("")
 @Interceptor
 @Priority(Interceptor.Priority.PLATFORM_BEFORE + 190)
@@ -33,6 +37,7 @@ final class LockedInterceptor {
     /** The container creates an interceptor for each bean instance, so a method has only one annotation. */
     private final Map<Method, LockedMethod> methods = new ConcurrentHashMap<>();
 
+    private final Map<Method, Optional<InterceptorChain>> chains = new ConcurrentHashMap<>();
     private final Provider<Locker> locker;
     private final Settings settings;
     private final CurrentHolds current;
@@ -53,7 +58,35 @@ final class LockedInterceptor {
                 call.getMethod(),
                 called -> new LockedMethod(called, call.getInterceptorBinding(Locked.class), settings.waitTime()));
         refuseEventLoop(method);
-        return run(call, method);
+        InterceptorChain chain = chains.computeIfAbsent(call.getMethod(), same -> InterceptorChain.after(this, call))
+                .orElse(null);
+        if (chain == null) {
+            return run(call, method);
+        }
+        return method.acquiresPerAttempt()
+                ? chain.proceed(call, attempt -> run(attempt, method))
+                : runAttemptsUnderOneHold(call, method, chain);
+    }
+
+    /** Keeps the first hold that an attempt gets, so that the later attempts enter it like nested calls. */
+    private @Nullable Object runAttemptsUnderOneHold(InvocationContext call, LockedMethod method, InterceptorChain chain)
+            throws Exception {
+        List<CountedHold> kept = new ArrayList<>();
+        try {
+            return chain.proceed(call, attempt -> run(attempt, method, () -> {
+                CountedHold hold = current.all().get(0);
+                if (kept.isEmpty() && hold.enter()) {
+                    kept.add(hold);
+                    current.add(hold);
+                }
+                return proceed(attempt, method);
+            }));
+        } finally {
+            for (CountedHold hold : kept) {
+                current.remove(hold);
+                hold.leave();
+            }
+        }
     }
 
     static void refuseEventLoop(LockedMethod method) {

@@ -86,6 +86,14 @@ final class LockedMethod {
         return options;
     }
 
+    /**
+     * Returns whether each attempt of {@code @Retry} acquires the lock anew. If not, the attempts share the first hold,
+     * because a later one could be skipped, or would wait for the {@code holdAtLeast} of the first.
+     */
+    boolean acquiresPerAttempt() {
+        return locked.onBusy() == OnBusy.THROW && options.holdAtLeast().isZero();
+    }
+
     LockName lockName(@Nullable Object[] arguments) {
         return name.expand(arguments);
     }

@@ -1,6 +1,7 @@
 package io.locker.quarkus;
 
 import io.locker.Locker;
+import io.locker.internal.framework.Interception;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.Instance;
@@ -24,13 +25,16 @@ import jakarta.inject.Singleton;
 import jakarta.interceptor.Interceptor;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Runs while the application is built: validates {@link Locked} and {@link LockedJob} methods, and adds the
@@ -40,9 +44,12 @@ import java.util.TreeSet;
 public final class LockerExtension implements BuildCompatibleExtension {
     private static final Set<String> INTERCEPTORS =
             Set.of(LockedInterceptor.class.getName(), LockedJobInterceptor.class.getName());
+    private static final int NOT_PACKAGE_PRIVATE_OR_STATIC =
+            Modifier.PUBLIC | Modifier.PROTECTED | Modifier.PRIVATE | Modifier.STATIC;
 
     private final Map<String, Method> jobs = new HashMap<>();
     private final Set<String> cachedEntities = new TreeSet<>();
+    private final Set<Method> packagePrivate = new LinkedHashSet<>();
     private boolean applicationHasLocker;
     private boolean hasLockedMethods;
 
@@ -62,10 +69,10 @@ public final class LockerExtension implements BuildCompatibleExtension {
     public void validate(ClassInfo type, Messages messages) {
         hasLockedMethods |= !INTERCEPTORS.contains(type.name());
         try {
-            Class<?> loaded =
-                    Class.forName(type.name(), false, Thread.currentThread().getContextClassLoader());
+            Class<?> loaded = load(type);
             problemsOf(loaded).forEach(messages::error);
             jobProblemsOf(loaded).forEach(messages::error);
+            notePackagePrivateMethods(loaded);
         } catch (ClassNotFoundException | LinkageError notLoadableYet) {
             // The interceptor makes the same checks at the first call.
         }
@@ -111,6 +118,44 @@ public final class LockerExtension implements BuildCompatibleExtension {
             }
         }
         return problems;
+    }
+
+    void notePackagePrivateMethods(Class<?> type) {
+        Stream.of(type.getDeclaredMethods())
+                .filter(method -> method.isAnnotationPresent(Locked.class) || method.isAnnotationPresent(LockedJob.class))
+                .filter(method -> (method.getModifiers() & NOT_PACKAGE_PRIVATE_OR_STATIC) == 0)
+                .forEach(packagePrivate::add);
+    }
+
+    /**
+     * Fails the build for each annotated method that a bean inherits, but that its proxy cannot intercept.
+     *
+     * @param bean any bean
+     * @param messages the container's list of problems
+     */
+    @Registration(types = Object.class)
+    public void validateInherited(BeanInfo bean, Messages messages) {
+        if (packagePrivate.isEmpty() || !bean.isClassBean()) {
+            return;
+        }
+        try {
+            inheritedProblemsOf(load(bean.declaringClass())).forEach(messages::error);
+        } catch (ClassNotFoundException | LinkageError generated) {
+            // The build itself generates some beans, and those extend no class of the application.
+        }
+    }
+
+    List<String> inheritedProblemsOf(Class<?> bean) {
+        return packagePrivate.stream()
+                .filter(method -> method.getDeclaringClass().isAssignableFrom(bean))
+                .filter(method -> Interception.isHiddenFrom(bean, method))
+                .map(method -> Interception.HIDDEN + " method=" + method.getDeclaringClass().getName() + "."
+                        + method.getName() + " bean=" + bean.getName())
+                .toList();
+    }
+
+    private static Class<?> load(ClassInfo type) throws ClassNotFoundException {
+        return Class.forName(type.name(), false, Thread.currentThread().getContextClassLoader());
     }
 
     /**

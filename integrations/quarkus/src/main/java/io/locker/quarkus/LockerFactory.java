@@ -11,7 +11,6 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 /** Opens the client that the properties describe. {@link GracefulShutdown} closes it. */
 @Singleton
 final class LockerFactory {
-    private static final System.Logger LOG = System.getLogger(LockerFactory.class.getName());
     private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
 
     private final Settings settings;
@@ -54,9 +52,6 @@ final class LockerFactory {
     Locker open() {
         LockerOptions options = settings.clientOptions();
         Optional<String> address = settings.address();
-        if (address.isPresent() && settings.usesDataSource()) {
-            LOG.log(Level.WARNING, "locker.at=memory: overrides locker.use; the locks apply only within this process.");
-        }
         Locker locker = retrying(
                 () -> address.isPresent() ? Locker.open(address.get(), options) : openDataSource(options),
                 settings.startupTimeout(),

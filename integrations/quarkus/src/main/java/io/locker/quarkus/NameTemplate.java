@@ -1,6 +1,7 @@
 package io.locker.quarkus;
 
 import io.locker.api.LockName;
+import io.locker.internal.framework.NamePart;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
@@ -20,6 +21,7 @@ final class NameTemplate {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}]*)}");
 
     private final String text;
+    private final Method method;
     private final @Nullable LockName fixed;
     private final List<Part> parts = new ArrayList<>();
 
@@ -36,12 +38,13 @@ final class NameTemplate {
 
     /** Parses a template, and throws an {@link IllegalArgumentException} if it does not fit the method. */
     NameTemplate(String text, Method method) {
-        this(text, (template, path) -> template.addPlaceholder(path, method.getParameters()));
+        this(text, method, (template, path) -> template.addPlaceholder(path, method.getParameters()));
     }
 
     /** Parses a template over the getters of a bean, which {@link #expand} takes as its only argument. */
-    NameTemplate(String text, Class<?> bean) {
-        this(text, (template, path) -> {
+    static NameTemplate ofJob(String text, Method method) {
+        Class<?> bean = method.getDeclaringClass();
+        return new NameTemplate(text, method, (template, path) -> {
             // A client proxy forwards methods, but not fields.
             if (getterOf(bean, path.get(0)).isEmpty()) {
                 throw new IllegalArgumentException(
@@ -53,12 +56,14 @@ final class NameTemplate {
     }
 
     /** Creates the template of a fixed name, whose braces are text. */
-    NameTemplate(LockName name) {
+    NameTemplate(LockName name, Method method) {
+        this.method = method;
         text = name.value();
         fixed = name;
     }
 
-    private NameTemplate(String text, BiConsumer<NameTemplate, List<String>> placeholders) {
+    private NameTemplate(String text, Method method, BiConsumer<NameTemplate, List<String>> placeholders) {
+        this.method = method;
         this.text = text;
         fixed = null;
         if (text.isBlank()) {
@@ -172,12 +177,6 @@ final class NameTemplate {
         if (value == null) {
             throw new IllegalArgumentException("A part of the lock's name is null. template=" + text);
         }
-        String part = value.toString();
-        if (part.startsWith(value.getClass().getName() + "@")) {
-            throw new IllegalArgumentException(
-                    "A part of the lock's name has no toString(), so each caller would take a different lock."
-                            + " template=" + text + " type=" + value.getClass().getName());
-        }
-        return part;
+        return NamePart.textOf(value, text, method);
     }
 }

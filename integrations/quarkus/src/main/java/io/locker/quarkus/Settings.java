@@ -2,12 +2,14 @@ package io.locker.quarkus;
 
 import io.locker.LockerOptions;
 import io.locker.api.LockName;
+import io.locker.internal.framework.MemoryOverride;
 import io.locker.spi.DurationParser;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -19,13 +21,20 @@ final class Settings {
     private static final Duration DEFAULT_STARTUP_TIMEOUT = Duration.ofSeconds(15);
 
     private final Function<String, Optional<String>> properties;
+    private final Comparator<String> precedence;
 
     @Inject
     Settings(Config config) {
-        this(name -> config.getOptionalValue(name, String.class));
+        this(name -> config.getOptionalValue(name, String.class), new PropertyPrecedence(config));
     }
 
+    /** Takes properties that all have the same source. */
     Settings(Function<String, Optional<String>> properties) {
+        this(properties, (one, other) -> 0);
+    }
+
+    private Settings(Function<String, Optional<String>> properties, Comparator<String> precedence) {
+        this.precedence = precedence;
         this.properties = properties;
     }
 
@@ -46,7 +55,7 @@ final class Settings {
                     "locker.use must be data-source; for any other backend, set locker.at. found=" + use.get());
         }
         if (at.filter(address -> address.startsWith("memory:")).isPresent()) {
-            return at; // A test profile overrides the other properties with this one.
+            return use.isEmpty() || MemoryOverride.applies(precedence) ? at : Optional.empty();
         }
         if (at.isPresent() == use.isPresent()) {
             throw new IllegalArgumentException(
@@ -58,10 +67,6 @@ final class Settings {
                             + " an address has its own parameters.");
         }
         return at;
-    }
-
-    boolean usesDataSource() {
-        return text("locker.use").isPresent();
     }
 
     Optional<String> dataSource() {

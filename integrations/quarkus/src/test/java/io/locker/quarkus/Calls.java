@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,7 @@ final class Calls {
                     case "getParameters" -> arguments;
                     case "getInterceptorBinding" ->
                         method.getAnnotation(((Class<?>) args[0]).asSubclass(Annotation.class));
+                    case "getInterceptorBindings" -> Set.of(method.getAnnotations());
                     case "proceed" -> proceed(method.getAnnotation(Transactional.class), body);
                     default -> throw new UnsupportedOperationException(called.getName());
                 });

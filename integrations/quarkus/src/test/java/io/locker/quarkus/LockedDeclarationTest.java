@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.LockName;
+import io.locker.quarkus.base.InheritedMethods;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.SubmissionPublisher;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +93,7 @@ final class LockedDeclarationTest {
         "a/{region}, is null",
         "a/{region.length}, is null",
         "a/{order.customer}, has no toString()",
+        "a/{order}, has no toString()",
     })
     void aTemplateThatGivesNoReliableNameIsRefused(String template, String problem) {
         assertThatThrownBy(() -> expand(template, new Order(7, new Customer()), null))
@@ -116,6 +118,20 @@ final class LockedDeclarationTest {
                 .singleElement()
                 .asString()
                 .contains(problem);
+    }
+
+    static class Heir extends InheritedMethods {}
+
+    @Test
+    void aPackagePrivateMethodFromAnotherPackageFailsTheBuild() {
+        LockerExtension extension = new LockerExtension();
+        extension.notePackagePrivateMethods(InheritedMethods.class);
+
+        assertThat(extension.inheritedProblemsOf(InheritedMethods.class)).isEmpty();
+        assertThat(extension.inheritedProblemsOf(Heir.class))
+                .singleElement()
+                .asString()
+                .contains("InheritedMethods.hidden", "protected or public");
     }
 
     @Test

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two instances share a job. */
@@ -52,6 +53,10 @@ class LockedJobTest {
         }
         // endregion
 
+        @Scheduled(cron = "0 0 * * * ?")
+        @LockedJob("hourly")
+        void hourly(ScheduledExecution execution) {}
+
         @Scheduled(every = "1h")
         @LockedJob("poll")
         @Transactional
@@ -59,7 +64,10 @@ class LockedJobTest {
     }
 
     private static Object execution(String method, long hour) {
-        Instant tick = Instant.EPOCH.plus(HOUR.multipliedBy(hour));
+        return execution(method, Instant.EPOCH.plus(Duration.ofDays(2)).plus(HOUR.multipliedBy(hour)));
+    }
+
+    private static Object execution(String method, Instant tick) {
         return Proxy.newProxyInstance(
                 LockedJobTest.class.getClassLoader(),
                 new Class<?>[] {ScheduledExecution.class, Trigger.class},
@@ -73,7 +81,7 @@ class LockedJobTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"report", "poll"})
+    @ValueSource(strings = {"hourly", "poll"})
     void twoInstancesRunOnceAnHour(String method) throws Exception {
         for (int hour = 0; hour < 4; hour++) {
             for (Calls instance : hour < 2 ? List.of(first, second) : List.of(second, first)) {
@@ -124,14 +132,14 @@ class LockedJobTest {
     }
 
     record Tenant(String id) {
-        @Scheduled(cron = "${cron:0 30 2 * * ?}", timeZone = "{zone}")
+        @Scheduled(cron = "${cron:0 30 2 * * ?}", timeZone = "{billing.zone}")
         @LockedJob(value = "report/{id}", onBusy = OnBusy.SKIP)
         void report(ScheduledExecution execution) {}
     }
 
     @Test
     void aNameMayUseThePropertiesOfTheBean() throws Exception {
-        Calls calls = new Calls(Tenant.class, locks.locker(), Map.of("zone", "UTC"));
+        Calls calls = new Calls(Tenant.class, locks.locker(), Map.of());
         locks.holdElsewhere("report/busy");
         for (String id : List.of("north", "{50%}\n", "busy")) {
             calls.target = new Tenant(id);
@@ -142,15 +150,69 @@ class LockedJobTest {
         assertThat(locks.locker().job("report/north").inspect().runs()).hasSize(2);
     }
 
+    private JobTimetable timetableOf(Class<?> bean, String name) {
+        Method method = Calls.method(bean, name);
+        return new JobTimetable(
+                first.scheduled.parsed(method, method.getAnnotation(LockedJob.class)),
+                new Settings(key -> Optional.empty()));
+    }
+
     @Test
     void daylightSavingDropsATickAtHalfPastTwoButDoublesNone() {
-        Method method = Calls.method(Tenant.class, "report");
-        JobTimetable ticks = new JobTimetable(
-                first.scheduled.parsed(method, method.getAnnotation(LockedJob.class)),
-                new Settings(name -> Optional.of("Europe/Berlin").filter(zone -> name.equals("zone"))));
-        assertThat(Stream.of("2027-03-27T23:00:00Z", "2027-10-30T23:00:00Z", "2027-10-31T00:30:00Z"))
-                .map(time -> ticks.timeAfter(Instant.parse(time)).orElseThrow().toString())
-                .containsExactly("2027-03-29T00:30:00Z", "2027-10-31T00:30:00Z", "2027-11-01T01:30:00Z");
+        JobTimetable ticks = timetableOf(Tenant.class, "report");
+        assertThat(Stream.of("03-27T23:00", "10-30T23:00", "10-31T00:30", "10-31T01:10"))
+                .map(time -> ticks.timeAfter(Instant.parse("2027-" + time + ":00Z")).orElseThrow().toString())
+                .containsExactly(
+                        "2027-03-29T00:30:00Z", "2027-10-31T00:30:00Z", "2027-11-01T01:30:00Z", "2027-11-01T01:30:00Z");
+    }
+
+    static class Billing {
+        @Scheduled(cron = "0 30 2 * * ?", timeZone = "Europe/Berlin")
+        @LockedJob("daily")
+        void daily(ScheduledExecution execution) {}
+
+        @Scheduled(cron = "0 30 * * * ?", timeZone = "Europe/Berlin")
+        @LockedJob("hourly")
+        void hourly(ScheduledExecution execution) {}
+    }
+
+    /** In UTC, 02:30 is first 00:30 and then 01:30. Quartz fires only at the second, and off the tick after a misfire. */
+    @ParameterizedTest
+    @CsvSource({
+        "daily, 10-31T00:30:00 10-31T01:30:00, 1",
+        "daily, 10-31T01:30:00, 1",
+        "daily, 10-31T00:30:00 10-31T01:30:00 11-01T01:30:00, 2",
+        "hourly, 10-31T00:30:00 10-31T01:30:00, 2",
+        "daily, 06-01T00:30:00 06-01T00:32:07.123, 1",
+        "daily, 06-01T00:32:07.123 06-01T00:33:01.456, 1",
+    })
+    void aCallBetweenTicksRunsOnlyIfTheLastTickHasNot(String method, String times, int expected) throws Exception {
+        for (String time : List.of(times.split(" "))) {
+            new Calls(Billing.class, locks.locker(), Map.of())
+                    .call(method, runs::incrementAndGet, execution(method, Instant.parse("2021-" + time + "Z")));
+        }
+        assertThat(runs).hasValue(expected);
+    }
+
+    static class Spellings {
+        @Scheduled(every = "2S")
+        @LockedJob("upper-case")
+        void upperCase(ScheduledExecution execution) {}
+
+        @Scheduled(every = "${poll.every:${undefined}}")
+        @LockedJob("unused-default")
+        void unusedDefault(ScheduledExecution execution) {}
+
+        @Scheduled(every = "${undefined:${poll.every}}")
+        @LockedJob("used-default")
+        void usedDefault(ScheduledExecution execution) {}
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"upperCase", "unusedDefault", "usedDefault"})
+    void aScheduleIsReadAsQuarkusReadsIt(String method) {
+        assertThat(timetableOf(Spellings.class, method).interval())
+                .hasValueSatisfying(every -> assertThat(every.length()).hasSeconds(2));
     }
 
     static class Pollers {
@@ -166,10 +228,7 @@ class LockedJobTest {
     @ParameterizedTest
     @ValueSource(strings = {"plain", "watched"})
     void aUsersGracePeriodIsNotTakenForTheDefault(String name) {
-        Method method = Calls.method(Pollers.class, name);
-        JobTimetable ticks = new JobTimetable(
-                first.scheduled.parsed(method, method.getAnnotation(LockedJob.class)),
-                new Settings(key -> Optional.empty()));
+        JobTimetable ticks = timetableOf(Pollers.class, name);
         assertThat(ticks.overdueAfter()).contains(Duration.ofMinutes(2));
         assertThat(ticks.isOverdueAfterDefault()).isEqualTo(name.equals("plain"));
     }

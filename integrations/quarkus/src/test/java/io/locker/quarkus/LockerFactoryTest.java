@@ -9,13 +9,18 @@ import io.locker.api.Hold;
 import io.locker.api.Loss;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
+import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.SmallRyeConfigBuilder;
 import jakarta.enterprise.event.Startup;
 import jakarta.enterprise.inject.spi.BeanContainer;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,7 +44,7 @@ final class LockerFactoryTest {
 
     @Test
     void theClientHasTheGivenOptionsAndClosesAtShutdown() throws Exception {
-        LockerFactory factory = factory("at=memory: use=data-source holder=warehouse lease=1h");
+        LockerFactory factory = factory("at=memory: holder=warehouse lease=1h");
         Locker locker = factory.open();
         Hold hold = locker.lock("order").acquire();
         assertThat(hold.remaining()).isGreaterThan(Duration.ofMinutes(30));
@@ -59,6 +64,7 @@ final class LockerFactoryTest {
     @CsvSource({
         "'', Set either locker.at",
         "at=redis://localhost use=data-source, Set either locker.at",
+        "at=memory: use=data-source, from the same source",
         "use=redis, must be data-source",
         "at=redis://localhost namespace=shop, require locker.use",
         "at=redis://localhost data-source=locks, require locker.use",
@@ -76,6 +82,35 @@ final class LockerFactoryTest {
                 })
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(problem);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "locker.use, locker.at, true",
+        "locker.at, locker.use, false",
+        "%prod.locker.at, locker.use, false",
+        "%prod.locker.use, locker.at, true",
+        "locker.use %prod.locker.at, other, true",
+        "locker.at %prod.locker.use, other, false",
+        "%common.locker.at %prod.locker.use, other, false",
+        "%common.locker.use %prod.locker.at, other, true",
+    })
+    void memoryAppliesOnlyIfItHasPrecedence(String lower, String higher, boolean inMemory) {
+        Settings settings = new Settings(new SmallRyeConfigBuilder()
+                .addDefaultInterceptors()
+                .withProfiles(List.of("common", "prod"))
+                .withSources(source(lower, 250), source(higher, 300))
+                .build());
+
+        assertThat(settings.address().isPresent()).isEqualTo(inMemory);
+    }
+
+    private static ConfigSource source(String names, int ordinal) {
+        return new PropertiesConfigSource(
+                Arrays.stream(names.split(" "))
+                        .collect(Collectors.toMap(name -> name, name -> name.endsWith("at") ? "memory:" : "data-source")),
+                names,
+                ordinal);
     }
 
     @Test
