@@ -42,7 +42,7 @@ final class UnenforcedTlsTest {
         };
         LOG.addHandler(handler);
         try {
-            UnenforcedTls.warn(uri, uri.parameters(), "sslMode=REQUIRED");
+            UnenforcedTls.check(uri, uri.parameters(), "sslMode=REQUIRED");
         } finally {
             LOG.removeHandler(handler);
         }
