@@ -14,7 +14,9 @@ public final class Interception {
 
     private Interception() {}
 
-    /** Returns whether an inherited method is package-private, and a class in the subclass's place cannot override it. */
+    /**
+     * Returns whether an inherited method is package-private, and a class in the subclass's place cannot override it.
+     */
     public static boolean isHiddenFrom(Class<?> subclass, Method method) {
         Class<?> owner = method.getDeclaringClass();
         return !isOpenToAllSubclasses(method)

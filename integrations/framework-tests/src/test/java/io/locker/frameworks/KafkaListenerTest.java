@@ -239,9 +239,10 @@ class KafkaListenerTest {
     @Test
     @Tag("ci")
     void onlyAListenerThatWouldDropRecordsStopsTheStart() {
-        idle(OrderListener.class, "5s").run(context -> assertThat(context)
-                .getFailure()
-                .hasMessageContainingAll("skips a record", "DefaultErrorHandler", "OrderListener.onOrder"));
+        idle(OrderListener.class, "5s")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll("skips a record", "DefaultErrorHandler", "OrderListener.onOrder"));
         for (ApplicationContextRunner safe : List.of(
                 idle(OrderListener.class, "5s").withUserConfiguration(Recipe.class),
                 idle(OrderListener.class, ""),
@@ -254,8 +255,10 @@ class KafkaListenerTest {
     @Tag("ci")
     @ValueSource(classes = {MonoListener.class, FutureListener.class, AsyncListener.class})
     void anAsynchronousListenerStopsTheStartInSpiteOfTheRecipe(Class<?> listener) {
-        idle(listener, "5s").withUserConfiguration(Recipe.class).run(context -> assertThat(context)
-                .getFailure()
-                .hasMessageContainingAll("asynchronous listener", listener.getName() + ".onOrder"));
+        idle(listener, "5s")
+                .withUserConfiguration(Recipe.class)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll("asynchronous listener", listener.getName() + ".onOrder"));
     }
 }

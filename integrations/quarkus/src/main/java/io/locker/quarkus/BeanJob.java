@@ -76,7 +76,9 @@ final class BeanJob {
      * Such a call stands for the latest tick. A trigger that the application has built has ticks of its own.
      */
     private Instant tickOf(Trigger trigger, Instant time) {
-        return trigger.getMethodDescription() == null ? time : timetable.tickUpTo(time).orElse(time);
+        return trigger.getMethodDescription() == null
+                ? time
+                : timetable.tickUpTo(time).orElse(time);
     }
 
     private boolean isOwn(ScheduledExecution execution) {

@@ -90,7 +90,8 @@ final class InterceptorChain {
 
     private static boolean goesAhead(Set<Annotation> bindings) {
         return bindings.stream()
-                .anyMatch(binding -> AHEAD_OF_LOCK.contains(binding.annotationType().getName()));
+                .anyMatch(binding ->
+                        AHEAD_OF_LOCK.contains(binding.annotationType().getName()));
     }
 
     private static Object read(Object owner, String name) throws ReflectiveOperationException {

@@ -27,10 +27,7 @@ final class JobMethod {
         this.job = job;
         this.defaultWaitTime = defaultWaitTime;
         locked = new LockedMethod(
-                method,
-                new AsLocked(job),
-                defaultWaitTime,
-                () -> NameTemplate.ofJob(job.value(), method));
+                method, new AsLocked(job), defaultWaitTime, () -> NameTemplate.ofJob(job.value(), method));
         require(
                 method.getParameterCount() == 1
                         && method.getParameterTypes()[0].getName().equals("io.quarkus.scheduler.ScheduledExecution"),

@@ -52,8 +52,10 @@ final class JobTimetable implements Timetable {
             if (!SchedulerUtils.isOff(cron)) {
                 String type = settings.text("quarkus.scheduler.cron-type").orElse("quartz");
                 crons.add(new CronTicks(
-                        ExecutionTime.forCron(new CronParser(CronType.valueOf(type.toUpperCase(Locale.ROOT))).parse(cron)),
-                        Objects.requireNonNullElseGet(SchedulerUtils.parseCronTimeZone(schedule), ZoneId::systemDefault)));
+                        ExecutionTime.forCron(
+                                new CronParser(CronType.valueOf(type.toUpperCase(Locale.ROOT))).parse(cron)),
+                        Objects.requireNonNullElseGet(
+                                SchedulerUtils.parseCronTimeZone(schedule), ZoneId::systemDefault)));
             }
             return true;
         } catch (RuntimeException unknownSyntax) {

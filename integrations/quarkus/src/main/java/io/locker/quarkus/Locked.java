@@ -18,6 +18,8 @@ import java.lang.annotation.Target;
  *
  * <ul>
  *   <li>The lock is taken before the method's transaction begins, and is released after that has ended.
+ *   <li>Fault tolerance and validation enclose the lock, so they see a busy one. Each attempt of {@code @Retry} takes
+ *       the lock anew. With {@link OnBusy#SKIP} or {@link #holdAtLeast()}, the attempts share the first hold.
  *   <li>If the hold is lost, the method is {@linkplain #interruptOnLoss() interrupted}, the call ends with a
  *       {@link LockLostException}, and no transaction of the call begins to commit. Long work that does not respond to
  *       an interrupt should call {@link Hold#check()}.

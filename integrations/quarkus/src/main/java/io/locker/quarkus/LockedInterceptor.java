@@ -69,18 +69,20 @@ final class LockedInterceptor {
     }
 
     /** Keeps the first hold that an attempt gets, so that the later attempts enter it like nested calls. */
-    private @Nullable Object runAttemptsUnderOneHold(InvocationContext call, LockedMethod method, InterceptorChain chain)
-            throws Exception {
+    private @Nullable Object runAttemptsUnderOneHold(
+            InvocationContext call, LockedMethod method, InterceptorChain chain) throws Exception {
         List<CountedHold> kept = new ArrayList<>();
         try {
-            return chain.proceed(call, attempt -> run(attempt, method, () -> {
-                CountedHold hold = current.all().get(0);
-                if (kept.isEmpty() && hold.enter()) {
-                    kept.add(hold);
-                    current.add(hold);
-                }
-                return proceed(attempt, method);
-            }));
+            return chain.proceed(
+                    call,
+                    attempt -> run(attempt, method, () -> {
+                        CountedHold hold = current.all().get(0);
+                        if (kept.isEmpty() && hold.enter()) {
+                            kept.add(hold);
+                            current.add(hold);
+                        }
+                        return proceed(attempt, method);
+                    }));
         } finally {
             for (CountedHold hold : kept) {
                 current.remove(hold);
@@ -151,7 +153,8 @@ final class LockedInterceptor {
         if (joins) {
             transaction.warnOfOlderTransaction(method);
         }
-        return new CountedHold(method.acquire(locker.get(), name), current.runningCalls().begin(name.value()));
+        return new CountedHold(
+                method.acquire(locker.get(), name), current.runningCalls().begin(name.value()));
     }
 
     private static void checkMode(CountedHold held, LockMode wanted) {

@@ -122,7 +122,8 @@ public final class LockerExtension implements BuildCompatibleExtension {
 
     void notePackagePrivateMethods(Class<?> type) {
         Stream.of(type.getDeclaredMethods())
-                .filter(method -> method.isAnnotationPresent(Locked.class) || method.isAnnotationPresent(LockedJob.class))
+                .filter(method ->
+                        method.isAnnotationPresent(Locked.class) || method.isAnnotationPresent(LockedJob.class))
                 .filter(method -> (method.getModifiers() & NOT_PACKAGE_PRIVATE_OR_STATIC) == 0)
                 .forEach(packagePrivate::add);
     }
@@ -149,8 +150,8 @@ public final class LockerExtension implements BuildCompatibleExtension {
         return packagePrivate.stream()
                 .filter(method -> method.getDeclaringClass().isAssignableFrom(bean))
                 .filter(method -> Interception.isHiddenFrom(bean, method))
-                .map(method -> Interception.HIDDEN + " method=" + method.getDeclaringClass().getName() + "."
-                        + method.getName() + " bean=" + bean.getName())
+                .map(method -> Interception.HIDDEN + " method="
+                        + method.getDeclaringClass().getName() + "." + method.getName() + " bean=" + bean.getName())
                 .toList();
     }
 

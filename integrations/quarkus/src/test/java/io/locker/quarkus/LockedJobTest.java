@@ -161,7 +161,9 @@ class LockedJobTest {
     void daylightSavingDropsATickAtHalfPastTwoButDoublesNone() {
         JobTimetable ticks = timetableOf(Tenant.class, "report");
         assertThat(Stream.of("03-27T23:00", "10-30T23:00", "10-31T00:30", "10-31T01:10"))
-                .map(time -> ticks.timeAfter(Instant.parse("2027-" + time + ":00Z")).orElseThrow().toString())
+                .map(time -> ticks.timeAfter(Instant.parse("2027-" + time + ":00Z"))
+                        .orElseThrow()
+                        .toString())
                 .containsExactly(
                         "2027-03-29T00:30:00Z", "2027-10-31T00:30:00Z", "2027-11-01T01:30:00Z", "2027-11-01T01:30:00Z");
     }
@@ -176,7 +178,9 @@ class LockedJobTest {
         void hourly(ScheduledExecution execution) {}
     }
 
-    /** In UTC, 02:30 is first 00:30 and then 01:30. Quartz fires only at the second, and off the tick after a misfire. */
+    /**
+     * In UTC, 02:30 is first 00:30 and then 01:30. Quartz fires only at the second, and off the tick after a misfire.
+     */
     @ParameterizedTest
     @CsvSource({
         "daily, 10-31T00:30:00 10-31T01:30:00, 1",

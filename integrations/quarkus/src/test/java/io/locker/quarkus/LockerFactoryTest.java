@@ -108,7 +108,8 @@ final class LockerFactoryTest {
     private static ConfigSource source(String names, int ordinal) {
         return new PropertiesConfigSource(
                 Arrays.stream(names.split(" "))
-                        .collect(Collectors.toMap(name -> name, name -> name.endsWith("at") ? "memory:" : "data-source")),
+                        .collect(Collectors.toMap(
+                                name -> name, name -> name.endsWith("at") ? "memory:" : "data-source")),
                 names,
                 ordinal);
     }

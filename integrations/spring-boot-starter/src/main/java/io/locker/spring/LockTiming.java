@@ -2,7 +2,8 @@ package io.locker.spring;
 
 /**
  * When a Spring MVC handler takes its lock. <i>Binding</i> is what Spring does to call the handler: it runs
- * {@code @ModelAttribute} methods, and resolves, converts and validates the arguments.
+ * {@code @ModelAttribute} methods, and resolves, converts and validates the arguments. If the lock precedes the
+ * binding, and the binding changes its name, the request fails with an {@link IllegalStateException}.
  */
 public enum LockTiming {
     /**

@@ -299,7 +299,8 @@ class LockedMvcTimingTest {
         var request = new MockHttpServletRequest("POST", "/renamed");
         request.setAttribute("name", before);
 
-        assertThatThrownBy(() -> MockMvcBuilders.webAppContextSetup(context).build().perform(servlet -> request))
+        assertThatThrownBy(() ->
+                        MockMvcBuilders.webAppContextSetup(context).build().perform(servlet -> request))
                 .hasMessageContainingAll("Renaming.renamed", "timing = AFTER_BINDING", "after=[after]");
         assertThat(List.of("before", "after")).noneMatch(context.getBean(TestLocker.class)::isLocked);
     }

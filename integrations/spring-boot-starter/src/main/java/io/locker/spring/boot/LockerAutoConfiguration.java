@@ -60,7 +60,8 @@ public final class LockerAutoConfiguration {
     Locker locker(LockerProperties properties, ConfigurableApplicationContext context, LockerLifecycle lifecycle) {
         LockerOptions options =
                 properties.clientOptions(context.getEnvironment().getProperty("spring.application.name"));
-        return new LockerFactory(properties, options, context.getBeanFactory(), lifecycle::isStopped).open(context.getEnvironment());
+        return new LockerFactory(properties, options, context.getBeanFactory(), lifecycle::isStopped)
+                .open(context.getEnvironment());
     }
 
     @Bean

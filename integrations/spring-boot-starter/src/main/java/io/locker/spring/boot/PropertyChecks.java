@@ -24,8 +24,8 @@ final class PropertyChecks {
 
     static void requireUnits(Environment environment) {
         Binder binder = Binder.get(environment);
-        DURATIONS.forEach(name -> binder.bind(name, Object.class)
-                .ifBound(value -> Durations.requireUnit(name, value.toString())));
+        DURATIONS.forEach(name ->
+                binder.bind(name, Object.class).ifBound(value -> Durations.requireUnit(name, value.toString())));
     }
 
     /** Orders the names of properties so that the one whose source overrides the other's is the greater. */
@@ -35,7 +35,8 @@ final class PropertyChecks {
     }
 
     private static long sourcesAbove(String name, Environment environment) {
-        return StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
+        return StreamSupport.stream(
+                        ConfigurationPropertySources.get(environment).spliterator(), false)
                 .takeWhile(source -> source.getConfigurationProperty(ConfigurationPropertyName.of(name)) == null)
                 .count();
     }

@@ -60,7 +60,8 @@ public final class JobMethod {
     private final boolean isReactive;
 
     /** Throws an {@link IllegalArgumentException} if the method cannot be a job. */
-    public JobMethod(LockedMethod locked, CallContext context, ConfigurableListableBeanFactory beans, Environment environment) {
+    public JobMethod(
+            LockedMethod locked, CallContext context, ConfigurableListableBeanFactory beans, Environment environment) {
         method = locked.method();
         annotation = locked.annotation();
         Class<?> beanClass = locked.beanClass();

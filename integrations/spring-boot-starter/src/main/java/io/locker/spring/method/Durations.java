@@ -1,8 +1,11 @@
 package io.locker.spring.method;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.springframework.boot.convert.DurationStyle;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /** Reads the durations in properties and annotations. */
 public final class Durations {
@@ -10,6 +13,13 @@ public final class Durations {
     private static final Pattern AMBIGUOUS = Pattern.compile("\\+?0*[1-9][0-9]{0,2}");
 
     private Durations() {}
+
+    /** Parses a text that may have placeholders. A blank one is no duration. */
+    public static Optional<Duration> resolve(String setting, String text, Environment environment) {
+        return Optional.of(environment.resolveRequiredPlaceholders(text))
+                .filter(StringUtils::hasText)
+                .map(value -> parse(setting, value));
+    }
 
     /** Parses the value of a setting as Spring Boot does, unless it {@linkplain #requireUnit needs a unit}. */
     public static Duration parse(String setting, String text) {

@@ -156,28 +156,26 @@ public final class LockedMethod {
 
     private static AcquireOptions readTimes(Locked locked, Environment environment) {
         AcquireOptions read = locked.onBusy() == OnBusy.THROW
-                ? time("locker.wait-time", "${locker.wait-time:}", environment)
+                ? Durations.resolve("locker.wait-time", "${locker.wait-time:}", environment)
                         .map(AcquireOptions::within)
                         .orElse(AcquireOptions.defaults())
                 : AcquireOptions.within(Duration.ZERO);
-        read = time("waitTime", locked.waitTime(), environment).map(read::waitAtMost).orElse(read);
-        read = time("lease", locked.lease(), environment).map(read::lease).orElse(read);
-        read = time("maxHold", locked.maxHold(), environment).map(read::maxHold).orElse(read);
-        read = time("holdAtLeast", locked.holdAtLeast(), environment).map(read::holdAtLeast).orElse(read);
+        read = Durations.resolve("waitTime", locked.waitTime(), environment)
+                .map(read::waitAtMost)
+                .orElse(read);
+        read = Durations.resolve("lease", locked.lease(), environment)
+                .map(read::lease)
+                .orElse(read);
+        read = Durations.resolve("maxHold", locked.maxHold(), environment)
+                .map(read::maxHold)
+                .orElse(read);
+        read = Durations.resolve("holdAtLeast", locked.holdAtLeast(), environment)
+                .map(read::holdAtLeast)
+                .orElse(read);
         require(
                 read.maxHold().orElse(read.holdAtLeast()).compareTo(read.holdAtLeast()) >= 0,
                 "maxHold must not be shorter than holdAtLeast.");
         return read;
-    }
-
-    public static Optional<Duration> time(String text, Environment environment) {
-        return time(text, text, environment);
-    }
-
-    private static Optional<Duration> time(String setting, String text, Environment environment) {
-        return Optional.of(environment.resolveRequiredPlaceholders(text))
-                .filter(StringUtils::hasText)
-                .map(value -> Durations.parse(setting, value));
     }
 
     private static @Nullable Method findFallback(Method method, Class<?> beanClass, Locked locked) {

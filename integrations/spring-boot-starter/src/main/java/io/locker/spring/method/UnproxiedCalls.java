@@ -49,7 +49,8 @@ public final class UnproxiedCalls {
         if (Stream.of(proxyClass.getInterfaces())
                 .flatMap(type -> Stream.of(type.getMethods()))
                 .filter(exposed -> exposed.getName().equals(method.getName()))
-                .noneMatch(exposed -> AopUtils.getMostSpecificMethod(exposed, beanClass).equals(implementation))) {
+                .noneMatch(exposed ->
+                        AopUtils.getMostSpecificMethod(exposed, beanClass).equals(implementation))) {
             throw LockedMethod.refusal(
                     method,
                     "The bean's proxy has only the methods of its interfaces; declare the method in one of them, or"

@@ -90,8 +90,8 @@ public final class EarlyHolds {
             List<LockName> before, CallHolds wanted, @Nullable Exception cause) {
         return new IllegalStateException(
                 "The name of the handler's lock differs before and after binding, so the binding has run without that"
-                        + " lock. Send the name only in the path, the query or a header, or load the protected data inside"
-                        + " the method and set timing = AFTER_BINDING. method="
+                        + " lock. Send the name only in the path, the query or a header, or load the protected data"
+                        + " inside the method and set timing = AFTER_BINDING. method="
                         + ClassUtils.getQualifiedMethodName(wanted.method().method())
                         + " before=" + before + " after=" + wanted.names(),
                 cause);

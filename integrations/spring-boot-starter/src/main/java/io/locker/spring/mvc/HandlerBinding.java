@@ -124,8 +124,9 @@ final class HandlerBinding {
         if (harmless) {
             return false;
         }
-        String late =
-                obstacle == null && !changesName && name.dependsOnBinding() ? "The name's resolver needs an earlier step." : obstacle;
+        String late = obstacle == null && !changesName && name.dependsOnBinding()
+                ? "The name's resolver needs an earlier step."
+                : obstacle;
         if (late != null) {
             if (!signature.hasEntityParameter()) { // which has its own warning
                 signature.warnOfEarlyBinding(late);
