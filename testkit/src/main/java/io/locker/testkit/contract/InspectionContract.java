@@ -220,7 +220,7 @@ abstract class InspectionContract extends ContractPart {
 
         assertThatThrownBy(() -> lockOf(client).call(hold -> {
                     lockOf(admin).breakHolds("stuck");
-                    Await.get(hold.lost());
+                    Await.loss(hold);
                     return "done all the same";
                 }))
                 .isInstanceOfSatisfying(LockLostException.class, lost -> {

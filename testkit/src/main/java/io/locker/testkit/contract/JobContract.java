@@ -157,7 +157,7 @@ abstract class JobContract extends ContractPart {
 
         assertThatThrownBy(() -> job.runNow(hold -> {
                     lock.breakHolds("stuck");
-                    Await.get(hold.lost());
+                    Await.loss(hold);
                 }))
                 .isInstanceOf(LockLostException.class);
         assertThat(job.inspect().runs().get(0).failure()).contains(LockLostException.class.getName());
