@@ -40,7 +40,8 @@ public final class LockTimeoutException extends LockException {
     }
 
     /**
-     * Returns the last known state of the lock, so that the caller can report who holds it.
+     * Returns the last known state of the lock, so that the caller can report who holds it. At a lock with a hundred or
+     * more holders and waiters, the timeouts of half a second share one snapshot.
      *
      * @return the state of the lock
      */

@@ -1,6 +1,7 @@
 package io.locker.client;
 
 import io.locker.api.AcquireOptions;
+import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.ObservedClaim;
 import io.locker.api.Waiting;
@@ -76,6 +77,11 @@ record AcquireParameters(
         return options.waiting().isQueue()
                 ? new Backoff(FIRST_POLL_DELAY, backend.lookAgain().toNanos()).delay(poll)
                 : options.waiting().interval().toNanos();
+    }
+
+    /** Whether the claim may wait in a {@link WaiterBacklog}. Others must see a ticket and a candidate in the queue. */
+    boolean mayBeDeferred() {
+        return demand.limit() > 0 || (demand.mode() == LockMode.UPDATE && waitMode == WaitMode.QUEUE && !isCandidate);
     }
 
     /** Whether a try recalls a kept lock. Semaphores are never kept. */

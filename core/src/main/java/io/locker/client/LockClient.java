@@ -107,7 +107,8 @@ public final class LockClient implements AutoCloseable {
                 holds,
                 backend,
                 paused,
-                hasTable ? null : new SemaphoreBacklog(context, paused),
+                hasTable ? null : new WaiterBacklog(context, paused),
+                new TimeoutSnapshots(context.time()),
                 hasTable ? 0 : context.capabilities().lookAgain().toNanos(),
                 keptLocks::isInUse);
         acquirer =

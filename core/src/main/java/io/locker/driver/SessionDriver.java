@@ -1,6 +1,7 @@
 package io.locker.driver;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.LimitReachedException;
 import io.locker.api.LockException;
 import io.locker.api.Loss;
 import io.locker.protocol.BackendRequest;
@@ -110,10 +111,11 @@ public final class SessionDriver {
         }
         if (phase != Phase.ALIVE) {
             LockException why = lastFailure;
-            throw new BackendUnavailableException(
-                    "The client failed to open a session. holder=" + session.holder() + " detail="
-                            + (why == null ? "none" : why.getMessage()),
-                    why);
+            String message = "The client failed to open a session. holder=" + session.holder() + " detail="
+                    + (why == null ? "none" : why.getMessage());
+            throw why instanceof LimitReachedException
+                    ? new LimitReachedException(message)
+                    : new BackendUnavailableException(message, why);
         }
     }
 

@@ -84,7 +84,7 @@ public final class SessionPool {
         try {
             session.open();
             place.sessionOpened();
-        } catch (BackendUnavailableException e) {
+        } catch (BackendUnavailableException | LimitReachedException e) {
             remove(session, use);
             throw e;
         }

@@ -11,6 +11,8 @@ import io.locker.spi.SwapResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -24,7 +26,7 @@ final class MemoryStore {
     private final ReentrantLock guard = new ReentrantLock();
 
     @GuardedBy("guard")
-    private final Map<String, Slot> slots = new TreeMap<>(MemoryStore::byCodePoints);
+    private final NavigableMap<String, Slot> slots = new TreeMap<>(MemoryStore::byCodePoints);
 
     @GuardedBy("guard")
     private final Map<String, Session> sessions = new TreeMap<>();
@@ -142,20 +144,26 @@ final class MemoryStore {
         if (wake.isEmpty()) {
             return List.of();
         }
-        return sessions.entrySet().stream()
-                .filter(entry -> wake.contains(entry.getKey()))
-                .map(entry -> entry.getValue().listener)
+        return wake.stream()
+                .sorted()
+                .map(sessions::get)
+                .filter(Objects::nonNull)
+                .map(session -> session.listener)
                 .toList();
     }
 
     List<LockName> names(String prefix, String after, int limit) {
         guard.lock();
         try {
-            return slots.keySet().stream()
-                    .filter(name -> name.startsWith(prefix) && byCodePoints(name, after) > 0)
-                    .limit(limit)
-                    .map(LockName::new)
-                    .toList();
+            boolean skips = byCodePoints(after, prefix) >= 0;
+            List<LockName> names = new ArrayList<>();
+            for (String name : slots.tailMap(skips ? after : prefix, !skips).keySet()) {
+                if (names.size() == limit || !name.startsWith(prefix)) {
+                    break;
+                }
+                names.add(new LockName(name));
+            }
+            return List.copyOf(names);
         } finally {
             guard.unlock();
         }

@@ -144,7 +144,7 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
         if (claim == null) {
             tell(new ClaimUpdate.Withdrawn(id));
         } else if (!isOwner(id, claim)) {
-            claim.localQueue.removeIf(waiting -> waiting.id().equals(id));
+            claim.localQueue.remove(id);
             index.disown(id);
             tell(new ClaimUpdate.Withdrawn(id));
         } else if (operation.unlessGranted() && isDecidedSoon(claim)) {

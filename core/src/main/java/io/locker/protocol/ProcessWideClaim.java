@@ -6,8 +6,6 @@ import io.locker.api.LockName;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.Grant;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +32,7 @@ public abstract class ProcessWideClaim {
     final LockName name;
     final ClaimId id;
     final LockOperation.WaitMode waitMode;
-    final Deque<Claim> localQueue = new ArrayDeque<>(1);
+    final LocalQueue localQueue = new LocalQueue();
     /** What the backend was asked for. */
     final Claim asked;
 
@@ -173,7 +171,7 @@ public abstract class ProcessWideClaim {
     final void handOver() {
         Grant last = held();
         grant = new Grant(last.claim(), last.token() + 1, last.since());
-        owner = localQueue.remove();
+        owner = Objects.requireNonNull(localQueue.poll());
         quota--;
         most--;
     }

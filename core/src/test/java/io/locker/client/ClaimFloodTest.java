@@ -6,10 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.AcquireOptions;
+import io.locker.api.DistributedLock;
 import io.locker.api.DistributedSemaphore;
 import io.locker.api.Hold;
 import io.locker.api.LimitReachedException;
+import io.locker.api.LockInfo;
+import io.locker.api.Ticket;
+import io.locker.internal.holding.PendingHold;
 import io.locker.memory.MemoryBackendProvider;
+import io.locker.memory.VirtualTime;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
@@ -112,11 +117,53 @@ final class ClaimFloodTest {
     }
 
     @Test
+    void excessWaitersInUpdateModeStayOutOfTheStoreAndAreServed() throws Exception {
+        try (Locker locker = open(OPTIONS)) {
+            DistributedLock lock = locker.lock("a").update();
+            Hold first = lock.acquire();
+            List<CompletableFuture<Hold>> queued = Stream.generate(lock::acquireAsync)
+                    .limit(WaiterBacklog.WINDOW + 20)
+                    .toList();
+            queued.forEach(turn -> ((PendingHold) turn).waiting().join());
+
+            assertThat(lock.inspect().waiters()).hasSize(WaiterBacklog.WINDOW);
+            try (Ticket ticket = lock.takeTicket()) {
+                assertThat(ticket.position()).isEqualTo(WaiterBacklog.WINDOW);
+            }
+
+            first.close();
+            queued.stream().map(turn -> turn.thenAccept(Hold::close)).toList().forEach(CompletableFuture::join);
+        }
+    }
+
+    @Test
+    void theTimeoutsInALongQueueShareOneSnapshotForAMoment() throws Exception {
+        VirtualTime time = new VirtualTime();
+        TimeoutSnapshots snapshots = new TimeoutSnapshots(time);
+        try (Locker locker = open(OPTIONS);
+                Hold writer = locker.lock("a").acquire()) {
+            DistributedLock lock = locker.lock("a").shared();
+            LockInfo uncrowded = snapshots.of(writer.name(), lock::inspect).lock();
+            Stream.generate(lock::acquireAsync)
+                    .limit(TimeoutSnapshots.CROWD)
+                    .toList()
+                    .forEach(turn -> ((PendingHold) turn).waiting().join());
+
+            LockInfo crowded = snapshots.of(writer.name(), lock::inspect).lock();
+
+            assertThat(crowded).isNotSameAs(uncrowded);
+            assertThat(snapshots.of(writer.name(), lock::inspect).lock()).isSameAs(crowded);
+            time.advance(Duration.ofNanos(TimeoutSnapshots.SHARED_FOR));
+            assertThat(snapshots.of(writer.name(), lock::inspect).lock()).isNotSameAs(crowded);
+        }
+    }
+
+    @Test
     void deferredWaitersTimeOutOrAreGranted() throws Exception {
         try (Locker locker = open(OPTIONS)) {
             DistributedSemaphore semaphore = locker.semaphore("s", 1);
             Hold first = semaphore.acquire(1);
-            List<CompletableFuture<Void>> served = queue(locker, SemaphoreBacklog.WINDOW + 20).stream()
+            List<CompletableFuture<Void>> served = queue(locker, WaiterBacklog.WINDOW + 20).stream()
                     .map(turn -> turn.thenAccept(Hold::close))
                     .toList();
             assertThat(semaphore.tryAcquireWithin(1, Duration.ofMillis(10))).isEmpty();

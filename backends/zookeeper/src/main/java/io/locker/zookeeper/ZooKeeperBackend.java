@@ -6,6 +6,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
 import io.locker.internal.concurrent.BackgroundPool;
 import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.store.SortedPages;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
 import io.locker.spi.LockRecord;
@@ -46,12 +47,14 @@ final class ZooKeeperBackend implements StoreBackend {
     private final ZooKeeperRoot root;
     private final ZooKeeperRecordStore store;
     private final ZooKeeperSessions sessions;
+    private final SortedPages<LockName> pages;
     private final ExecutorService background =
             BackgroundPool.bounded(1, Duration.ofMinutes(1), task -> DaemonThreads.create("locker-zookeeper", task));
     private volatile TimeSource.Timer nextSweep = () -> {};
 
     private ZooKeeperBackend(ZooKeeperAddress address, Duration timeout, TimeSource time, boolean mayCreate) {
         this.time = time;
+        pages = new SortedPages<>(time, LockName::value);
         layout = ZnodeLayout.of(address);
         connection = new ZooKeeperConnection(address, timeout, time);
         transactions = new ZooKeeperTxnBatcher(connection, layout, time);
@@ -136,9 +139,13 @@ final class ZooKeeperBackend implements StoreBackend {
         return root.call(deadline -> store.compareAndSet(swap, deadline));
     }
 
-    /** ZooKeeper lists children neither in order nor in pages, so each page reads all names. */
+    /** ZooKeeper lists children neither in order nor in pages, so the first page reads all names. */
     @Override
     public List<LockName> names(String prefix, String after, int limit) {
+        return pages.page(prefix, after, limit, () -> allNames(prefix, after));
+    }
+
+    private List<LockName> allNames(String prefix, String after) {
         List<String> znodes = root.call(deadline -> {
             transactions.barrier(deadline);
             return connection.children(layout.locks(), deadline);
@@ -148,7 +155,6 @@ final class ZooKeeperBackend implements StoreBackend {
                 .flatMap(znode -> ZnodeLayout.decode(znode).stream())
                 .filter(name -> name.value().startsWith(prefix) && byCodePoints.compare(name.value(), after) > 0)
                 .sorted(Comparator.comparing(LockName::value, byCodePoints))
-                .limit(limit)
                 .toList();
     }
 

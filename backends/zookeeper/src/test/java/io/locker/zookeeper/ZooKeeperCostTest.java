@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.junit.jupiter.api.AfterEach;
@@ -61,6 +62,22 @@ final class ZooKeeperCostTest {
             }
 
             assertThat(writes() - before).isEqualTo(20);
+        }
+    }
+
+    /** A fetch of the names begins with a write, which brings the server up to date. */
+    @Test
+    void aListingFetchesTheNamesOnceHoweverManyPagesItHas() throws Exception {
+        try (StoreBackend store = open()) {
+            List<LockName> names = Stream.of("a", "b", "c", "d", "e").map(LockName::new).toList();
+            names.forEach(name -> store.compareAndSet(new Swap(name, 0, "held", Taken.NOTHING, Set.of())));
+            int before = writes();
+
+            assertThat(store.names("", "", 2)).isEqualTo(names.subList(0, 2));
+            assertThat(store.names("", "b", 2)).isEqualTo(names.subList(2, 4));
+            assertThat(store.names("", "d", 2)).isEqualTo(names.subList(4, 5));
+
+            assertThat(writes() - before).isEqualTo(1);
         }
     }
 

@@ -163,8 +163,8 @@ final class LimitsPageTest {
     private static List<String> rowsOfClientsAndBackends() {
         return List.of(
                 row(
-                        "Waiters for permits that one client puts into the queue",
-                        onAllStores(figure(number("client.SemaphoreBacklog", "WINDOW"))),
+                        "Waiters for permits or update mode that one client puts into the queue",
+                        onAllStores(figure(number("client.WaiterBacklog", "WINDOW"))),
                         byTable(limits -> "all")),
                 row(
                         "Holds and waits of one client",

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
-import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.api.LimitReachedException;
 import io.locker.server.NodeAddress;
@@ -161,10 +160,7 @@ final class SmallHeapTest {
     private static boolean isTaken(Locker locker) {
         try {
             return locker.lock("another").tryAcquire().isPresent();
-        } catch (LimitReachedException claimRefused) {
-            return false;
-        } catch (BackendUnavailableException sessionRefused) {
-            assertThat(sessionRefused).hasRootCauseInstanceOf(LimitReachedException.class);
+        } catch (LimitReachedException refused) {
             return false;
         }
     }

@@ -12,11 +12,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a client's excess semaphore waiters out of a store. Every grant rewrites the stored queue, so its cost grows
- * with the length of that queue. Waiters beyond the window stay here, and enter the store as earlier ones leave it.
+ * Keeps a client's excess waiters for permits and for update mode out of a store. They are served a few at a time, and
+ * every grant rewrites the stored queue, so its cost grows with the length of that queue. Waiters beyond the window
+ * stay here, and enter the store as earlier ones leave it.
  */
-final class SemaphoreBacklog {
-    /** How many waiters of one semaphore a client sends to the store. */
+final class WaiterBacklog {
+    /** How many waiters of one lock a client sends to the store. */
     static final int WINDOW = 256;
 
     private final ClientContext client;
@@ -31,7 +32,7 @@ final class SemaphoreBacklog {
         int sent;
     }
 
-    SemaphoreBacklog(ClientContext client, Set<AcquireAttempt> paused) {
+    WaiterBacklog(ClientContext client, Set<AcquireAttempt> paused) {
         this.client = client;
         this.paused = paused;
     }
@@ -93,7 +94,7 @@ final class SemaphoreBacklog {
         }
     }
 
-    /** An acquire never times out without asking the store, because the permits may be free. */
+    /** An acquire never times out without asking the store, because the lock may be free. */
     private void resumeForFinalTry(AcquireAttempt attempt) {
         mutex.lock();
         try {
