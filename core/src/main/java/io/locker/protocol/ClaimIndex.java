@@ -20,20 +20,33 @@ final class ClaimIndex<C extends ProcessWideClaim> {
     private static final int FEW = 2;
 
     private final Map<ClaimId, C> byPlace = new LinkedHashMap<>(FEW);
-    private final Map<ClaimId, C> byOwner = new LinkedHashMap<>(FEW);
+
+    /** Leads to a claim through its local queue, so that a whole queue can pass to another claim in one step. */
+    private final Map<ClaimId, LocalQueue> byOwner = new LinkedHashMap<>(FEW);
+
     private final Map<LockName, Set<C>> byLock = new LinkedHashMap<>(FEW);
 
     /** Adds a new claim for its first owner. */
     void add(C claim) {
         byPlace.put(claim.id, claim);
-        byOwner.put(claim.owner.id(), claim);
+        byOwner.put(claim.owner.id(), claim.localQueue);
         byLock.computeIfAbsent(claim.name, absent -> new LinkedHashSet<>(FEW)).add(claim);
     }
 
     /** Puts an owner at the end of the queue behind a claim. */
     void join(C claim, Claim waiting) {
         claim.localQueue.add(waiting);
-        byOwner.put(waiting.id(), claim);
+        byOwner.put(waiting.id(), claim.localQueue);
+    }
+
+    /** Moves the local queue of a claim to a new claim, whose own queue is empty. */
+    void passQueue(C from, C to) {
+        LocalQueue queue = from.localQueue;
+        from.localQueue = new LocalQueue(from);
+        byOwner.replace(from.owner.id(), queue, from.localQueue);
+        queue.claim = to;
+        to.localQueue = queue;
+        byOwner.put(to.owner.id(), queue);
     }
 
     /** Removes an owner from the index. */
@@ -44,7 +57,7 @@ final class ClaimIndex<C extends ProcessWideClaim> {
     /** Removes a claim; the caller must handle the owners in its local queue. */
     void remove(C claim) {
         byPlace.remove(claim.id, claim);
-        byOwner.remove(claim.owner.id(), claim);
+        byOwner.remove(claim.owner.id(), claim.localQueue);
         Set<C> others = byLock.get(claim.name);
         if (others != null && others.remove(claim) && others.isEmpty()) {
             byLock.remove(claim.name);
@@ -52,9 +65,11 @@ final class ClaimIndex<C extends ProcessWideClaim> {
     }
 
     /** The claim that belongs to an owner or has it in its queue. */
+    @SuppressWarnings("unchecked") // each queue in the index belongs to one of its claims
     @Nullable
     C of(ClaimId owner) {
-        return byOwner.get(owner);
+        LocalQueue queue = byOwner.get(owner);
+        return queue == null ? null : (C) queue.claim;
     }
 
     /** The claim that the backend knows by an id. */

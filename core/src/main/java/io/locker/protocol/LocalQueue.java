@@ -13,6 +13,13 @@ final class LocalQueue implements Iterable<Claim> {
     /** Most claims never have a caller behind them, and so need no map. */
     private Map<ClaimId, Claim> waiting = Collections.emptyMap();
 
+    /** The claim behind which they wait. */
+    ProcessWideClaim claim;
+
+    LocalQueue(ProcessWideClaim claim) {
+        this.claim = claim;
+    }
+
     void add(Claim caller) {
         if (waiting.isEmpty()) {
             waiting = new LinkedHashMap<>();

@@ -132,9 +132,7 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
     protected final void detachQueue(C claim) {
         Claim first = claim.localQueue.poll();
         if (first != null) {
-            C next = open(claim.name, first, claim.waitMode);
-            claim.localQueue.forEach(waiting -> index.join(next, waiting));
-            claim.localQueue.clear();
+            index.passQueue(claim, open(claim.name, first, claim.waitMode));
         }
     }
 

@@ -32,7 +32,7 @@ public abstract class ProcessWideClaim {
     final LockName name;
     final ClaimId id;
     final LockOperation.WaitMode waitMode;
-    final LocalQueue localQueue = new LocalQueue();
+    LocalQueue localQueue = new LocalQueue(this);
     /** What the backend was asked for. */
     final Claim asked;
 
