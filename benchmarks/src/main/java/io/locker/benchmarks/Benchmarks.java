@@ -3,6 +3,7 @@ package io.locker.benchmarks;
 import io.locker.benchmarks.crowd.LoadedFailoverTrial;
 import io.locker.benchmarks.crowd.NodeCapacityTrial;
 import io.locker.benchmarks.faults.FaultMatrixTrial;
+import io.locker.benchmarks.growth.GrowthTrial;
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.Settings;
 import io.locker.benchmarks.lab.SystemDescription;
@@ -43,6 +44,7 @@ public final class Benchmarks {
         kinds.put(
                 "failover",
                 new Kind("locker: holds lost when a leader with many locks is killed", LoadedFailoverTrial::new));
+        kinds.put("growth", new Kind("the cost of each operation at two sizes", GrowthTrial::new));
         kinds.put("faults", new Kind("fault tolerance, compared with Redisson and Curator", FaultMatrixTrial::new));
         return kinds;
     }

@@ -116,6 +116,13 @@ class BenchmarksTest {
     }
 
     @Test
+    void theGrowthOfEachOperationIsMeasured() throws Exception {
+        assertThat(said(0, "growth", "--small=2", "--large=20", "--rounds=1", "--results=" + temp))
+                .contains("\n| acquire | ")
+                .contains("\n| take-tickets | ");
+    }
+
+    @Test
     void theKillOfAHolderIsMeasured() throws Exception {
         String peers = "--peers=locker-redis,locker-postgresql,pg-advisory";
         assertThat(BenchmarkOutput.of(temp, "peers", peers, "--parts=kills", "--kills=1"))
