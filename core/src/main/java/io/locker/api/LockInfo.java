@@ -11,11 +11,13 @@ import java.util.Optional;
  * @param name the name of the lock
  * @param limit the total number of permits if the lock is in use as a semaphore; 0 for a lock with modes
  * @param holders the holders; empty if the lock is free
- * @param waiters the waiters, in queue order; the lock server reports only the front of a very long queue
+ * @param waiters the waiters, in queue order
  * @param value the attached value, if any
  * @param isElection whether a holder or a waiter is a candidate of an {@link Election}
  * @param isReservedForMultiLock whether nobody holds the lock, and yet nobody can get it, because its first waiter is a
  *     {@link MultiLock} that waits for another of its locks
+ * @param isTruncated whether the lists have only the first holders or waiters, because the lock server limits the size
+ *     of its response
  */
 public record LockInfo(
         LockName name,
@@ -24,7 +26,8 @@ public record LockInfo(
         List<Waiter> waiters,
         Optional<AttachedValue> value,
         boolean isElection,
-        boolean isReservedForMultiLock) {
+        boolean isReservedForMultiLock,
+        boolean isTruncated) {
 
     /**
      * Creates an instance with a copy of the given components.
@@ -36,6 +39,7 @@ public record LockInfo(
      * @param value the attached value, if any
      * @param isElection whether the lock is in use as an election
      * @param isReservedForMultiLock whether callers must wait behind a multi-lock although the lock is free
+     * @param isTruncated whether the lists have only the first holders or waiters
      */
     public LockInfo {
         Objects.requireNonNull(name, "name");
@@ -74,7 +78,10 @@ public record LockInfo(
         if (holders.size() > 3) {
             text.append(" holders=").append(holders.size());
         }
-        return text.append(" waiters=").append(waiters.size()).toString();
+        return text.append(" waiters=")
+                .append(waiters.size())
+                .append(isTruncated ? " truncated=true" : "")
+                .toString();
     }
 
     /**

@@ -44,8 +44,8 @@ final class HoldBreaker {
     /** Returns the lock as it was before, or empty if it is not held with the token. */
     Optional<LockInfo> breakHolds(LockName name, String reason, FencingToken token) {
         LockInfo before = backend.inspect(name);
-        boolean matches =
-                before.holders().stream().anyMatch(holder -> holder.token().equals(token));
+        boolean matches = before.isTruncated()
+                || before.holders().stream().anyMatch(holder -> holder.token().equals(token));
         return matches && send(before, reason, token.value()) ? Optional.of(before) : Optional.empty();
     }
 

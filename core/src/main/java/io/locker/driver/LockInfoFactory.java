@@ -9,11 +9,13 @@ import io.locker.api.LockInfo.Share;
 import io.locker.api.LockInfo.Waiter;
 import io.locker.api.LockName;
 import io.locker.protocol.DecodedRecord;
+import io.locker.service.ServiceMessage.LockInspected;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.Grant;
 import io.locker.statemachine.LockAttachment;
 import io.locker.statemachine.LockView;
+import io.locker.tableclient.ServiceMessageTranslator;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -30,7 +32,7 @@ public final class LockInfoFactory {
 
     /** Returns an empty snapshot for a lock whose state is unknown. */
     public static LockInfo unknown(LockName name) {
-        return new LockInfo(name, 0, List.of(), List.of(), Optional.empty(), false, false);
+        return new LockInfo(name, 0, List.of(), List.of(), Optional.empty(), false, false, false);
     }
 
     /** Omits holders whose release is in the inbox and grants nothing, because no client hurries to apply it. */
@@ -56,6 +58,29 @@ public final class LockInfoFactory {
                 new Views(written, coming, now),
                 grant -> true,
                 reservingClaim(written).isPresent());
+    }
+
+    /** Returns the lock in a service's response. */
+    public static LockInfo of(LockName name, LockInspected inspected) {
+        LockView lock = ServiceMessageTranslator.lock(name, inspected);
+        return truncatedAs(inspected, of(lock, lock, inspected.now()));
+    }
+
+    /** Returns the other claims in a service's response. */
+    static LockInfo without(ClaimId own, LockName name, LockInspected inspected) {
+        return truncatedAs(inspected, without(own, ServiceMessageTranslator.lock(name, inspected), inspected.now()));
+    }
+
+    private static LockInfo truncatedAs(LockInspected inspected, LockInfo info) {
+        return new LockInfo(
+                info.name(),
+                info.limit(),
+                info.holders(),
+                info.waiters(),
+                info.value(),
+                info.isElection(),
+                info.isReservedForMultiLock(),
+                inspected.isTruncated());
     }
 
     /** Returns the other claims in a record that was read some nanoseconds ago, with ages adjusted to the present. */
@@ -94,7 +119,8 @@ public final class LockInfoFactory {
                 others.waiters(),
                 others.value(),
                 others.isElection(),
-                false);
+                false,
+                others.isTruncated());
     }
 
     private record Views(LockView written, LockView coming, long now) {}
@@ -130,7 +156,8 @@ public final class LockInfoFactory {
                 waiters,
                 attached(written.attached().orElse(null), now),
                 hasCandidate(written) || hasCandidate(coming),
-                isReserved);
+                isReserved,
+                false);
     }
 
     private static boolean hasCandidate(LockView lock) {

@@ -44,12 +44,12 @@ public sealed interface ServiceMessage {
     /**
      * The response with the current state of a lock.
      *
-     * @param document the lock as {@link io.locker.statemachine.LockDocumentCodec} writes it, with the waiters at the
-     *     front of the queue; empty if the lock is idle
+     * @param document the lock as an {@link io.locker.statemachine.LockExcerpt}; empty if the lock is idle
      * @param waiting the total number of waiters
      * @param now the time of the service in microseconds
+     * @param isTruncated whether the document omits a holder or a waiter
      */
-    record LockInspected(long id, String document, int waiting, long now) implements Response {}
+    record LockInspected(long id, String document, int waiting, long now, boolean isTruncated) implements Response {}
 
     /** The response with the names in use, sorted. */
     record NamesListed(long id, List<LockName> names) implements Response {

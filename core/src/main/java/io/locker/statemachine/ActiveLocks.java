@@ -114,14 +114,17 @@ final class ActiveLocks implements OperationContext.GrantPolicy {
         if (lock == null || !lock.holders.has(command.token())) {
             return Reply.UNKNOWN;
         }
+        // Truncated here, so that all notes share one copy.
+        String by = context.limits().cut(command.by());
+        String reason = context.limits().cut(command.reason());
         TreeSet<LockName> touched = new TreeSet<>(List.of(lock.name()));
         for (Grant grant : lock.grants()) {
             for (LockName name : grant.claim().together()) {
-                open(name).breakHold(grant.claim().id(), command.by(), command.reason(), context);
+                open(name).breakHold(grant.claim().id(), by, reason, context);
                 touched.add(name);
             }
         }
-        lock.breakAll(command.by(), command.reason(), context);
+        lock.breakAll(by, reason, context);
         grantAt(open(touched), context);
         return Reply.DONE;
     }

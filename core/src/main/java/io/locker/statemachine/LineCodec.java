@@ -5,6 +5,7 @@ import io.locker.statemachine.LockView.Waiter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The text format of facts, one per line: words, then fields {@code key=value}, separated by spaces. A field that is
@@ -201,17 +202,28 @@ public final class LineCodec {
      */
     public static final class Reader {
         private final String line;
+        private final @Nullable SharedCopies copies;
         private int next;
 
         /** Creates a reader for one line that a {@link Writer} wrote. */
         public Reader(String line) {
+            this(line, null);
+        }
+
+        /** Creates a reader whose results share their texts with those of earlier lines, unless given null. */
+        Reader(String line, @Nullable SharedCopies copies) {
             this.line = line;
+            this.copies = copies;
+        }
+
+        private String shared(String text) {
+            return copies == null ? text : copies.of(text);
         }
 
         /** Returns the next word, which must be present. */
         public String word() {
             int from = beginWord();
-            return unescape(line.substring(from, passWord()));
+            return shared(unescape(line.substring(from, passWord())));
         }
 
         /** Returns the next word as a number, which is not negative. */
@@ -226,7 +238,7 @@ public final class LineCodec {
                 return "";
             }
             int from = next + key.length() + 1;
-            return unescape(line.substring(from, passField(key)));
+            return shared(unescape(line.substring(from, passField(key))));
         }
 
         /** Returns the number in a field, or 0 if it is absent. */
@@ -256,7 +268,8 @@ public final class LineCodec {
         private List<LockName> together() {
             List<LockName> together = new ArrayList<>();
             while (isNext("with")) {
-                together.add(new LockName(text("with")));
+                String name = text("with");
+                together.add(copies == null ? new LockName(name) : copies.name(name));
             }
             return together;
         }

@@ -35,46 +35,18 @@ public final class LockDocumentCodec {
 
     private static final String FIRST_LINE = "locker 1";
 
-    /** An excerpt lists no further claims after this many characters of work. */
-    private static final int MAX_EXCERPT_WORK = 1 << 20;
-
     private LockDocumentCodec() {}
 
     /** Encodes a lock. Equal locks give equal documents. */
     public static String encode(LockState lock) {
-        return document(lock, lock.queue.size());
-    }
-
-    /**
-     * Encodes a lock for display, with at most {@code waiting} waiters. Claims at the end of the queue may be omitted,
-     * including when those ahead of them carry more work than fits into a message.
-     */
-    public static String excerpt(LockView lock, int waiting) {
-        int shown = 0;
-        long work = 0;
-        for (Waiter waiter : lock.queue.all()) {
-            if (shown >= waiting || work > MAX_EXCERPT_WORK) {
-                break;
-            }
-            shown++;
-            work += waiter.claim().payload().length();
-        }
-        return document(lock, shown);
-    }
-
-    private static String document(LockView lock, int waiting) {
         LineCodec.Writer out = LineCodec.Writer.ofText();
         out.fact(FIRST_LINE).end();
-        writeFacts(lock, waiting, out);
+        writeFacts(lock, out);
         return out.text();
     }
 
     /** Writes the facts of a lock, each on its line. */
     static void writeFacts(LockView lock, LineCodec.Writer out) {
-        writeFacts(lock, lock.queue.size(), out);
-    }
-
-    private static void writeFacts(LockView lock, int waiting, LineCodec.Writer out) {
         if (lock.drawn != 0) {
             out.fact("drawn").number(lock.drawn).end();
         }
@@ -86,12 +58,7 @@ public final class LockDocumentCodec {
             out.fact("linger").grant(end.grant()).field("until", end.until());
             out.claimFields(end.grant().claim()).end();
         }
-        int left = waiting;
         for (Waiter waiter : lock.queue.all()) {
-            left--;
-            if (left < 0) {
-                break;
-            }
             out.fact("wait").claimHead(waiter.claim()).number(waiter.number());
             out.claimFields(waiter.claim()).end();
         }
@@ -174,7 +141,7 @@ public final class LockDocumentCodec {
     /**
      * Rewrites the claims and ids in a document.
      *
-     * @param document a document that {@link #encode} or {@link #excerpt} wrote; empty for an idle lock
+     * @param document a document that {@link #encode} wrote; empty for an idle lock
      * @param claims maps each claim that holds or waits to its replacement
      * @param ids maps the id of any other claim to its replacement
      * @throws IllegalArgumentException if there is a fact unknown to this version

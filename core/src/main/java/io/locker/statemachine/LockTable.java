@@ -126,6 +126,12 @@ public final class LockTable {
         return Optional.ofNullable(sessions.get(id)).map(Session::view);
     }
 
+    /** Returns whether a claim holds or awaits a lock, or has an unread note. */
+    public boolean has(ClaimId claim) {
+        Session session = sessions.get(claim.session());
+        return session != null && !session.locksOf(claim).isEmpty();
+    }
+
     /** Returns whether a request was already applied, so that its original reply would be repeated. */
     public boolean remembers(RequestId request) {
         Session session = sessions.get(request.session());

@@ -76,6 +76,15 @@ final class OpenSessions {
             return Collections.unmodifiableSortedMap(replies);
         }
 
+        Collection<Reply> repliesUpTo(long number) {
+            return replies.headMap(number, true).values();
+        }
+
+        /** Returns the origin of its latest claim, which it keeps for the next one. */
+        ClaimOrigin origin() {
+            return origin;
+        }
+
         boolean remembers(long number) {
             return replies.containsKey(number);
         }

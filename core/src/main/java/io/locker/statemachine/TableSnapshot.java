@@ -257,6 +257,7 @@ public final class TableSnapshot {
     private static final class TableBuilder {
         private final StateMachineLimits limits;
         private final LineCodec.Writer again;
+        private final SharedCopies copies = new SharedCopies();
         private @Nullable LockTable table;
         private @Nullable Session session;
         private LockDocumentCodec.@Nullable Builder lock;
@@ -277,7 +278,7 @@ public final class TableSnapshot {
             if (complete) {
                 throw new IllegalArgumentException("The snapshot has data after its last line.");
             }
-            LineCodec.Reader in = new LineCodec.Reader(line);
+            LineCodec.Reader in = new LineCodec.Reader(line, copies);
             String kind = in.word();
             switch (kind) {
                 case "clock" -> readClock(in);

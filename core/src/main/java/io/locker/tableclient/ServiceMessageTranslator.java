@@ -17,6 +17,7 @@ import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.Event;
 import io.locker.statemachine.LockDocumentCodec;
+import io.locker.statemachine.LockExcerpt;
 import io.locker.statemachine.LockState;
 import io.locker.statemachine.LockTable;
 import io.locker.statemachine.LockTable.CommandResult;
@@ -24,7 +25,6 @@ import io.locker.statemachine.LockView;
 import io.locker.statemachine.Reply;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates between a lock table and the messages of a service. An instance must be used on the thread that applies
@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceMessageTranslator {
     /** The revision for decoding a document. It has no effect, because a service's grants already have tokens. */
     private static final long ANY_REVISION = 1;
+
+    /** The length from which an inspection lists no further claims, unless the service sets another. */
+    private static final int USUAL_EXCERPT = 1 << 20;
 
     private final LockTable table;
 
@@ -117,10 +120,17 @@ public final class ServiceMessageTranslator {
      * @param now the time of the service in microseconds, which may be later than that of the table
      */
     public LockInspected looked(long id, LockName name, int waiting, long now) {
-        @Nullable LockView lock = table.lock(name).orElse(null);
-        return lock == null
-                ? new LockInspected(id, "", 0, now)
-                : new LockInspected(id, LockDocumentCodec.excerpt(lock, waiting), lock.waiting(), now);
+        return looked(id, name, waiting, USUAL_EXCERPT, now);
+    }
+
+    /** Does the same, and lists no further claims once the document has the given number of characters. */
+    public LockInspected looked(long id, LockName name, int waiting, int characters, long now) {
+        LockView lock = table.lock(name).orElse(null);
+        if (lock == null) {
+            return new LockInspected(id, "", 0, now, false);
+        }
+        LockExcerpt excerpt = LockExcerpt.of(lock, waiting, characters);
+        return new LockInspected(id, excerpt.document(), lock.waiting(), now, excerpt.isTruncated());
     }
 
     /** Decodes the lock in a response from {@link #looked}. It has the waiters at the front of the queue. */

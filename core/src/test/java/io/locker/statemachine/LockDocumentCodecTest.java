@@ -38,12 +38,13 @@ class LockDocumentCodecTest {
         lock.acquire(exclusive("c1"), context);
         lock.stamp(7, NOW);
 
-        LockState shown = decode(LockDocumentCodec.excerpt(lock, 1));
+        LockState shown = decode(LockExcerpt.of(lock, 1, 1_000).document());
 
         assertThat(shown.grants()).isEqualTo(lock.grants());
         assertThat(shown.queue()).isEqualTo(lock.queue().subList(0, 1));
         assertThat(shown.drawn()).isEqualTo(3);
-        assertThat(LockDocumentCodec.excerpt(lock, 2)).isEqualTo(LockDocumentCodec.encode(lock));
+        assertThat(LockExcerpt.of(lock, 1, 1_000).isTruncated()).isTrue();
+        assertThat(LockExcerpt.of(lock, 2, 1_000)).isEqualTo(new LockExcerpt(LockDocumentCodec.encode(lock), false));
     }
 
     @Test
@@ -53,7 +54,27 @@ class LockDocumentCodecTest {
         }
         lock.stamp(7, NOW);
 
-        assertThat(decode(LockDocumentCodec.excerpt(lock, 100)).queue()).hasSize(17);
+        assertThat(decode(LockExcerpt.of(lock, 100, 1 << 20).document()).queue())
+                .hasSize(15);
+    }
+
+    @Test
+    void anExcerptOfVeryManyReadersKeepsTheUpgradeAndTheFirstWaiter() {
+        for (int number = 1; number <= 1_000; number++) {
+            lock.acquire(Claim.of(new ClaimId("a", number), Demand.of(LockMode.SHARED), ClaimOrigin.NONE), context);
+        }
+        ClaimId upgrading = new ClaimId("b", 1);
+        lock.acquire(Claim.of(upgrading, Demand.of(LockMode.UPDATE), ClaimOrigin.NONE), context);
+        lock.convert(upgrading, LockMode.EXCLUSIVE, context);
+        lock.acquire(exclusive("c1"), context);
+        lock.stamp(7, NOW);
+
+        LockExcerpt excerpt = LockExcerpt.of(lock, 100, 2_000);
+
+        assertThat(excerpt.isTruncated()).isTrue();
+        assertThat(excerpt.document()).hasSizeLessThan(2_000);
+        assertThat(decode(excerpt.document()).upgrading()).contains(upgrading);
+        assertThat(decode(excerpt.document()).queue()).isEqualTo(lock.queue());
     }
 
     @Test

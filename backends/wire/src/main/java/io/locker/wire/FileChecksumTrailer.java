@@ -3,12 +3,14 @@ package io.locker.wire;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -35,6 +37,11 @@ public final class FileChecksumTrailer {
     /** Adds the next bytes of the file to the digest. */
     public void add(byte[] bytes) {
         digest.update(bytes);
+    }
+
+    /** Returns a stream that adds its bytes to the digest, and passes them on. */
+    public OutputStream adding(OutputStream out) {
+        return new DigestOutputStream(out, digest);
     }
 
     /** Returns the last line, with its terminator. No bytes can be added afterwards. */

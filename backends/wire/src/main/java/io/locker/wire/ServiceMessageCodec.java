@@ -52,7 +52,8 @@ public final class ServiceMessageCodec {
                     .setId(looked.id())
                     .setDocument(looked.document())
                     .setWaiting(looked.waiting())
-                    .setNow(looked.now()));
+                    .setNow(looked.now())
+                    .setTruncated(looked.isTruncated()));
         } else if (message instanceof ServiceMessage.NamesListed listed) {
             Proto.Listed.Builder inner = Proto.Listed.newBuilder().setId(listed.id());
             for (LockName name : listed.names()) {
@@ -124,7 +125,7 @@ public final class ServiceMessageCodec {
 
     private static ServiceMessage looked(Proto.Looked looked) {
         return new ServiceMessage.LockInspected(
-                looked.getId(), looked.getDocument(), looked.getWaiting(), looked.getNow());
+                looked.getId(), looked.getDocument(), looked.getWaiting(), looked.getNow(), looked.getTruncated());
     }
 
     private static ServiceMessage listed(Proto.Listed listed) {

@@ -69,7 +69,8 @@ final class ZooKeeperCostTest {
     @Test
     void aListingFetchesTheNamesOnceHoweverManyPagesItHas() throws Exception {
         try (StoreBackend store = open()) {
-            List<LockName> names = Stream.of("a", "b", "c", "d", "e").map(LockName::new).toList();
+            List<LockName> names =
+                    Stream.of("a", "b", "c", "d", "e").map(LockName::new).toList();
             names.forEach(name -> store.compareAndSet(new Swap(name, 0, "held", Taken.NOTHING, Set.of())));
             int before = writes();
 

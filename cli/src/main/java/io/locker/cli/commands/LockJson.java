@@ -20,7 +20,7 @@ final class LockJson {
     static String of(LockStatus status) {
         LockInfo info = status.info();
         List<Waiter> waiters = info.waiters();
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("name", info.name().value())
                 .put("free", info.isFree())
                 .put("limit", info.limit())
@@ -34,8 +34,8 @@ final class LockJson {
                         IntStream.range(0, waiters.size())
                                 .mapToObj(i -> waiter(i + 1, waiters.get(i), status.liveness(waiters.get(i))))
                                 .toList())
-                .put("value", info.value().map(LockJson::value))
-                .toString();
+                .put("value", info.value().map(LockJson::value));
+        return (info.isTruncated() ? json.put("truncated", true) : json).toString();
     }
 
     private static JsonObject holder(Holder holder, Liveness liveness) {

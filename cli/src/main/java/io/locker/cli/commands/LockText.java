@@ -46,6 +46,7 @@ final class LockText {
                     .count();
             line.append(dead == 0 ? "" : " (" + dead + " dead)");
         }
+        line.append(info.isTruncated() ? ", and more" : "");
         return line.toString();
     }
 
@@ -97,6 +98,9 @@ final class LockText {
             page.append("\n  ").append(HolderText.ordinal(i + 1)).append(" in line ");
             page.append(HolderText.who(waiter.holder(), waiter.purpose())).append(share(waiter.share()));
             page.append(suffix(status.liveness(waiter)));
+        }
+        if (info.isTruncated()) {
+            page.append("\n  further holders or waiters are not shown");
         }
         info.value()
                 .ifPresent(value -> page.append("\n  ")

@@ -67,6 +67,7 @@ final class TopFrameTest {
                         .toList(),
                 Optional.empty(),
                 false,
+                false,
                 false);
     }
 

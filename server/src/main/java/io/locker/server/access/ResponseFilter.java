@@ -40,7 +40,8 @@ final class ResponseFilter {
         if (answer instanceof ServiceMessage.LockInspected inspected) {
             String document =
                     LockDocumentCodec.renamed(inspected.document(), claim -> shown(claim, rights), namespace::toUser);
-            return new ServiceMessage.LockInspected(inspected.id(), document, inspected.waiting(), inspected.now());
+            return new ServiceMessage.LockInspected(
+                    inspected.id(), document, inspected.waiting(), inspected.now(), inspected.isTruncated());
         }
         return answer;
     }

@@ -1,11 +1,13 @@
 package io.locker.server.engine;
 
+import io.locker.service.ServiceCall;
 import io.locker.statemachine.Command;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ final class AppendBacklog {
     private final ArrayDeque<ClientCall> waiting = new ArrayDeque<>();
     private final TreeMap<Long, AppendBatch> underWay = new TreeMap<>();
     private int calls;
+    private long characters;
     private long numbers;
     private long latest;
 
@@ -27,11 +30,23 @@ final class AppendBacklog {
     void add(ClientCall call) {
         waiting.add(call);
         calls++;
+        characters += call.text().length();
     }
 
     /** Returns the number of calls that are waiting or in flight. */
     int calls() {
         return calls;
+    }
+
+    /** Returns the total length of their commands. */
+    long characters() {
+        return characters;
+    }
+
+    /** Returns their commands. */
+    Stream<Command> commands() {
+        return Stream.concat(waiting.stream(), underWay.values().stream().flatMap(batch -> batch.calls().stream()))
+                .map(call -> ((ServiceCall.ExecuteCommand) call.call()).command());
     }
 
     boolean hasRoom() {
@@ -66,12 +81,10 @@ final class AppendBacklog {
             return null;
         }
         List<ClientCall> taken = new ArrayList<>();
-        int characters = 0;
-        while (!waiting.isEmpty()
-                && taken.size() + chores.size() < limits.commands()
-                && characters < limits.characters()) {
+        int length = 0;
+        while (!waiting.isEmpty() && taken.size() + chores.size() < limits.commands() && length < limits.characters()) {
             ClientCall call = waiting.remove();
-            characters += call.text().length();
+            length += call.text().length();
             taken.add(call);
         }
         numbers++;
@@ -86,7 +99,7 @@ final class AppendBacklog {
     AppendBatch take(long number) {
         AppendBatch batch = underWay.remove(number);
         if (batch != null) {
-            calls -= batch.calls().size();
+            batch.calls().forEach(this::forget);
         }
         return batch;
     }
@@ -98,15 +111,20 @@ final class AppendBacklog {
 
     /** Drops the matching calls that have not been appended yet. */
     void drop(Predicate<ClientCall> which) {
-        int before = waiting.size();
+        waiting.stream().filter(which).forEach(this::forget);
         waiting.removeIf(which);
-        calls -= before - waiting.size();
+    }
+
+    private void forget(ClientCall call) {
+        calls--;
+        characters -= call.text().length();
     }
 
     void clear() {
         waiting.clear();
         underWay.clear();
         calls = 0;
+        characters = 0;
         latest = 0;
     }
 }

@@ -9,12 +9,10 @@ import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * A back-up of the lock table at one position in the log. The file consists of a line with the version, index, term and
@@ -28,7 +26,7 @@ import java.util.function.Supplier;
  * sha256 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
  * </pre>
  */
-public record Backup(Position position, List<byte[]> chunks) {
+public record Backup(Position position, String node, LogStateMachine.Image image) {
     /**
      * The minimum by which a restore raises the grant counter. It covers the grants made after the back-up, up to a
      * million a second for 12 days.
@@ -47,28 +45,19 @@ public record Backup(Position position, List<byte[]> chunks) {
     /** The position at which a new log begins, and its table. */
     public record InitialLogState(Position position, LogStateMachine.Image image) {}
 
-    public Backup {
-        chunks = List.copyOf(chunks);
+    /** Captures the live table. Any one thread may write the back-up, while more entries are applied. */
+    static Backup begin(ReplicatedLockTable served, String node) {
+        return new Backup(new Position(served.index(), served.table().term()), node, served.image());
     }
 
-    /**
-     * Captures the live table. The returned supplier builds the back-up on any thread, while more entries are applied.
-     */
-    static Supplier<Backup> begin(ReplicatedLockTable served, String node) {
-        Position at = new Position(served.index(), served.table().term());
-        ReplicatedLockTable.Image image = served.image();
-        return () -> of(at, image, node);
-    }
-
-    private static Backup of(Position at, ReplicatedLockTable.Image image, String node) {
-        List<byte[]> chunks = new ArrayList<>();
-        String head = MAGIC + VERSION + ' ' + at.index() + ' ' + at.term() + ' ' + node + '\n';
-        chunks.add(head.getBytes(StandardCharsets.UTF_8));
-        chunks.addAll(image.chunks());
+    /** Writes the file in small parts, and keeps none of them. */
+    public void writeTo(OutputStream out) throws IOException {
         FileChecksumTrailer trailer = new FileChecksumTrailer();
-        chunks.forEach(trailer::add);
-        chunks.add(trailer.line());
-        return new Backup(at, chunks);
+        OutputStream checked = trailer.adding(out);
+        String head = MAGIC + VERSION + ' ' + position.index() + ' ' + position.term() + ' ' + node + '\n';
+        checked.write(head.getBytes(StandardCharsets.UTF_8));
+        image.writeTo(checked);
+        out.write(trailer.line());
     }
 
     /**

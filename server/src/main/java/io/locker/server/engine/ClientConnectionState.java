@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The core's state of one connection: its outgoing messages, and the sessions whose events it receives. */
@@ -18,6 +19,8 @@ final class ClientConnectionState {
     private List<ServiceMessage> outgoing = new ArrayList<>();
     private @Nullable End end;
     private int unanswered;
+    private long outgoingBytes;
+    private LongSupplier takenBytes = () -> 0;
 
     /** Why the server ended a connection, and the name of the node that serves now. */
     record End(BackendUnavailableException why, Optional<String> leader) {}
@@ -35,6 +38,7 @@ final class ClientConnectionState {
     void say(ServiceMessage message) {
         if (end == null) {
             outgoing.add(message);
+            outgoingBytes += ResponseSize.of(message);
             touched.add(this);
         }
     }
@@ -77,10 +81,26 @@ final class ClientConnectionState {
         return end;
     }
 
+    /** Sets the source of the bytes that were {@linkplain #takeOutgoing taken}, but have not left the node. */
+    void measureWith(LongSupplier taken) {
+        takenBytes = taken;
+    }
+
+    /** Returns the {@link ResponseSize} of the outgoing messages. */
+    long outgoingBytes() {
+        return outgoingBytes;
+    }
+
+    /** Returns the bytes that this node still keeps for the client. */
+    long unsentBytes() {
+        return outgoingBytes + takenBytes.getAsLong();
+    }
+
     /** Removes and returns the outgoing messages. */
     List<ServiceMessage> takeOutgoing() {
         List<ServiceMessage> messages = outgoing;
         outgoing = new ArrayList<>();
+        outgoingBytes = 0;
         return messages;
     }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** The thread-safe side of a connection. One thread at a time delivers the core's messages, in their original order. */
@@ -19,15 +20,17 @@ final class QueuedClientConnection implements ClientConnection {
     private final ClientConnectionState connection;
     private final SerialQueue<QueuedMessages> queue = new SerialQueue<>(this::hand, () -> {});
     private final AtomicInteger queued = new AtomicInteger();
+    private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** One batch of output from the core. */
-    private record QueuedMessages(List<ServiceMessage> messages, ClientConnectionState.@Nullable End end) {}
+    private record QueuedMessages(List<ServiceMessage> messages, long bytes, ClientConnectionState.@Nullable End end) {}
 
     QueuedClientConnection(ServerEngine server, MessageSink sink, ClientConnectionState connection) {
         this.server = server;
         this.sink = sink;
         this.connection = connection;
+        connection.measureWith(() -> queuedBytes.get() + sink.unsentBytes());
     }
 
     ClientConnectionState connection() {
@@ -64,12 +67,14 @@ final class QueuedClientConnection implements ClientConnection {
 
     /** Queues the core's output, under the core's lock; returns the number of messages that wait for the sink. */
     int take() {
+        long bytes = connection.outgoingBytes();
         List<ServiceMessage> messages = connection.takeOutgoing();
         ClientConnectionState.End end = connection.ended();
         if (closed.get() || (messages.isEmpty() && end == null)) {
             return 0;
         }
-        queue.add(new QueuedMessages(messages, end));
+        queuedBytes.addAndGet(bytes);
+        queue.add(new QueuedMessages(messages, bytes, end));
         return queued.addAndGet(messages.size());
     }
 
@@ -89,6 +94,7 @@ final class QueuedClientConnection implements ClientConnection {
         }
         if (!said.messages().isEmpty()) {
             sink.deliver(said.messages());
+            queuedBytes.addAndGet(-said.bytes());
         }
         ClientConnectionState.End end = said.end();
         if (end != null && closed.compareAndSet(false, true)) {

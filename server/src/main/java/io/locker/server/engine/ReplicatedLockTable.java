@@ -10,8 +10,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,44 +105,49 @@ final class ReplicatedLockTable {
             return bytes;
         }
 
+        /**
+         * Encodes the table twice, because the first line has the digest of all others. To keep them in between could
+         * take more memory than the table.
+         */
         @Override
         public void writeTo(OutputStream out) throws IOException {
-            for (byte[] chunk : chunks()) {
-                out.write(chunk);
-                bytes += chunk.length;
+            if (snapshot == null) {
+                write(new StringBuilder(EMPTY + '\n'), out);
+                return;
+            }
+            TableSnapshot.Digest digest = digest(Long.toString(index), restored);
+            snapshot.write(digest);
+            StringBuilder text = new StringBuilder(CHUNK + 1_024);
+            text.append(MAGIC + index + ' ' + Long.toHexString(digest.value()) + mark(restored) + '\n');
+            try {
+                snapshot.write(line -> append(line, text, out));
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
+            write(text, out);
+        }
+
+        private void append(String line, StringBuilder text, OutputStream out) {
+            if (text.append(line).append('\n').length() >= CHUNK) {
+                try {
+                    write(text, out);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
             }
         }
 
-        /** Returns the snapshot in chunks. */
-        List<byte[]> chunks() {
-            return snapshot == null ? List.of(bytes(EMPTY + '\n')) : chunks(snapshot);
-        }
-
-        private List<byte[]> chunks(TableSnapshot of) {
-            List<byte[]> chunks = new ArrayList<>();
-            chunks.add(new byte[0]); // reserved for the first line, which has the digest of all others
-            StringBuilder text = new StringBuilder(CHUNK + 1_024);
-            TableSnapshot.Digest digest = digest(Long.toString(index), restored);
-            of.write(line -> {
-                digest.accept(line);
-                text.append(line).append('\n');
-                if (text.length() >= CHUNK) {
-                    chunks.add(bytes(text.toString()));
-                    text.setLength(0);
-                }
-            });
-            chunks.add(bytes(text.toString()));
-            chunks.set(0, bytes(MAGIC + index + ' ' + Long.toHexString(digest.value()) + mark(restored) + '\n'));
-            return chunks;
-        }
-
-        private static byte[] bytes(String text) {
-            return text.getBytes(StandardCharsets.UTF_8);
+        /** Writes the text, and empties it. */
+        private void write(StringBuilder text, OutputStream out) throws IOException {
+            byte[] chunk = text.toString().getBytes(StandardCharsets.UTF_8);
+            out.write(chunk);
+            bytes += chunk.length;
+            text.setLength(0);
         }
     }
 
     /**
-     * Replaces the current state with a snapshot.
+     * Replaces the current state with a snapshot. The old table goes first, because the heap may not hold both.
      *
      * @throws UnreadableDataException if it is damaged, or a later version wrote it
      */
@@ -163,11 +166,11 @@ final class ReplicatedLockTable {
             throw new UnreadableDataException(
                     "The snapshot was written by another version of Locker, or by another program.");
         }
+        table = null;
+        translator = null;
+        index = 0;
+        restored = false;
         if (head.equals(EMPTY) && !lines.hasNext()) {
-            table = null;
-            translator = null;
-            index = 0;
-            restored = false;
             return;
         }
         String[] said = head.substring(MAGIC.length()).split(" ", -1);

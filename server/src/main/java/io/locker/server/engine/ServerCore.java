@@ -41,6 +41,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ServerCore {
     private static final long PAUSE = 20_000_000L;
+
+    /** The limit on pending calls allows for commands of this length. */
+    private static final int SHORT_COMMAND = 512;
+
     private static final long NEVER = Long.MAX_VALUE / 4;
 
     private final String node;
@@ -50,6 +54,7 @@ final class ServerCore {
     private final AppendBacklog backlog;
     private final DeferredRelease deferred;
     private final TableMemoryLimit memoryLimit;
+    private final PacedReads reads;
     private final CallsAwaitingLeaderCheck asked = new CallsAwaitingLeaderCheck();
     private final Set<ClientConnectionState> connections = new LinkedHashSet<>();
     private final Set<ClientConnectionState> connectionsWithOutput = new LinkedHashSet<>();
@@ -69,7 +74,10 @@ final class ServerCore {
         this.limits = limits;
         backlog = new AppendBacklog(limits.ofEntry());
         deferred = new DeferredRelease(backlog);
-        memoryLimit = new TableMemoryLimit(limits.tableBytes());
+        memoryLimit = new TableMemoryLimit(
+                limits.tableBytes(),
+                () -> backlog.commands().mapToLong(TableMemoryLimit::charge).sum());
+        reads = new PacedReads(limits.responseBytes());
     }
 
     ReplicatedLockTable served() {
@@ -115,6 +123,7 @@ final class ServerCore {
         connectionsWithOutput.remove(connection);
         connection.sessions().forEach(session -> connectionsBySession.remove(session, connection));
         connection.sessions().clear();
+        reads.drop(connection);
         backlog.drop(call -> call.connection().equals(connection) && !deferred.is(call));
     }
 
@@ -150,7 +159,7 @@ final class ServerCore {
             call.fail(new LimitReachedException(
                     "The connection has too many pending calls. calls=" + connection.unanswered() + " limit="
                             + limits.ofConnection().calls()));
-        } else if (backlog.calls() + asked.size() + deferred.waiting() >= limits.calls()) {
+        } else if (backlog.calls() + asked.size() + reads.size() + deferred.waiting() >= limits.calls()) {
             call.fail(new BackendUnavailableException(
                     "The server is overloaded; try again later. calls=" + limits.calls(), null));
         } else if (call.call() instanceof ServiceCall.ExecuteCommand carry) {
@@ -179,6 +188,9 @@ final class ServerCore {
         }
         if (command instanceof Command.Heartbeat) {
             asked.add(call);
+        } else if (call.text().length() > SHORT_COMMAND && backlog.characters() >= limits.backlogCharacters()) {
+            call.fail(new BackendUnavailableException(
+                    "The server is overloaded; try again later. characters=" + backlog.characters(), null));
         } else if (memoryLimit.has(command, served.table(), now)) {
             backlog.add(call);
         } else {
@@ -210,6 +222,7 @@ final class ServerCore {
         backlog.clear();
         deferred.end();
         asked.clear();
+        reads.clear();
         waits.clear();
         scanner = new TableStatisticsCollector();
         sessionExpiry = new SessionExpiry();
@@ -337,6 +350,7 @@ final class ServerCore {
             return;
         }
         LockTable table = served.table();
+        memoryLimit.applied(command, step.reply());
         waits.applied(command, step, table, now);
         if (command instanceof Command.NewTerm begun && begun.term() == leading.term()) {
             leading.serve();
@@ -404,12 +418,22 @@ final class ServerCore {
     /** Handles the result of a quorum check. */
     void confirmed(long checkNumber, boolean leads, long now) {
         for (ClientCall call : asked.answered(checkNumber)) {
-            if (leads) {
-                answer(call, now);
-            } else {
+            if (!leads) {
                 call.fail(new BackendUnavailableException(
                         "The node could not confirm that it is still the leader. node=" + node, null));
+            } else if (call.call() instanceof ServiceCall.ExecuteCommand) {
+                answer(call, now); // a heartbeat
+            } else if (connections.contains(call.connection())) {
+                reads.add(call);
             }
+        }
+        answerReads(now);
+    }
+
+    /** Answers the confirmed reads for whose responses there is room. */
+    void answerReads(long now) {
+        for (ClientConnectionState stuck : reads.answer(call -> answer(call, now), now)) {
+            end(stuck, "The client is not reading its responses.");
         }
     }
 
@@ -425,20 +449,32 @@ final class ServerCore {
             }
         } else if (asks instanceof ServiceCall.ResumeSession resume) {
             if (!sessionExpiry.deferWhileExpiring(resume.session(), call)) {
-                ServiceMessage.SessionResumed resumed = translator.resumed(resume.id(), resume.session());
-                if (resumed.alive()) {
-                    attach(resume.session(), call.connection());
-                }
-                call.connection().answer(resumed);
+                answerResume(call, resume.session(), translator.resumed(resume.id(), resume.session()));
             }
         } else if (asks instanceof ServiceCall.InspectLock inspect) {
+            int waiters = limits.ofConnection().names();
             call.connection()
                     .answer(translator.looked(
-                            inspect.id(), inspect.name(), limits.ofConnection().names(), time(now)));
+                            inspect.id(), inspect.name(), waiters, limits.excerptCharacters(), time(now)));
         } else if (asks instanceof ServiceCall.ListNames list) {
             int most = Math.max(0, Math.min(list.limit(), limits.ofConnection().names()));
             call.connection().answer(translator.listed(list.id(), list.prefix(), list.after(), most));
         }
+    }
+
+    /** This response cannot be truncated, because a client takes a claim that it omits for lost. */
+    private void answerResume(ClientCall call, String session, ServiceMessage.SessionResumed resumed) {
+        long bytes = ResponseSize.of(resumed);
+        if (bytes > limits.resumeBytes()) {
+            call.fail(new LimitReachedException(
+                    "The session's claims and values are too large for one response; divide them among more clients."
+                            + " bytes=" + bytes + " limit=" + limits.resumeBytes()));
+            return;
+        }
+        if (resumed.alive()) {
+            attach(session, call.connection());
+        }
+        call.connection().answer(resumed);
     }
 
     private long time(long now) {
@@ -449,6 +485,11 @@ final class ServerCore {
 
     /** Returns when the core must next run if no input arrives before then. */
     long due(long now) {
+        long entry = nextEntryAt(now);
+        return reads.size() > 0 && entry - now > PacedReads.RETRY ? now + PacedReads.RETRY : entry;
+    }
+
+    private long nextEntryAt(long now) {
         LeaderTermState leading = leadership;
         if (leading == null || !backlog.hasRoom()) {
             return now + NEVER;

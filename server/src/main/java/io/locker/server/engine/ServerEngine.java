@@ -1,7 +1,6 @@
 package io.locker.server.engine;
 
 import io.locker.api.LockName;
-import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.server.log.ClusterIdStatus;
 import io.locker.server.log.LogException;
 import io.locker.server.log.LogStateMachine;
@@ -211,9 +210,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
                 if (!leads || !core.serves()) {
                     throw core.refusal();
                 }
-                var unused = taken.completeAsync(
-                        Backup.begin(core.served(), settings.node()),
-                        task -> DaemonThreads.start("locker-backup", task));
+                taken.complete(Backup.begin(core.served(), settings.node()));
             } catch (RuntimeException e) {
                 taken.completeExceptionally(e);
             }
@@ -315,6 +312,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
             for (AppendBatch batch = core.next(now); batch != null; batch = core.next(now)) {
                 append(batch, to);
             }
+            core.answerReads(now);
             long query = core.beginQuorumCheck();
             if (query != 0) {
                 to.confirmLeadership(leads -> submit(() -> core.confirmed(query, leads, time.nanos())));

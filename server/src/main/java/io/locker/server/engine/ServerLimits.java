@@ -68,6 +68,26 @@ public record ServerLimits(
                 Math.max(1 << 20, (heap - EMPTY_BYTES) / 2));
     }
 
+    /** Returns the length from which an inspection lists no further claims. */
+    int excerptCharacters() {
+        return (int) Math.max(256 << 10, Math.min(8 << 20, tableBytes / 20));
+    }
+
+    /** Returns the bytes of unsent responses, on all connections, at which further reads wait. */
+    long responseBytes() {
+        return tableBytes / 5;
+    }
+
+    /** Returns the maximum size of the response that resumes a session. No client accepts more than 64 MB. */
+    long resumeBytes() {
+        return Math.min(64L << 20, tableBytes);
+    }
+
+    /** Returns the characters of the commands that are not applied yet, at which further long ones are refused. */
+    long backlogCharacters() {
+        return Math.max(2L * ofEntry.longest(), tableBytes / 10);
+    }
+
     /** Returns a copy that takes a snapshot after the given bytes of entries. */
     public ServerLimits withSnapshotBytes(long bytes) {
         return new ServerLimits(ofConnection, ofEntry, calls, bytes, tableBytes);

@@ -1,76 +1,106 @@
 package io.locker.server.engine;
 
+import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.Command;
+import io.locker.statemachine.Footprint;
 import io.locker.statemachine.LockTable;
-import io.locker.statemachine.LockView;
+import io.locker.statemachine.Reply;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * Checks whether this node has enough memory for the table to grow. The table's own limits affect the result of a
  * command, so they are equal on all nodes regardless of memory. This limit is instead checked by the leader, before it
  * appends a command.
+ *
+ * <p>Each command is charged its {@link Footprint}, and nothing is credited. When the sum reaches the limit, the table
+ * is counted anew. A full table must be able to shrink, so the commands that finish claims have a reserve. Even beyond
+ * that, a client can close its session, end a claim, and acknowledge its replies.
  */
 final class TableMemoryLimit {
-    static final long SESSION_BYTES = 600;
-    private static final long LOCK_BYTES = 310;
-    static final long CLAIM_BYTES = 290;
-
-    /** Text beyond this length adds to the estimated size. */
-    private static final int USUAL_TEXT = 25;
+    /** The reserve is this part of the limit. */
+    private static final int RESERVE_DIVISOR = 8;
 
     /** The pause between counts, in nanoseconds. Counting a larger table takes longer, so it is done less often. */
     private static final long PAUSE = 100_000_000L;
 
-    private static final long PAUSE_FOR_EACH = 2_000L;
+    private static final long PAUSE_FOR_EACH_BYTE = 3;
 
     private final long most;
-    private long bytes;
-    private long countedAt;
-    private boolean counted;
+    private final long reserve;
+    private final LongSupplier unapplied;
 
-    TableMemoryLimit(long most) {
+    /** The claims that were allowed to end beyond the reserve. Each repeat would leave another reply. */
+    private final Set<ClaimId> ended = new HashSet<>();
+
+    /** The sessions that have paid with their replies since the last count, and cannot pay with them again. */
+    private final Set<String> credited = new HashSet<>();
+
+    private long counted;
+    private long charged;
+    private long countedAt;
+    private boolean isCounted;
+
+    /** Creates a limit; {@code unapplied} sums the {@link #charge} of the admitted commands that are not applied. */
+    TableMemoryLimit(long most, LongSupplier unapplied) {
         this.most = most;
+        this.unapplied = unapplied;
+        reserve = most / RESERVE_DIVISOR;
+    }
+
+    static long charge(Command command) {
+        return Footprint.addedBy(command, ServerLimits.TABLE);
     }
 
     /** Forces a new count, because commands from other leaders may have been applied. */
     void countAnew() {
-        counted = false;
+        isCounted = false;
     }
 
     /** Returns whether a command may be appended: it needs no memory, was applied before, or fits. */
     boolean has(Command command, LockTable table, long now) {
-        long more = bytes(command);
+        long more = charge(command);
         if (more == 0 || isKnown(command, table)) {
             return true;
         }
-        if (!counted || (bytes + more > most && now - countedAt >= pause(table))) {
-            bytes = count(table);
-            countedAt = now;
-            counted = true;
+        long limit = addsData(command) ? most : most + reserve;
+        if (!isCounted || (counted + charged + more > limit && isCountDue(more, now))) {
+            count(table, now);
         }
-        boolean fits = bytes + more <= most;
-        bytes += fits ? more : 0;
+        boolean fits =
+                counted + charged + more <= limit || endsClaim(command, table) || paysWithReplies(command, more, table);
+        charged += fits ? more : 0;
         return fits;
     }
 
-    private static long pause(LockTable table) {
-        return PAUSE + PAUSE_FOR_EACH * (table.locks().size() + table.openSessions());
+    /** Charges for the reply to a request, whose size only the table knows. */
+    void applied(Command command, Reply reply) {
+        if (command instanceof Command.ClientCommand) {
+            charged += Footprint.repeatedBy(reply);
+        }
     }
 
-    /** Returns how many bytes a command may add to the table. */
-    private static long bytes(Command command) {
-        if (command instanceof Command.OpenSession open) {
-            return SESSION_BYTES + text(open.holder());
-        }
-        if (command instanceof Command.Attach attach) {
-            return text(attach.text());
-        }
-        return command instanceof Command.Acquire acquire
-                ? LOCK_BYTES + CLAIM_BYTES + text(acquire.lock().value())
-                : 0;
+    private static boolean addsData(Command command) {
+        return command instanceof Command.OpenSession
+                || command instanceof Command.Acquire
+                || (command instanceof Command.Attach attach && !attach.text().isEmpty());
     }
 
-    private static long text(String text) {
-        return 2L * Math.max(0, text.length() - USUAL_TEXT);
+    /** Large commands that come and go can use up the limit within one pause, although the table is nearly empty. */
+    private boolean isCountDue(long more, long now) {
+        return now - countedAt >= PAUSE + PAUSE_FOR_EACH_BYTE * counted || (charged > 0 && charged + more >= reserve);
+    }
+
+    private void count(LockTable table, long now) {
+        counted = Footprint.of(table) + unapplied.getAsLong();
+        charged = 0;
+        countedAt = now;
+        isCounted = true;
+        credited.clear();
+        if (counted <= most) {
+            ended.clear();
+        }
     }
 
     /** Returns whether a command is a repeat. It must get its original reply, because its sender may hold the lock. */
@@ -80,21 +110,18 @@ final class TableMemoryLimit {
                 : command instanceof Command.ClientCommand requested && table.remembers(requested.request());
     }
 
-    private static long count(LockTable table) {
-        long bytes = 0;
-        for (LockTable.SessionView session : table.sessions()) {
-            bytes += SESSION_BYTES + text(session.holder()) + session.claims() * CLAIM_BYTES;
-        }
-        for (LockView lock : table.locks()) {
-            bytes += lockBytes(lock);
-        }
-        return bytes;
+    private boolean endsClaim(Command command, LockTable table) {
+        ClaimId claim = command instanceof Command.Release release
+                ? release.claim()
+                : command instanceof Command.Withdraw withdraw ? withdraw.claim() : null;
+        return claim != null && table.has(claim) && ended.add(claim);
     }
 
-    /** Returns the memory of a lock, excluding its claims. */
-    static long lockBytes(LockView lock) {
-        return LOCK_BYTES
-                + text(lock.name().value())
-                + lock.attached().map(value -> text(value.text())).orElse(0L);
+    /** Only a request acknowledges replies, so a client whose replies fill the table could otherwise never go on. */
+    private boolean paysWithReplies(Command command, long more, LockTable table) {
+        return command instanceof Command.ClientCommand requested
+                && !credited.contains(requested.request().session())
+                && Footprint.acknowledgedBy(requested.request(), table, more) >= more
+                && credited.add(requested.request().session());
     }
 }

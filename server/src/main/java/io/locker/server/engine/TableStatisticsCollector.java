@@ -1,6 +1,7 @@
 package io.locker.server.engine;
 
 import io.locker.api.LockName;
+import io.locker.statemachine.Footprint;
 import io.locker.statemachine.Grant;
 import io.locker.statemachine.LockTable;
 import io.locker.statemachine.LockView;
@@ -29,7 +30,7 @@ final class TableStatisticsCollector {
         scanned += page.size();
         // The second condition ends a scan that would never catch up with newly added names.
         if (page.size() < PAGE || scanned >= table.locks().size() + PAGE) {
-            long bytes = partial.bytes() + table.openSessions() * TableMemoryLimit.SESSION_BYTES;
+            long bytes = partial.bytes() + table.openSessions() * Footprint.SESSION;
             complete =
                     new TableStatistics(partial.waiters(), partial.longestQueue(), partial.oldestHoldMicros(), bytes);
             partial = TableStatistics.EMPTY;
@@ -45,11 +46,10 @@ final class TableStatisticsCollector {
         for (Grant grant : grants) {
             oldest = Math.max(oldest, nowMicros - grant.since());
         }
-        long bytes = TableMemoryLimit.lockBytes(lock) + TableMemoryLimit.CLAIM_BYTES * (grants.size() + lock.waiting());
         partial = new TableStatistics(
                 partial.waiters() + lock.waiting(),
                 Math.max(partial.longestQueue(), lock.waiting()),
                 oldest,
-                partial.bytes() + bytes);
+                partial.bytes() + Footprint.of(lock));
     }
 }

@@ -54,6 +54,7 @@ final class AdministrationService extends AdministrationGrpc.AdministrationImplB
                                 .setDocument(inspected.document())
                                 .setWaiting(inspected.waiting())
                                 .setNow(inspected.now())
+                                .setTruncated(inspected.isTruncated())
                                 .build()
                         : null);
     }

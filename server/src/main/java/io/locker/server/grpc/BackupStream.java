@@ -1,29 +1,25 @@
 package io.locker.server.grpc;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.server.engine.Backup;
 import io.locker.wire.proto.Proto;
 import java.io.IOException;
-import java.util.Iterator;
-import java.util.List;
+import java.io.OutputStream;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Streams a back-up to a client, with flow control. */
+/** Streams a back-up to a client. A thread of its own encodes the back-up only as fast as the client takes it. */
 final class BackupStream {
     private final ServerCallStreamObserver<Proto.BackUpPart> client;
     private final ReentrantLock mutex = new ReentrantLock();
-
-    @GuardedBy("mutex")
-    private Iterator<byte[]> remaining = List.<byte[]>of().iterator();
-
+    private final Condition changed = mutex.newCondition();
     private final CompletableFuture<Void> sent = new CompletableFuture<>();
-
-    @GuardedBy("mutex")
-    private boolean begun;
 
     @GuardedBy("mutex")
     private boolean over;
@@ -31,7 +27,7 @@ final class BackupStream {
     /** Must be called on the thread that starts the gRPC call. */
     BackupStream(ServerCallStreamObserver<Proto.BackUpPart> client) {
         this.client = client;
-        client.setOnReadyHandler(this::send);
+        client.setOnReadyHandler(this::wake);
         client.setOnCancelHandler(() -> {
             sent.completeExceptionally(new IOException("The client disconnected before the back-up was sent."));
             drop();
@@ -43,39 +39,63 @@ final class BackupStream {
         return sent;
     }
 
-    /** Starts sending the given chunks. */
-    void begin(List<byte[]> chunks) {
-        mutex.lock();
-        try {
-            remaining = over ? remaining : chunks.iterator();
-            begun = true;
-            sendGuarded();
-        } finally {
-            mutex.unlock();
+    /** Starts sending. */
+    void begin(Backup backup) {
+        DaemonThreads.start("locker-backup", () -> {
+            try {
+                backup.writeTo(new Parts());
+                complete();
+            } catch (IOException | RuntimeException e) {
+                fail(GrpcErrors.broken());
+            }
+        });
+    }
+
+    /** Sends each write as one part, once the client is ready for it. */
+    private final class Parts extends OutputStream {
+        @Override
+        public void write(int value) throws IOException {
+            write(new byte[] {(byte) value});
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) throws IOException {
+            mutex.lock();
+            try {
+                while (!over && !client.isReady()) {
+                    changed.awaitUninterruptibly();
+                }
+                if (over) {
+                    throw new IOException("The stream of the back-up has ended.");
+                }
+                client.onNext(Proto.BackUpPart.newBuilder()
+                        .setBytes(ByteString.copyFrom(bytes, from, length))
+                        .build());
+            } finally {
+                mutex.unlock();
+            }
         }
     }
 
-    private void send() {
+    private void complete() {
         mutex.lock();
         try {
-            sendGuarded();
-        } finally {
-            mutex.unlock();
-        }
-    }
-
-    @GuardedBy("mutex")
-    private void sendGuarded() {
-        while (begun && !over && client.isReady()) {
-            if (!remaining.hasNext()) {
+            if (!over) {
                 over = true;
                 client.onCompleted();
                 sent.complete(null);
-                return;
             }
-            client.onNext(Proto.BackUpPart.newBuilder()
-                    .setBytes(UnsafeByteOperations.unsafeWrap(remaining.next()))
-                    .build());
+        } finally {
+            mutex.unlock();
+        }
+    }
+
+    private void wake() {
+        mutex.lock();
+        try {
+            changed.signalAll();
+        } finally {
+            mutex.unlock();
         }
     }
 
@@ -104,7 +124,7 @@ final class BackupStream {
         mutex.lock();
         try {
             over = true;
-            remaining = List.<byte[]>of().iterator();
+            changed.signalAll();
         } finally {
             mutex.unlock();
         }

@@ -144,7 +144,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
                 .handleAsync(
                         (backup, why) -> {
                             if (why == null) {
-                                stream.begin(backup.chunks());
+                                stream.begin(backup);
                             } else {
                                 stream.fail(refusal(inner(why)));
                             }

@@ -18,7 +18,6 @@ import io.locker.statemachine.Command;
 import io.locker.statemachine.Command.RequestId;
 import io.locker.statemachine.Grant;
 import io.locker.statemachine.Reply;
-import io.locker.tableclient.ServiceMessageTranslator;
 import io.netty.util.concurrent.EventExecutor;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -153,11 +152,8 @@ final class ClaimController {
 
     void tellBusy(Exchange exchange, EngineConnection connection, ClaimRequestParameters operation) {
         inspectLock(connection, exchange.loop(), operation.name())
-                .whenComplete(exchange.then(inspected -> exchange.fail(ProblemMapper.busy(
-                        operation.name(),
-                        ServiceMessageTranslator.lock(operation.name(), inspected),
-                        inspected.waiting(),
-                        inspected.now()))));
+                .whenComplete(
+                        exchange.then(inspected -> exchange.fail(ProblemMapper.busy(operation.name(), inspected))));
     }
 
     static CompletableFuture<LockInspected> inspectLock(

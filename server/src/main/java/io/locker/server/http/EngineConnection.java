@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ final class EngineConnection implements MessageSink {
     private final SerialQueue<PendingCall> outgoing = new SerialQueue<>(this::number, this::send);
     private final List<ServiceCall> batch = new ArrayList<>();
     private final Consumer<EngineConnection> whenOver;
+    private final AtomicLong unhandled = new AtomicLong();
     private long calls;
     private volatile @Nullable ClientConnection clientConnection;
     private volatile @Nullable EngineUnavailableException over;
@@ -188,11 +190,20 @@ final class EngineConnection implements MessageSink {
             if (message instanceof ServiceMessage.Response answer) {
                 PendingCall one = asked.remove(answer.id());
                 if (one != null) {
-                    one.tell(answer);
+                    tell(one, answer);
                 }
             } else if (message instanceof ServiceMessage.SessionEvent happened) {
                 happened(happened.event());
             }
+        }
+    }
+
+    private void tell(PendingCall one, ServiceMessage.Response answer) {
+        one.tell(answer);
+        if (answer instanceof ServiceMessage.LockInspected inspected) {
+            int size = inspected.document().length();
+            unhandled.addAndGet(size);
+            one.loop().execute(() -> unhandled.addAndGet(-size));
         }
     }
 
@@ -202,10 +213,10 @@ final class EngineConnection implements MessageSink {
         }
     }
 
-    /** Returns 0, because this connection buffers nothing; each request has its own limit. */
+    /** Returns the size of the inspections that wait for an event loop. After that, each request has its own limit. */
     @Override
     public long unsentBytes() {
-        return 0;
+        return unhandled.get();
     }
 
     @Override

@@ -14,20 +14,21 @@ import io.locker.service.ServiceCall;
 import io.locker.service.ServiceMessage.LockInspected;
 import io.locker.service.ServiceMessage.NamesListed;
 import io.locker.statemachine.Command;
-import io.locker.statemachine.LockView;
 import io.locker.statemachine.Reply;
-import io.locker.tableclient.ServiceMessageTranslator;
 import io.locker.ui.model.LockSource;
 import io.netty.util.concurrent.EventExecutor;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
-import java.util.stream.IntStream;
 
 /**
  * Reads and breaks the locks of this node's engine, with the rights that an acceptor grants. Its methods block, so a
@@ -36,6 +37,9 @@ import java.util.stream.IntStream;
 final class EngineLockSource implements LockSource {
     /** Calls have their own time limit. This one ends the wait if the network threads stop first. */
     private static final long MAX_WAIT_SECONDS = 60;
+
+    /** Bounds the memory of the responses that have arrived but are not read yet. */
+    private static final int MAX_INSPECTIONS = 16;
 
     private final String address;
     private final EngineConnectionCache connections;
@@ -71,18 +75,21 @@ final class EngineLockSource implements LockSource {
     @Override
     public List<LockStatus> statusOf(List<LockName> names) {
         EngineConnection connection = connection();
-        List<CompletableFuture<LockInspected>> inspections = names.stream()
-                .map(name -> ClaimController.inspectLock(connection, loop, name))
-                .toList();
-        return IntStream.range(0, names.size())
-                .mapToObj(index -> status(names.get(index), read(inspections.get(index))))
-                .toList();
+        Queue<CompletableFuture<LockInspected>> inspections = new ArrayDeque<>();
+        Iterator<LockName> unasked = names.iterator();
+        List<LockStatus> locks = new ArrayList<>();
+        for (LockName name : names) {
+            while (unasked.hasNext() && inspections.size() < MAX_INSPECTIONS) {
+                inspections.add(ClaimController.inspectLock(connection, loop, unasked.next()));
+            }
+            locks.add(status(name, read(inspections.remove())));
+        }
+        return locks;
     }
 
     /** The engine removes the claims of expired sessions, so the remaining sessions are alive. */
     private static LockStatus status(LockName name, LockInspected inspected) {
-        LockView lock = ServiceMessageTranslator.lock(name, inspected);
-        LockInfo info = LockInfoFactory.of(lock, lock, inspected.now());
+        LockInfo info = LockInfoFactory.of(name, inspected);
         Map<String, Liveness> sessions = new HashMap<>();
         info.holders().forEach(holder -> sessions.put(holder.session(), Liveness.ALIVE));
         info.waiters().forEach(waiter -> sessions.put(waiter.session(), Liveness.ALIVE));

@@ -8,10 +8,11 @@ import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.server.http.request.Problem;
+import io.locker.service.ServiceMessage.LockInspected;
 import io.locker.statemachine.ClaimId;
-import io.locker.statemachine.LockView;
 import io.locker.statemachine.RefusalMessages;
 import io.locker.statemachine.Reply;
+import io.locker.tableclient.ServiceMessageTranslator;
 import java.util.List;
 import java.util.Map;
 
@@ -104,8 +105,10 @@ final class ProblemMapper {
     }
 
     /** Returns the problem for a lock that was not acquired in time. */
-    static Problem busy(LockName name, LockView lock, int waiting, long now) {
-        List<Map<String, Object>> holders = LockJson.holders(lock, now);
+    static Problem busy(LockName name, LockInspected inspected) {
+        int waiting = inspected.waiting();
+        List<Map<String, Object>> holders =
+                LockJson.holders(ServiceMessageTranslator.lock(name, inspected), inspected.now());
         Problem problem = Problem.of(
                         409,
                         "busy",
@@ -115,6 +118,9 @@ final class ProblemMapper {
                 .with("name", name.value())
                 .with("holders", holders)
                 .with("waiting", waiting);
+        if (inspected.isTruncated()) {
+            problem = problem.with("truncated", true);
+        }
         if (!holders.isEmpty()) {
             problem = problem.with("holder", holders.get(0).getOrDefault("holder", ""))
                     .with("token", holders.get(0).getOrDefault("token", ""));

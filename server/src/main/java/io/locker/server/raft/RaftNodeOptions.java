@@ -19,6 +19,9 @@ import java.util.Optional;
 final class RaftNodeOptions {
     private static final int NO_TIMED_SNAPSHOTS = 0;
 
+    /** Each message has about 512 kB of entries, which both nodes keep. SOFAJRaft's 256 would fill a small heap. */
+    private static final int MESSAGES_IN_FLIGHT = 8;
+
     private RaftNodeOptions() {}
 
     static PeerNodeOptions of(
@@ -34,6 +37,7 @@ final class RaftNodeOptions {
         raft.setSync(true);
         raft.setSyncMeta(true);
         raft.setReadOnlyOptions(ReadOnlyOption.ReadOnlySafe);
+        raft.setMaxReplicatorInflightMsgs(MESSAGES_IN_FLIGHT);
         raft.setOpenStatistics(false);
         options.setRaftOptions(raft);
         options.setFsm(adapter);

@@ -45,9 +45,7 @@ final class BackupTest {
         Backup backup = server.backup().get(10, TimeUnit.SECONDS);
         grants = server.status().table().grants();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        for (byte[] chunk : backup.chunks()) {
-            bytes.write(chunk);
-        }
+        backup.writeTo(bytes);
         text = bytes.toString(StandardCharsets.UTF_8);
         file = Files.write(root.resolve("backup"), bytes.toByteArray());
     }

@@ -14,11 +14,19 @@ import java.util.List;
 abstract class SteppedCore {
     static final long SECOND = 1_000_000_000L;
 
-    final ServerCore core = new ServerCore("n1", "n1/1/2", ServerLimits.defaults());
+    final ServerCore core;
     final ArrayDeque<AppendBatch> appended = new ArrayDeque<>();
     long now = 5 * SECOND;
     private long index;
     private long ids;
+
+    SteppedCore() {
+        this(ServerLimits.defaults());
+    }
+
+    SteppedCore(ServerLimits limits) {
+        core = new ServerCore("n1", "n1/1/2", limits);
+    }
 
     /** Collects the entries that the core wants to append, without applying them. */
     int append() {

@@ -343,7 +343,7 @@ final class GrpcEndpointTest {
 
         @Test
         void aLockIsShown() {
-            core.answer(call -> new ServiceMessage.LockInspected(call.id(), "text", 3, 4));
+            core.answer(call -> new ServiceMessage.LockInspected(call.id(), "text", 3, 4, false));
             Proto.LookResponse shown =
                     stub.look(Proto.LookRequest.newBuilder().setLock("a").build());
 

@@ -6,18 +6,14 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.Hold;
 import io.locker.api.LimitReachedException;
-import io.locker.server.NodeAddress;
 import io.locker.server.OneAtATime;
 import io.locker.server.remote.TestCluster;
 import io.locker.testkit.Await;
-import io.locker.testsupport.server.ServerLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
@@ -35,55 +31,6 @@ final class SmallHeapTest {
     private static final int OF_ONE_SESSION = 5_000;
     private static final LockerOptions PATIENT =
             LockerOptions.defaults().withLease(Duration.ofMinutes(5)).withRequestTimeout(Await.SOON);
-
-    /** A node with a heap that the test may change between its starts. */
-    private static final class Node implements ServerLaunchConfig {
-        private final NodeLaunchConfig kind;
-        private volatile String heap;
-
-        Node(String heap) {
-            NodeAddress self = TestCluster.freeAddress();
-            kind = new NodeLaunchConfig(self, List.of(self));
-            this.heap = heap;
-        }
-
-        @Override
-        public String name() {
-            return kind.name();
-        }
-
-        @Override
-        public List<String> programs() {
-            return kind.programs();
-        }
-
-        @Override
-        public Optional<Path> unpack() {
-            return kind.unpack();
-        }
-
-        @Override
-        public List<String> command(ServerInstance instance) {
-            return kind.command(instance).stream()
-                    .map(arg -> arg.startsWith("-Xmx") ? "-Xmx" + heap : arg)
-                    .toList();
-        }
-
-        @Override
-        public Duration startsWithin() {
-            return kind.startsWithin();
-        }
-
-        @Override
-        public String url(int port) {
-            return kind.url(port);
-        }
-
-        @Override
-        public boolean isReady(int port) {
-            return kind.isReady(port);
-        }
-    }
 
     private final List<Locker> lockers = new ArrayList<>();
 
@@ -124,7 +71,7 @@ final class SmallHeapTest {
 
     @Test
     void excessLocksAreRefusedAndANodeWithoutMemoryExits() throws Exception {
-        Node node = new Node("48m");
+        NodeWithHeap node = new NodeWithHeap(TestCluster.freeAddress(), "48m");
         try (TestServer server = TestServers.own(node)) {
             List<Hold> holds = takeAll(server.url());
             assertThat(holds).hasSizeBetween(10_000, 40_000);
