@@ -4,7 +4,6 @@ import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.internal.holding.RunningCalls;
 import io.locker.spi.TimeSource;
-import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;

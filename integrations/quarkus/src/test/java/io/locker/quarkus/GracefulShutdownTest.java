@@ -136,7 +136,7 @@ class GracefulShutdownTest {
     }
 
     @Test
-    void aCallThatOutlastsTheShutdownKeepsItsLockAndThenClosesTheClient() throws Exception {
+    void aCallOutlastsTheShutdownWithItsLockAndThenClosesTheClient() throws Exception {
         shutDownDuringCall("0s").join();
 
         assertThat(started.join().isValid()).isTrue();
