@@ -53,7 +53,6 @@ public class Main {
                 Main.class,
                 "--locker.use=data-source",
                 "--locker.wait-time=100ms",
-                "--locker.refresh-entities=false",
                 "--locker.lease=10m",
                 "--locker.request-timeout=1m",
                 "--server.address=127.0.0.1",

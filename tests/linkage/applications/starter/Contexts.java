@@ -26,7 +26,6 @@ final class Contexts {
         Map<String, Object> all = new HashMap<>(Map.of(
                 "locker.lease", "10m",
                 "locker.request-timeout", "1m",
-                "locker.refresh-entities", "false",
                 "management.endpoints.web.exposure.include", "locks"));
         all.putAll(properties);
         context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("program", all));

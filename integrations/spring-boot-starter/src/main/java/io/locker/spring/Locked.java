@@ -91,12 +91,10 @@ public @interface Locked {
 
     /**
      * Says whether Locker checks JPA entities that were loaded before the lock was granted. A write that is certain to
-     * lose an update throws an {@code OptimisticLockingFailureException}, so take the lock before loading.
+     * lose an update throws an {@code OptimisticLockingFailureException}, so take the lock before loading. Locker never
+     * changes an entity.
      *
-     * <p>Set {@code locker.refresh-entities=false}, and Locker never changes an entity. Otherwise it also copies newer
-     * rows into the entities that the method uses, where it can. That copy is deprecated.
-     *
-     * @return whether to check older entities, and to refresh them if the property allows it
+     * @return whether to check older entities
      */
     boolean refresh() default true;
 

@@ -72,7 +72,7 @@ class FirstMonthTest {
                     LockerAutoConfiguration.class))
             .withUserConfiguration(Stock.class)
             .withPropertyValues("spring.datasource.url=" + url, "locker.request-timeout=1m", "locker.lease=5m")
-            .withPropertyValues("locker.use=data-source", "locker.wait-time=5s", "locker.refresh-entities=false");
+            .withPropertyValues("locker.use=data-source", "locker.wait-time=5s");
 
     static class Stock {
         private final JdbcTemplate sql;

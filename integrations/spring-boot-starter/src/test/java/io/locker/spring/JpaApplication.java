@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.env.MapPropertySource;
-import org.springframework.core.env.StandardEnvironment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
@@ -80,6 +79,12 @@ final class JpaApplication implements AutoCloseable {
             work.run();
         }
 
+        @Locked(value = "work", joinTransaction = true)
+        @Transactional
+        public void joining(@Nullable Object argument, Runnable work) {
+            work.run();
+        }
+
         @Locked(value = "work", returnConnection = true)
         @Transactional
         public void returningConnection(Runnable work) {
@@ -88,7 +93,7 @@ final class JpaApplication implements AutoCloseable {
 
         @Locked(value = "work", refresh = false)
         @Transactional
-        public void withoutRefresh(Runnable work) {
+        public void unchecked(Runnable work) {
             work.run();
         }
     }
@@ -98,7 +103,7 @@ final class JpaApplication implements AutoCloseable {
         this("jdbc:h2:mem:" + UUID.randomUUID(), true);
     }
 
-    /** Starts on a database. Unless that is H2, it also has the locks, and Locker refreshes versioned entities. */
+    /** Starts on a database. Unless that is H2, it also has the locks. */
     JpaApplication(String url, boolean createTables) {
         this(url, createTables, JpaModel.ENTITIES);
     }
@@ -128,15 +133,8 @@ final class JpaApplication implements AutoCloseable {
         if (url.startsWith("jdbc:h2:")) {
             context.register(TestLockerConfiguration.class);
         } else {
-            Map<String, Object> properties = Map.of(
-                    "locker.use",
-                    "data-source",
-                    "locker.lease",
-                    "1h",
-                    "locker.request-timeout",
-                    "5m",
-                    "locker.refresh-versioned",
-                    "true");
+            Map<String, Object> properties =
+                    Map.of("locker.use", "data-source", "locker.lease", "1h", "locker.request-timeout", "5m");
             context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("test", properties));
         }
         context.register(Service.class, LockerAutoConfiguration.class);
@@ -151,13 +149,11 @@ final class JpaApplication implements AutoCloseable {
         return context.getBean(type);
     }
 
-    /** Returns another service, with its own properties and warnings. */
-    Service newService(Map<String, Object> properties) {
-        var environment = new StandardEnvironment();
-        environment.getPropertySources().addFirst(new MapPropertySource("test", properties));
+    /** Returns another service, which has not warned yet. */
+    Service newService() {
         var transactional = new ProxyFactory(new Service());
         transactional.addAdvice(bean(TransactionInterceptor.class));
-        var advice = new LockedPostProcessor(context.getBeanFactory(), environment);
+        var advice = new LockedPostProcessor(context.getBeanFactory(), context.getEnvironment());
         return (Service) advice.postProcessAfterInitialization(transactional.getProxy(), "another");
     }
 

@@ -118,7 +118,8 @@ class LockedJpaCallerTest {
         APPLICATION.inView(() -> {
             Basket basket = entities.find(Basket.class, 1);
             APPLICATION.anotherWriter("update basket set price = 10");
-            service.locked(basket, () -> assertThat(basket.price).isEqualByComparingTo("10"));
+            assertThatThrownBy(() -> service.lockedTransaction(basket, () -> basket.total++))
+                    .isInstanceOf(OptimisticLockingFailureException.class);
         });
     }
 
@@ -189,12 +190,13 @@ class LockedJpaCallerTest {
     }
 
     @Test
-    void withoutRefreshTheMethodSeesTheCallersState() {
+    void refreshFalseTurnsTheCheckOff() {
         APPLICATION.inView(() -> {
             Basket basket = entities.find(Basket.class, 1);
             APPLICATION.anotherWriter("update basket set total = 5");
-            service.withoutRefresh(() -> assertThat(basket.total).isZero());
+            service.unchecked(() -> basket.total++);
         });
+        assertThat(APPLICATION.number("select total from basket where id = 1")).isOne();
     }
 
     @Test
@@ -236,7 +238,7 @@ class LockedJpaCallerTest {
         List<CompletableFuture<Void>> requests = new ArrayList<>();
         for (int count = 0; count < 10; count++) {
             requests.add(request(() -> {
-                assertThat(entities.find(Basket.class, 1)).isNotNull();
+                assertThat(entities.find(Customer.class, 3)).isNotNull();
                 holderHasTheLock.join();
                 addOne.run();
             }));

@@ -10,10 +10,8 @@ import jakarta.persistence.OptimisticLockException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.LongConsumer;
@@ -147,35 +145,21 @@ class LockedJpaDifferentialTest {
     }
 
     @Test
-    void aRefreshCopiesWholeRowsAndChangesNothingElse() {
+    void theCheckChangesNoEntity() {
         forEachSeed(PROGRAMS / 3, seed -> {
             APPLICATION.resetRows();
             List<String> writes = new ArrayList<>(FOREIGN_WRITES);
             Collections.shuffle(writes, new Random(seed));
-            Map<String, String> old = new HashMap<>();
-            Map<String, String> seen = new HashMap<>();
             APPLICATION.inView(() -> {
                 List<Object> loaded = everything();
-                List<String> before = allButRefreshedColumns(loaded);
-                old.putAll(rows(loaded));
+                List<String> before = statesOf(loaded);
                 APPLICATION.anotherWriter(
                         writes.subList(0, 1 + Math.floorMod(seed, 5)).toArray(String[]::new));
                 APPLICATION.service.lockedTransaction(null, () -> {
-                    seen.putAll(rows(everything()));
-                    assertThat(allButRefreshedColumns(loaded))
-                            .as("jpa.seed=%d", seed)
-                            .isEqualTo(before);
+                    assertThat(everything()).isNotEmpty();
+                    assertThat(statesOf(loaded)).as("jpa.seed=%d", seed).isEqualTo(before);
                 });
-                assertThat(rows(everything())).as("jpa.seed=%d", seed).isEqualTo(seen);
                 assertThat(APPLICATION.statements).as("jpa.seed=%d", seed).allMatch(text -> text.startsWith("select"));
-            });
-            APPLICATION.inView(() -> {
-                Map<String, String> stored = rows(everything());
-                assertThat(seen)
-                        .as("jpa.seed=%d", seed)
-                        .hasSameSizeAs(stored)
-                        .allSatisfy((key, columns) ->
-                                assertThat(columns).isEqualTo((stored.containsKey(key) ? stored : old).get(key)));
             });
         });
     }
@@ -192,27 +176,15 @@ class LockedJpaDifferentialTest {
                 .toList();
     }
 
-    /** Returns the columns of each entity, by its id. */
-    private static Map<String, String> rows(List<Object> entities) {
-        Map<String, String> rows = new HashMap<>();
-        for (Object entity : entities) {
-            if (entity instanceof Basket it) {
-                rows.put(
-                        text("basket", it.id),
-                        text(it.total, it.price, it.due, it.doubled, it.address, JpaProgram.element(it.customer)));
-            } else if (entity instanceof Item it) {
-                rows.put(text("item", it.id), text(it.amount, it.label, JpaProgram.element(it.basket)));
-            }
-        }
-        return rows;
-    }
-
     /** Also fetches each collection. An entity is described by its identity. */
-    private static List<String> allButRefreshedColumns(List<Object> entities) {
+    private static List<String> statesOf(List<Object> entities) {
         List<String> parts = new ArrayList<>();
         for (Object entity : entities) {
             if (entity instanceof Basket it) {
                 parts.add(text(it.items, it.steps, it.tags, it.counts, it.parcels));
+                parts.add(text(it.total, it.price, it.due, it.doubled, it.address, JpaProgram.element(it.customer)));
+            } else if (entity instanceof Item it) {
+                parts.add(text(it.amount, it.label, JpaProgram.element(it.basket)));
             } else if (entity instanceof Customer it) {
                 parts.add(text(it.version, it.balance, it.baskets, it.friends));
             } else if (entity instanceof Meter it) {

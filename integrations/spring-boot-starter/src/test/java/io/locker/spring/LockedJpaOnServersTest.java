@@ -13,16 +13,17 @@ import io.locker.testsupport.server.MariaDbLaunchConfig;
 import io.locker.testsupport.server.PostgresLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
+import jakarta.persistence.OptimisticLockException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.TransactionDefinition;
@@ -55,7 +56,7 @@ class LockedJpaOnServersTest {
             one.resetRows();
             var requests = IntStream.range(0, REQUESTS)
                     .mapToObj(at -> CompletableFuture.runAsync(
-                            () -> addOne(at % 2 == 0 ? one : other, at / 2 % 4),
+                            () -> addOneOrRetry(at % 2 == 0 ? one : other, at / 2 % 4),
                             task -> DaemonThreads.start("request", task)))
                     .toArray(CompletableFuture<?>[]::new);
             Await.get(CompletableFuture.allOf(requests), Duration.ofMinutes(4));
@@ -63,9 +64,18 @@ class LockedJpaOnServersTest {
             assertThat(one.number("select balance from customer where id = 3")).isEqualTo(REQUESTS);
 
             aLoneCallerNoticesNothing(one);
-            anEntityWithALobIsRefreshedWithoutATransaction(one);
+            anEntityWithALobIsCheckedWithoutATransaction(one);
             aTriggerExcusesOnlyTheColumnsThatItNames(one);
             anOlderSnapshotFailsTheWrite(one);
+        }
+    }
+
+    /** A request that has loaded before the lock may be refused, and then locks first. */
+    private static void addOneOrRetry(JpaApplication instance, int way) {
+        try {
+            addOne(instance, way);
+        } catch (OptimisticLockingFailureException | OptimisticLockException outdated) {
+            addOne(instance, 0);
         }
     }
 
@@ -108,7 +118,7 @@ class LockedJpaOnServersTest {
             Basket basket = instance.entities.find(Basket.class, 1);
             BigDecimal price = new BigDecimal("11.8881");
             instance.inTransaction(() -> basket.price = price);
-            instance.inTransaction(() -> instance.service.lockedTransaction(basket, () -> {
+            instance.inTransaction(() -> instance.service.joining(basket, () -> {
                 assertThat(basket.price).isSameAs(price);
                 basket.total++;
                 basket.steps.add("last");
@@ -117,14 +127,15 @@ class LockedJpaOnServersTest {
         assertThat(instance.number("select total from basket where id = 1")).isEqualTo(REQUESTS + 1);
     }
 
-    private static void anEntityWithALobIsRefreshedWithoutATransaction(JpaApplication instance) {
+    private static void anEntityWithALobIsCheckedWithoutATransaction(JpaApplication instance) {
         instance.inView(() -> {
             Post post = instance.entities.find(Post.class, 1);
             instance.inTransaction(() -> post.content = "text");
             instance.anotherWriter("update post set likes = 5");
-            instance.service.locked(post, () -> instance.inTransaction(() -> post.likes++));
+            assertThatThrownBy(() -> instance.service.locked(post, () -> instance.inTransaction(() -> post.likes++)))
+                    .isInstanceOf(ConcurrencyFailureException.class);
         });
-        assertThat(instance.number("select likes from post")).isEqualTo(6);
+        assertThat(instance.number("select likes from post")).isEqualTo(5);
     }
 
     private static void aTriggerExcusesOnlyTheColumnsThatItNames(JpaApplication instance) {
@@ -137,7 +148,7 @@ class LockedJpaOnServersTest {
         } else {
             instance.anotherWriter(trigger + "set new.label = upper(new.label)");
         }
-        var service = instance.newService(Map.of("locker.refresh-entities", "false"));
+        var service = instance.newService();
         instance.inView(() -> {
             Item item = instance.entities.find(Item.class, 1);
             instance.inTransaction(() -> item.label = "quiet");
@@ -157,7 +168,7 @@ class LockedJpaOnServersTest {
                         assertThat(instance.number("select count(*) from item")).isPositive();
                         instance.anotherWriter(
                                 "update basket set total = total + 1", "update counts set counts = counts + 1");
-                        instance.service.lockedTransaction(null, change);
+                        instance.service.joining(null, change);
                     }))
                     .isInstanceOf(ConcurrencyFailureException.class);
         }

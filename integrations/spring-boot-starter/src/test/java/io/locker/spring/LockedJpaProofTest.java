@@ -14,7 +14,6 @@ import jakarta.persistence.Id;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.UUID;
 import org.hibernate.annotations.ColumnDefault;
 import org.hibernate.annotations.ColumnTransformer;
@@ -37,7 +36,7 @@ class LockedJpaProofTest {
     private static final JpaApplication APPLICATION =
             new JpaApplication("jdbc:h2:mem:" + UUID.randomUUID(), true, List.of(Message.class));
 
-    private final JpaApplication.Service off = APPLICATION.newService(Map.of("locker.refresh-entities", "false"));
+    private final JpaApplication.Service service = APPLICATION.service;
 
     /** Has no equals method. */
     static class Secret {
@@ -138,24 +137,22 @@ class LockedJpaProofTest {
 
     private void assertRefusedAfter(String change, Message message) {
         APPLICATION.anotherWriter("update message set " + change + " where id = " + message.id);
-        assertThatThrownBy(() -> off.lockedTransaction(message, () -> message.attempts++))
+        assertThatThrownBy(() -> service.lockedTransaction(message, () -> message.attempts++))
                 .isInstanceOf(OptimisticLockingFailureException.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"payload", "secret", "password", "trace", "due", "weight", "unit", "state"})
     void aValueThatIsStoredDifferentlyFailsNoWrite(String column) {
-        for (var service : List.of(APPLICATION.service, off)) {
-            APPLICATION.inView(() -> {
-                Message message = save(column);
-                message.attempts++;
-                service.lockedTransaction(message, () -> alter(message, column));
-                service.lockedTransaction(message, () -> message.attempts++);
-                assertThat(APPLICATION.number("select attempts from message where id = " + message.id))
-                        .isEqualTo(2);
-                assertRefusedAfter("attempts = 9", message);
-            });
-        }
+        APPLICATION.inView(() -> {
+            Message message = save(column);
+            message.attempts++;
+            service.lockedTransaction(message, () -> alter(message, column));
+            service.lockedTransaction(message, () -> message.attempts++);
+            assertThat(APPLICATION.number("select attempts from message where id = " + message.id))
+                    .isEqualTo(2);
+            assertRefusedAfter("attempts = 9", message);
+        });
     }
 
     @ParameterizedTest
@@ -177,7 +174,7 @@ class LockedJpaProofTest {
         APPLICATION.anotherWriter("update message set code = 'no'");
         APPLICATION.inView(() -> {
             Message message = APPLICATION.entities.find(Message.class, id);
-            off.lockedTransaction(message, () -> message.attempts++);
+            service.lockedTransaction(message, () -> message.attempts++);
             assertRefusedAfter("code = 'se'", message);
         });
     }

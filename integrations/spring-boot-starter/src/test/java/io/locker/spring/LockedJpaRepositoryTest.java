@@ -1,6 +1,7 @@
 package io.locker.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.spring.JpaModel.Basket;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.data.domain.Page;
 import org.springframework.data.domain.Pageable;
 import org.springframework.data.jpa.repository.JpaRepository;
@@ -20,6 +22,9 @@ import org.springframework.data.jpa.repository.support.JpaRepositoryFactory;
 class LockedJpaRepositoryTest {
     @AutoClose
     private static final JpaApplication APPLICATION = new JpaApplication();
+
+    @AutoClose
+    private final LoggedWarnings warnings = new LoggedWarnings();
 
     interface Baskets extends JpaRepository<Basket, Integer> {
         Basket findByAddressCity(String city);
@@ -36,7 +41,7 @@ class LockedJpaRepositoryTest {
     }
 
     @Test
-    void everyKindOfQueryMethodReturnsTheCurrentState() {
+    void theResultOfEveryKindOfQueryMethodIsChecked() {
         APPLICATION.resetRows();
         Baskets baskets = new JpaRepositoryFactory(APPLICATION.entities).getRepository(Baskets.class);
         List<Supplier<Basket>> ways = List.of(
@@ -57,9 +62,13 @@ class LockedJpaRepositoryTest {
             APPLICATION.inView(() -> {
                 assertThat(baskets.findById(1)).isPresent();
                 APPLICATION.anotherWriter("update basket set total = total + 10");
-                APPLICATION.service.lockedTransaction(null, () -> way.get().total++);
+                int earlier = warnings.containing("differs from its row").size();
+                APPLICATION.newService().lockedTransaction(null, way::get);
+                assertThat(warnings.containing("differs from its row")).hasSize(earlier + 1);
+                assertThatThrownBy(() -> APPLICATION.service.lockedTransaction(null, () -> way.get().total++))
+                        .isInstanceOf(OptimisticLockingFailureException.class);
             });
         }
-        assertThat(APPLICATION.number("select total from basket where id = 1")).isEqualTo(11 * ways.size());
+        assertThat(APPLICATION.number("select total from basket where id = 1")).isEqualTo(10 * ways.size());
     }
 }

@@ -11,8 +11,6 @@ import io.locker.spring.JpaModel.Post;
 import io.locker.spring.JpaModel.Rate;
 import jakarta.persistence.EntityManager;
 import java.math.BigDecimal;
-import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +28,7 @@ class LockedJpaRulesTest {
     private final LoggedWarnings warnings = new LoggedWarnings();
 
     private final EntityManager entities = APPLICATION.entities;
-    private final JpaApplication.Service service = APPLICATION.newService(Map.of());
+    private final JpaApplication.Service service = APPLICATION.newService();
 
     @BeforeEach
     void resetRows() {
@@ -53,7 +51,7 @@ class LockedJpaRulesTest {
     }
 
     @Test
-    void aStaleVersionFailsAndTheLogNamesTheProperty() {
+    void aStaleVersionFailsAndTheLogNamesTheRemedy() {
         overtaken(
                 Customer.class,
                 "update customer set balance = 50, version = 1",
@@ -62,53 +60,14 @@ class LockedJpaRulesTest {
         assertThat(warnings.all())
                 .singleElement()
                 .asString()
-                .contains("locker.refresh-versioned", "lockedTransaction", "Customer id=1");
+                .contains("Take the lock before loading", "lockedTransaction", "Customer id=1");
     }
 
     @Test
-    void thePropertyRefreshesAnUnchangedVersionedEntity() {
-        var refreshing = APPLICATION.newService(Map.of("locker.refresh-versioned", "true"));
-        String update = "update customer set balance = balance + 10, version = version + 1";
-        overtaken(Customer.class, update, customer -> refreshing.lockedTransaction(null, () -> customer.balance++));
-        overtaken(
-                Customer.class,
-                update,
-                customer -> refreshing.lockedTransaction(null, () -> entities.find(Customer.class, 1).balance++));
-        overtaken(
-                Customer.class,
-                update,
-                customer -> APPLICATION.inTransaction(() -> refreshing.locked(
-                        null,
-                        () -> entities.createQuery("from customer where id = 1", Customer.class)
-                                .getSingleResult()
-                                .balance++)));
-        assertThat(APPLICATION.number("select balance from customer where id = 1"))
-                .isEqualTo(33);
-        assertThat(warnings.all()).isEmpty();
-    }
-
-    @Test
-    void thePropertyDiscardsNoUnflushedChange() {
-        var refreshing = APPLICATION.newService(Map.of("locker.refresh-versioned", "true"));
-        for (Consumer<Customer> change : List.<Consumer<Customer>>of(
-                customer -> customer.balance++,
-                customer -> customer.friends.clear(),
-                customer -> customer.baskets.forEach(basket -> basket.total++))) {
-            overtaken(Customer.class, "update customer set version = version + 1", customer -> {
-                change.accept(customer);
-                assertThatThrownBy(() -> refreshing.lockedTransaction(null, () -> customer.balance++))
-                        .isInstanceOf(OptimisticLockingFailureException.class);
-            });
-        }
-    }
-
-    @Test
-    void aColumnWithADatabaseDefaultIsRefreshed() {
-        overtaken(Post.class, "update post set likes = 5", post -> service.lockedTransaction(null, () -> post.likes++));
-        overtaken(
-                Post.class, "update post set shares = 5", post -> service.lockedTransaction(null, () -> post.shares++));
-        assertThat(APPLICATION.number("select likes + shares from post")).isEqualTo(12);
-        assertThat(warnings.all()).isEmpty();
+    void aColumnWithADatabaseDefaultIsChecked() {
+        overtaken(Post.class, "update post set likes = 5", post -> assertRefused("Post", () -> post.likes++));
+        overtaken(Post.class, "update post set shares = 5", post -> assertRefused("Post", () -> post.shares++));
+        assertThat(APPLICATION.number("select likes + shares from post")).isEqualTo(10);
     }
 
     @Test
@@ -133,22 +92,11 @@ class LockedJpaRulesTest {
     }
 
     @Test
-    void aWriteKeepsTheNewAssociationOfAnotherWriter() {
+    void aWriteThatWouldRestoreAnOldAssociationFails() {
         overtaken(
                 Basket.class,
                 "update basket set customer_id = 3",
-                basket -> service.lockedTransaction(basket, () -> basket.total++));
-        assertThat(APPLICATION.number("select total * 10 + customer_id from basket where id = 1"))
-                .isEqualTo(13);
-    }
-
-    @Test
-    void withoutTheRefreshAWriteThatWouldRestoreAnOldAssociationFails() {
-        var checking = APPLICATION.newService(Map.of("locker.refresh-entities", "false"));
-        overtaken(
-                Basket.class,
-                "update basket set customer_id = 3",
-                basket -> assertThatThrownBy(() -> checking.lockedTransaction(basket, () -> basket.total++))
+                basket -> assertThatThrownBy(() -> service.lockedTransaction(basket, () -> basket.total++))
                         .isInstanceOf(OptimisticLockingFailureException.class));
     }
 
@@ -176,19 +124,6 @@ class LockedJpaRulesTest {
                             .total++);
         });
         assertThat(APPLICATION.number("select total from basket where id = 1")).isEqualTo(5);
-    }
-
-    @Test
-    void aRefreshLeavesASharedEmbeddableAlone() {
-        APPLICATION.inView(() -> {
-            Basket one = entities.find(Basket.class, 1);
-            Basket other = entities.find(Basket.class, 2);
-            APPLICATION.inTransaction(() -> other.address = one.address);
-            APPLICATION.anotherWriter("update basket set city = 'Bern' where id = 1");
-            service.lockedTransaction(one, () -> one.total++);
-        });
-        assertThat(APPLICATION.sql.queryForList("select city from basket order by id", String.class))
-                .containsExactly("Bern", "Oslo");
     }
 
     @Test

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -252,14 +254,18 @@ class LockedJpaTest {
         return sql.queryForList("select total from cart order by id", Integer.class);
     }
 
+    private void assertRefused(Runnable work) {
+        assertThatThrownBy(() -> carts.change(work)).isInstanceOf(OptimisticLockingFailureException.class);
+    }
+
     @Test
-    void anEntityThatTheCallerLoadedIsFreshAndStaysManaged() {
+    void anEntityThatTheCallerLoadedKeepsItsValuesAndCannotOverwriteItsRow() {
         Cart cart = view.find(Cart.class, 1);
         sql.update("update cart set total = 5");
-        carts.change(() -> cart.total++);
-        assertThat(totals()).containsExactly(6, 5);
-        sql.update("update cart set total = 9");
-        carts.withoutTransaction(() -> assertThat(cart.total).isEqualTo(9));
+        carts.withoutTransaction(() -> assertThat(cart.total).isZero());
+        assertThat(view.contains(cart)).isTrue();
+        assertRefused(() -> cart.total++);
+        assertThat(totals()).containsExactly(5, 5);
     }
 
     @Test
@@ -267,9 +273,8 @@ class LockedJpaTest {
         Cart cart = view.find(Cart.class, 1);
         cart.lines.get(0).amount = 3;
         view.find(Cart.class, 2).total = 7;
-        sql.update("update cart set total = 5 where id = 1");
         carts.change(() -> cart.total++);
-        assertThat(totals()).containsExactly(6, 7);
+        assertThat(totals()).containsExactly(1, 7);
         assertThat(sql.queryForList("select amount from line", Integer.class)).containsExactlyInAnyOrder(3, 0);
     }
 
@@ -287,7 +292,7 @@ class LockedJpaTest {
         sql.update("update cart set total = 5");
         assertThatThrownBy(() -> carts.change(() -> view.find(Cart.class, 1).total++))
                 .isInstanceOf(OptimisticLockingFailureException.class)
-                .hasMessageContainingAll("unflushed", "Cart id=1");
+                .hasMessageContainingAll("loaded before the lock", "Cart id=1");
         assertThat(totals()).containsExactly(5, 5);
     }
 
@@ -296,11 +301,10 @@ class LockedJpaTest {
         sql.update("update cart set note = 'old'");
         Cart cart = view.find(Cart.class, 1);
         carts.change(() -> cart.total++);
-        sql.update("update cart set total = 5 where id = 1");
         carts.change(() -> cart.total++);
         cart.note.text = "new";
         carts.change(() -> cart.total++);
-        assertThat(totals()).containsExactly(7, 0);
+        assertThat(totals()).containsExactly(3, 0);
         assertThat(sql.queryForList("select note from cart order by id", String.class))
                 .containsExactly("new", "old");
     }
@@ -338,19 +342,18 @@ class LockedJpaTest {
         sql.update("update cart set total = 5 where id = 2");
         var statistics = factory.unwrap(SessionFactory.class).getStatistics();
         statistics.setStatisticsEnabled(true);
-        carts.change(() -> {
+        assertRefused(() -> {
             assertThat(statistics.getPrepareStatementCount()).isBetween(1L, 8L);
-            assertThat(all.get(1).total).isEqualTo(5);
+            all.get(1).total++;
         });
     }
 
-    @Test
-    void embeddedAndConvertedColumnsAreRefreshed() {
+    @ParameterizedTest
+    @ValueSource(strings = {"city", "note"})
+    void embeddedAndConvertedColumnsAreChecked(String column) {
         Cart cart = view.find(Cart.class, 2);
-        sql.update("update cart set city = 'Oslo' where id = 2");
-        carts.change(() -> assertThat(cart.address.city).isEqualTo("Oslo"));
-        sql.update("update cart set note = 'new' where id = 2");
-        carts.change(() -> assertThat(cart.note.text).isEqualTo("new"));
+        sql.update("update cart set " + column + " = 'new' where id = 2");
+        assertRefused(() -> cart.total++);
     }
 
     private void insertBin(int id, String column, int place) {
@@ -393,7 +396,7 @@ class LockedJpaTest {
         sql.update("update rack_sizes set sizes = sizes + 5");
         assertThatThrownBy(() -> carts.change(() -> rack.sizes[0]++))
                 .isInstanceOf(OptimisticLockingFailureException.class)
-                .hasMessageContaining("array");
+                .hasMessageContaining("Rack id=1");
         assertThat(sql.queryForObject("select sizes from rack_sizes", Integer.class))
                 .isEqualTo(6);
     }
@@ -404,13 +407,12 @@ class LockedJpaTest {
         Object report = view.createNativeQuery("select 1 as id, 7 as total", Report.class)
                 .getSingleResult();
         Cart cart = view.find(Cart.class, 1);
-        sql.update("update cart set total = 5");
         carts.change(() -> cart.total += ((Report) report).total);
-        assertThat(totals()).containsExactly(12, 5);
+        assertThat(totals()).containsExactly(7, 0);
     }
 
     @Test
-    void anImmutableEntityIsFreshAndDoesNotFailTheCall() {
+    void anImmutableEntityDoesNotFailTheCall() {
         Receipt receipt = new Receipt();
         new TransactionTemplate(APPLICATION.bean(JpaTransactionManager.class)).executeWithoutResult(status -> {
             view.persist(receipt);
@@ -419,11 +421,11 @@ class LockedJpaTest {
             carts.change(() -> {});
         });
         sql.update("update receipt set total = 5");
-        carts.change(() -> assertThat(view.find(Receipt.class, 0).total).isEqualTo(5));
+        carts.change(() -> assertThat(view.find(Receipt.class, 0).total).isZero());
     }
 
     @Test
-    void aChangeOfAValueThatTheRefreshHasReplacedFails() {
+    void aChangeInsideAnOutdatedValueFails() {
         sql.update("update cart set note = 'old'");
         Note note = view.find(Cart.class, 1).note;
         sql.update("update cart set note = 'newer'");

@@ -29,9 +29,7 @@ record LockerProperties(
         @DefaultValue("true") boolean afterMigrations,
         @Nullable String holder,
         @DefaultValue("false") boolean keepLocks,
-        @DefaultValue("locker/health") String healthLock,
-        @Nullable Boolean refreshEntities,
-        @DefaultValue("false") boolean refreshVersioned) {
+        @DefaultValue("locker/health") String healthLock) {
 
     /** A connection that the application has anyway. */
     enum Connection {

@@ -11,14 +11,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hibernate.HibernateException;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
-import org.hibernate.engine.FetchTiming;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.metamodel.mapping.ModelPart;
 import org.hibernate.metamodel.mapping.ModelPartContainer;
 import org.hibernate.metamodel.mapping.SelectableMapping;
 import org.hibernate.metamodel.mapping.ValuedModelPart;
 import org.hibernate.persister.entity.EntityPersister;
-import org.hibernate.sql.results.graph.Fetchable;
 import org.hibernate.type.BasicType;
 import org.hibernate.type.ComponentType;
 import org.hibernate.type.EntityType;
@@ -149,28 +147,6 @@ record Attribute(
                 ? id
                 : Objects.requireNonNullElse(
                         session.getFactory().getPersistenceUnitUtil().getIdentifier(value), value);
-    }
-
-    /** Returns the session's own object for a selected value. Throws if a reference leads to no live entity. */
-    @Nullable
-    Object attach(@Nullable Object selected, SessionImplementor session) {
-        if (selected == null || !type.isAssociationType()) {
-            return selected;
-        }
-        boolean eager = mapping instanceof Fetchable reference
-                && reference.getMappedFetchOptions().getTiming() == FetchTiming.IMMEDIATE;
-        Object target = type instanceof EntityType reference
-                ? session.internalLoad(reference.getAssociatedEntityName(), selected, eager, eager)
-                : session.internalLoad(
-                        session.bestGuessEntityName(selected),
-                        session.getFactory().getPersistenceUnitUtil().getIdentifier(selected),
-                        eager,
-                        eager);
-        LoadedEntity loaded = new EntityFinder(session).find(target);
-        if (target == null || (loaded != null && loaded.isDeleted())) {
-            throw new IllegalStateException("The referenced entity is hidden or deleted. attribute=" + path);
-        }
-        return target;
     }
 
     /** Returns a comparable value that later changes of the entity do not affect. */

@@ -72,7 +72,9 @@ final class ColumnRounding {
         }
         if (attribute.toColumn(written) instanceof String && !(written instanceof Enum) && !attribute.isLob()) {
             Column column = columnOf(attribute);
-            return !column.equals(UNKNOWN) && !column.isJson() && !TEXTS.contains(column.jdbcType);
+            return column.isJson()
+                    ? !JsonEquality.isAvailable()
+                    : !column.equals(UNKNOWN) && !TEXTS.contains(column.jdbcType);
         }
         Temporal writtenTime = time(written);
         Temporal storedTime = time(stored);
@@ -85,7 +87,7 @@ final class ColumnRounding {
     private boolean isEquivalent(Attribute attribute, @Nullable Object known, @Nullable Object stored) {
         if (known instanceof String text && stored instanceof String other) {
             return (text.stripTrailing().equals(other.stripTrailing()) && columnOf(attribute).jdbcType == Types.CHAR)
-                    || (columnOf(attribute).isJson() && JsonText.isSame(text, other));
+                    || (columnOf(attribute).isJson() && JsonEquality.test(text, other));
         }
         BigDecimal knownNumber = decimal(known);
         BigDecimal storedNumber = decimal(stored);

@@ -4,18 +4,16 @@ import java.util.stream.IntStream;
 import org.hibernate.metamodel.mapping.PluralAttributeMapping;
 import org.hibernate.persister.entity.EntityPersister;
 
-/** The cases in which Locker can neither make a call exact nor prove that it loses an update. */
+/** The cases in which Locker cannot prove that a call loses an update, nor that it does not. */
 enum Doubt {
     COLLECTION("A @Locked method can reach a collection that was fetched before the lock, and may be out of date."
             + " Take the lock before loading, or query the elements inside the method."),
     CACHE("A @Locked method uses an entity with a second-level cache. If each instance has a cache of its own, updates"
             + " can be lost. Do not cache the entity or its collections, or share the cache."),
-    OUTDATED("A @Locked method uses an entity that differs from its row, and that Locker does not refresh. Take the"
+    OUTDATED("A @Locked method uses an entity that differs from its row. Locker does not refresh entities, so take the"
             + " lock before loading."),
     VERSION("A @Locked method uses a @Version entity that another transaction has changed, so writing it fails as it"
-            + " does without the lock. Take the lock before loading, retry the request, or set"
-            + " locker.refresh-versioned=true if no caller decides on what it has loaded. That property has no"
-            + " effect with locker.refresh-entities=false."),
+            + " does without the lock. Take the lock before loading, or retry the request."),
     UNCOMPARABLE("@Locked cannot compare an entity with its row, so the method may see an old state. Take the lock"
             + " before loading."),
     UNOBSERVED("@Locked cannot see the results of queries with this version of Spring, so the method may see an old"

@@ -13,12 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hibernate.Hibernate;
 import org.hibernate.collection.spi.PersistentCollection;
-import org.hibernate.engine.spi.CascadingActions;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.engine.spi.Status;
 import org.hibernate.proxy.HibernateProxy;
@@ -119,7 +117,7 @@ final class EntityFinder {
         roots.stream().filter(root -> visited.add(root.instance())).forEach(found::add);
         int limit = found.size() + RowReader.BATCH_SIZE - 1;
         for (int at = 0; at < found.size() && found.size() < limit; at++) {
-            for (LoadedEntity next : within(associations(found.get(at), any -> true), others)) {
+            for (LoadedEntity next : within(associations(found.get(at)), others)) {
                 if (found.size() < limit && visited.add(next.instance())) {
                     found.add(next);
                 }
@@ -128,27 +126,12 @@ final class EntityFinder {
         return found;
     }
 
-    private static Object[] associations(LoadedEntity entity, Predicate<Attribute> wanted) {
+    private static Object[] associations(LoadedEntity entity) {
         Object[] values = entity.values();
         return entity.attributes().stream()
-                .filter(each -> each.type().isAssociationType() && wanted.test(each))
+                .filter(each -> each.type().isAssociationType())
                 .map(each -> each.in(values))
                 .toArray();
-    }
-
-    /** Returns whether neither the entity nor one to which a refresh cascades has unflushed changes. */
-    boolean isUnchangedWithCascade(LoadedEntity root) {
-        Set<Object> seen = PersistenceContexts.newIdentitySet();
-        List<LoadedEntity> found = new ArrayList<>(List.of(root));
-        for (int at = 0; at < found.size(); at++) {
-            var styles = found.get(at).persister().getPropertyCascadeStyles();
-            Object[] cascaded =
-                    associations(found.get(at), each -> styles[each.property()].doCascade(CascadingActions.REFRESH));
-            within(cascaded, other -> {}).stream()
-                    .filter(next -> seen.add(next.instance()))
-                    .forEach(found::add);
-        }
-        return found.stream().allMatch(LoadedEntity::isUnchanged);
     }
 
     private static boolean addElements(Object container, List<@Nullable Object> elements) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.hibernate.Hibernate;
 import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.SessionImplementor;
@@ -79,18 +78,7 @@ final class EntityScope {
                 suspects.add(entity);
             }
         }
-        List<StoredRow> rows =
-                new RowReader(session, rules, rules.copiesColumns() ? Purpose.COPY : Purpose.CHECK).compare(suspects);
-        rows.forEach(this::refresh);
-        // A copied reference may lead to an older entity that was out of reach.
-        Object[] referenced = rows.stream()
-                .flatMap(row -> Stream.concat(row.differing().keySet().stream(), row.uncompared().keySet().stream())
-                        .filter(each -> each.type().isAssociationType())
-                        .map(each -> each.in(row.entity().values())))
-                .toArray();
-        if (referenced.length > 0) {
-            compare(finder.within(referenced, other -> {}));
-        }
+        new RowReader(session, rules, Purpose.CHECK).compare(suspects).forEach(this::note);
     }
 
     private void warnIfOlderCollection(Object value) {
@@ -99,42 +87,16 @@ final class EntityScope {
         }
     }
 
-    private void refresh(StoredRow row) {
+    private void note(StoredRow row) {
         LoadedEntity entity = row.entity();
         if (row.isSame()) {
-            if (!row.uncompared().isEmpty() && !entity.hasOptimisticLock()) {
-                copy(row);
-            }
             writeCheck.markCurrent(entity);
-        } else if (entity.hasOptimisticLock()) {
-            refreshVersioned(row);
-        } else if (copy(row)) {
-            rules.afterCopy(entity.describe());
-            writeCheck.markCurrent(entity);
-        } else {
+        } else if (!entity.hasOptimisticLock()) {
             Doubt.OUTDATED.warn(rules, entity.describe());
-        }
-        if (row.gone() && (!entity.hasOptimisticLock() || rules.refreshesVersioned())) {
-            gone.add(entity.instance());
-        }
-    }
-
-    private boolean copy(StoredRow row) {
-        return rules.copiesColumns()
-                && row.entity().changedColumns().isEmpty()
-                && !row.entity().hasLoadCallback()
-                && new ColumnCopy(row).apply(finder, writeCheck);
-    }
-
-    /** A refresh can cascade, and would then discard the unflushed changes of other entities too. */
-    private void refreshVersioned(StoredRow row) {
-        LoadedEntity entity = finder.find(row.entity().instance());
-        if (entity == null || !row.showsAnotherWriter()) {
-            return;
-        }
-        if (rules.refreshesVersioned() && !row.gone() && finder.isUnchangedWithCascade(entity)) {
-            session.refresh(entity.instance());
-        } else {
+            if (row.gone()) {
+                gone.add(entity.instance());
+            }
+        } else if (row.showsAnotherWriter()) {
             Doubt.VERSION.warn(rules, entity.describe());
         }
     }

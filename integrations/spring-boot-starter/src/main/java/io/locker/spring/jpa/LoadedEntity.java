@@ -7,13 +7,10 @@ import java.util.stream.Stream;
 import org.hibernate.LockMode;
 import org.hibernate.annotations.DynamicInsert;
 import org.hibernate.annotations.DynamicUpdate;
-import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.engine.spi.Status;
 import org.hibernate.event.spi.EventType;
-import org.hibernate.jpa.event.spi.CallbackType;
-import org.hibernate.metamodel.mapping.PluralAttributeMapping;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.BasicType;
 import org.jspecify.annotations.Nullable;
@@ -55,12 +52,6 @@ record LoadedEntity(SessionImplementor session, Object instance, EntityEntry ent
                 && (persister().isVersioned()
                         || !(hasListener(EventType.PRE_LOAD)
                                 || INTERCEPTS_LOAD.get(session.getInterceptor().getClass())));
-    }
-
-    boolean hasLoadCallback() {
-        var callbacks = session.getFactory().getEventEngine().getCallbackRegistry();
-        return callbacks.hasRegisteredCallbacks(persister().getMappedClass(), CallbackType.POST_LOAD)
-                || hasListener(EventType.POST_LOAD);
     }
 
     /** Returns whether the application has registered a listener of its own. */
@@ -139,12 +130,6 @@ record LoadedEntity(SessionImplementor session, Object instance, EntityEntry ent
                 .filter(each -> each.isCompared() && !each.type().isCollectionType());
     }
 
-    /** Returns whether the program has put another object into an attribute. */
-    @SuppressWarnings("ReferenceEquality") // a locator has no other equality
-    boolean hasReplaced(Attribute attribute) {
-        return attribute.in(loadedValues()) != attribute.in(values());
-    }
-
     /** Returns the columns that have unflushed changes. */
     List<Attribute> changedColumns() {
         return differingColumns(false);
@@ -166,28 +151,6 @@ record LoadedEntity(SessionImplementor session, Object instance, EntityEntry ent
                                 && each.type() instanceof BasicType
                                 && !each.type().isSame(each.in(loaded), each.in(values))))
                 .toList();
-    }
-
-    /** Returns whether a refresh would discard nothing, not even a change inside an element of a collection. */
-    @SuppressWarnings("ReferenceEquality") // the program may have replaced a collection
-    boolean isUnchanged() {
-        for (Attribute each : attributes) {
-            if (each.mapping() instanceof PluralAttributeMapping plural) {
-                Object value = each.in(values());
-                if (value != each.in(loadedValues())
-                        || (value instanceof PersistentCollection<?> elements
-                                && (elements.isDirty()
-                                        || (elements.wasInitialized()
-                                                && elements.getStoredSnapshot() != null
-                                                && !elements.equalsSnapshot(plural.getCollectionDescriptor()))))) {
-                    return false;
-                }
-            }
-        }
-        return entry.isExistsInDatabase()
-                && !isDeleted()
-                && changedColumns().isEmpty()
-                && ChangedCollection.of(this).isEmpty();
     }
 
     /** Returns the entity's type and id as fields of a message. */

@@ -41,9 +41,7 @@ final class RowReader {
     enum Purpose {
         CHECK,
         /** Locks the rows, which on MySQL reads past the transaction's snapshot. */
-        LOCKING_CHECK,
-        /** Also reads the attributes that cannot be compared. */
-        COPY
+        LOCKING_CHECK
     }
 
     RowReader(SessionImplementor session, EntityRules rules, Purpose purpose) {
@@ -68,9 +66,7 @@ final class RowReader {
 
     private Stream<StoredRow> compareOneType(List<LoadedEntity> entities) {
         LoadedEntity first = entities.get(0);
-        Stream<Attribute> uncompared =
-                first.attributes().stream().filter(each -> purpose == Purpose.COPY && !each.isCompared());
-        List<Attribute> columns = Stream.concat(first.columns(), uncompared)
+        List<Attribute> columns = first.columns()
                 .filter(column -> !first.persister().isVersioned() || first.isVersion(column))
                 .filter(column ->
                         !entities.stream().allMatch(each -> Attribute.isUnfetched(column.in(each.loadedValues()))))
@@ -94,29 +90,24 @@ final class RowReader {
 
     private StoredRow rowOf(LoadedEntity entity, List<Attribute> columns, Object[] row) {
         Map<Attribute, @Nullable Object> differing = new HashMap<>();
-        Map<Attribute, @Nullable Object> uncompared = new HashMap<>();
         for (int at = 0; at < columns.size(); at++) {
             Attribute column = columns.get(at);
             Object known = entity.comparable(column, entity.loadedValues());
             Object stored = row[at + 1];
-            if (!column.isCompared()) {
-                if (!Attribute.isUnfetched(known) && !entity.hasReplaced(column)) {
-                    uncompared.put(column, stored);
-                }
-            } else if (!(entity.isVersion(column)
+            if (!(entity.isVersion(column)
                     ? column.isSame(known, stored, session)
                     : rounding.isStoredAs(column, known, stored))) {
                 differing.put(column, stored);
             }
         }
-        return new StoredRow(entity, false, differing, uncompared);
+        return new StoredRow(entity, false, differing);
     }
 
     /** Hibernate's snapshot ignores restrictions, so it finds a row that the program has soft-deleted itself. */
     private Stream<StoredRow> missingRow(LoadedEntity entity) {
         Object[] stored = entity.persister().getDatabaseSnapshot(entity.entry().getId(), session);
         if (stored == null) {
-            return Stream.of(new StoredRow(entity, true, Map.of(), Map.of()));
+            return Stream.of(new StoredRow(entity, true, Map.of()));
         }
         Map<Attribute, @Nullable Object> differing = new HashMap<>();
         entity.columns()
@@ -124,9 +115,9 @@ final class RowReader {
                         && entity.persister().getPropertyTypes()[column.property()] instanceof BasicType)
                 .filter(column -> !rounding.isStoredAs(column, column.in(entity.loadedValues()), column.in(stored)))
                 .forEach(column -> differing.put(column, column.in(stored)));
-        WriterProof proof = new WriterProof(new StoredRow(entity, false, differing, Map.of()), this);
+        WriterProof proof = new WriterProof(new StoredRow(entity, false, differing), this);
         boolean gone = differing.keySet().stream().anyMatch(proof::isIn);
-        return Stream.of(new StoredRow(entity, gone, Map.of(), Map.of()));
+        return Stream.of(new StoredRow(entity, gone, Map.of()));
     }
 
     /**

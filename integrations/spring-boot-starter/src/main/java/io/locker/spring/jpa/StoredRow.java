@@ -6,20 +6,14 @@ import java.util.stream.Stream;
 import org.hibernate.type.ComponentType;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.BeanUtils;
 
 /**
  * What the database contains for an entity.
  *
  * @param gone whether another writer has deleted the row, or made a restriction hide it
  * @param differing the stored value of each column that differs from what the session has last read or written
- * @param uncompared the stored value of each attribute that cannot be compared, if the row was read for a copy
  */
-record StoredRow(
-        LoadedEntity entity,
-        boolean gone,
-        Map<Attribute, @Nullable Object> differing,
-        Map<Attribute, @Nullable Object> uncompared) {
+record StoredRow(LoadedEntity entity, boolean gone, Map<Attribute, @Nullable Object> differing) {
 
     boolean isSame() {
         return !gone && differing.isEmpty();
@@ -39,7 +33,7 @@ record StoredRow(
         return !column.isInsertable() && column.in(entity.loadedValues()) == null;
     }
 
-    /** Returns the stored value of a property. An embeddable is a new instance. */
+    /** Returns the stored value of a {@linkplain Attribute#isBasic basic} property. An embeddable is a new instance. */
     @Nullable
     Object valueOf(int property) {
         var persister = entity.persister();
@@ -52,31 +46,19 @@ record StoredRow(
     private @Nullable Object build(String path, Type type, @Nullable Object present) {
         var session = entity.session();
         if (!(type instanceof ComponentType embedded)) {
-            var column = Stream.concat(differing.entrySet().stream(), uncompared.entrySet().stream())
-                    .filter(each -> each.getKey().path().equals(path))
+            var column = differing.keySet().stream()
+                    .filter(each -> each.path().equals(path))
                     .findAny();
-            return column.isPresent()
-                    ? column.get().getKey().attach(column.get().getValue(), session)
-                    : present;
+            return column.isPresent() ? differing.get(column.get()) : present;
         }
         Type[] types = embedded.getSubtypes();
-        // Hibernate assembles an embeddable from its form for the cache, which a locator or a reference lacks.
-        boolean cacheable = Attribute.isBasic(type);
+        // Hibernate assembles an embeddable from its form for the cache.
         @Nullable Object[] parts = new Object[types.length];
         for (int at = 0; at < types.length; at++) {
             Object old = present == null ? null : embedded.getPropertyValue(present, at, session);
             Object part = build(path + "." + embedded.getPropertyNames()[at], types[at], old);
-            parts[at] = part == null || !cacheable ? part : types[at].disassemble(part, session, entity.instance());
+            parts[at] = part == null ? null : types[at].disassemble(part, session, entity.instance());
         }
-        if (Stream.of(parts).allMatch(Objects::isNull)) {
-            return null;
-        }
-        if (cacheable) {
-            return type.assemble(parts, session, entity.instance());
-        }
-        Object blank = present == null && type.isMutable()
-                ? BeanUtils.instantiateClass(type.getReturnedClass())
-                : type.deepCopy(present, session.getFactory());
-        return embedded.replacePropertyValues(blank, parts, session);
+        return Stream.of(parts).allMatch(Objects::isNull) ? null : type.assemble(parts, session, entity.instance());
     }
 }

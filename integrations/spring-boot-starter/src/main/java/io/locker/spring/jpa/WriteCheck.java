@@ -77,18 +77,6 @@ final class WriteCheck {
         }
     }
 
-    /** The method may still hold a mutable value that a refresh replaces, and change it in vain. */
-    void beforeReplacing(LoadedEntity entity, Attribute column) {
-        Object replaced = entity.values()[column.property()];
-        Object copy = column.copy(column.getter().apply(replaced), entity.session());
-        risks.add(new Risk(entity, () -> !column.isSame(copy, column.getter().apply(replaced), entity.session())));
-    }
-
-    /** Makes the call fail before its next flush. */
-    void refuse(LoadedEntity entity) {
-        risks.add(new Risk(entity, () -> true));
-    }
-
     /** A query can flush the caller's change before it hands that entity to the method. */
     void beforeUpdate(Object instance) {
         LoadedEntity entity = callersChanges.remove(instance) == null ? null : finder.find(instance);
@@ -172,12 +160,8 @@ final class WriteCheck {
                     + " granted. Retry the whole transaction, or put @Locked on the method that begins it. "
                     + entity.describe();
         }
-        String limits = rules.copiesColumns()
-                ? " Locker refreshes no collection or array, no entity with unflushed changes or a load"
-                        + " callback, and no row that it cannot copy exactly."
-                : "";
         return "The @Locked method would overwrite a newer row with an entity that was loaded before the lock was"
-                + " granted." + limits + " Retry the whole request, or take the lock before loading. "
+                + " granted. Retry the whole request, or take the lock before loading. "
                 + entity.describe();
     }
 }

@@ -23,12 +23,9 @@ record WriterProof(StoredRow row, RowReader reader) {
                 && !(WrittenStates.mayBeWritten(row.entity()) && mayBeAlteredByDatabase(column, known));
     }
 
-    /**
-     * Recognizes a column that databases often compute, and that the program has not changed. Applications that use the
-     * column copy rely on a mere warning for it, even if they have only read the row.
-     */
+    /** Recognizes a column that databases often compute, and that the program has not changed. */
     private boolean isTolerated(Attribute column) {
-        return (reader.rules.copiesColumns() || WrittenStates.mayBeWritten(row.entity()))
+        return WrittenStates.mayBeWritten(row.entity())
                 && !row.entity().changedColumns().contains(column)
                 && (row.mayBeDefault(column)
                         || column.isAlteredOnWrite()

@@ -72,7 +72,7 @@ public final class LockedMethod {
         String qualifiedName = ClassUtils.getQualifiedMethodName(method, beanClass);
         warnings = new MethodWarnings(qualifiedName);
         snapshotRule = new SnapshotRule(locked, qualifiedName, this::warn);
-        entityRules = new EntityRules(warnings::warn, warnings::warnOfDeprecation, beans, environment);
+        entityRules = new EntityRules(warnings::warn, beans);
         try {
             require(
                     (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0,

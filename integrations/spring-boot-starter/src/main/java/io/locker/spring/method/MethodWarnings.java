@@ -10,7 +10,6 @@ import java.util.concurrent.Executor;
 /** Logs each warning about one {@link Locked} method once. */
 public final class MethodWarnings {
     private static final Logger LOG = System.getLogger(Locked.class.getName());
-    private static final Logger DEPRECATIONS = System.getLogger("io.locker.spring.deprecation");
 
     private final String method;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
@@ -20,24 +19,15 @@ public final class MethodWarnings {
     }
 
     public void warn(String text, String fields) {
-        log(LOG, text, fields);
+        if (logged.add(text)) {
+            LOG.log(Level.WARNING, (text + " method=" + method + " " + fields).strip());
+        }
     }
 
     /** As {@link #warn(String, String)}, on another thread, because an event loop must not write to a log. */
     public void warn(String text, String fields, Executor logging) {
         if (!logged.contains(text)) {
             logging.execute(() -> warn(text, fields));
-        }
-    }
-
-    /** Uses a logger of its own, because applications watch the other one for updates that may be lost. */
-    void warnOfDeprecation(String text, String fields) {
-        log(DEPRECATIONS, text, fields);
-    }
-
-    private void log(Logger logger, String text, String fields) {
-        if (logged.add(text)) {
-            logger.log(Level.WARNING, (text + " method=" + method + " " + fields).strip());
         }
     }
 }
