@@ -64,6 +64,9 @@ enum class Exemption(val row: String, val example: String?) {
     /** See `LockedJpaDifferentialTest`. */
     CHECKS_ENTITIES("uses a JPA entity that was loaded before the lock was taken", null),
 
+    /** See `CallersTransactionTest`. */
+    OLDER_SNAPSHOT("would take its lock inside a caller's transaction of MongoDB, or one with `REPEATABLE READ`", null),
+
     /** See `LockedMisuseTest`. */
     IS_REFUSED("has the annotation where it [cannot work](#limits)", null),
     ;
