@@ -30,7 +30,7 @@ final class Settings {
 
     /** Takes properties that all have the same source. */
     Settings(Function<String, Optional<String>> properties) {
-        this(properties, (one, other) -> 0);
+        this(properties, Comparator.comparingInt(name -> 0));
     }
 
     private Settings(Function<String, Optional<String>> properties, Comparator<String> precedence) {
