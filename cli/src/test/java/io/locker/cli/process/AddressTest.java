@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -51,17 +50,5 @@ final class AddressTest extends CommandTest {
         assertThat(run.exitCode()).isEqualTo(78);
         assertThat(run.err().lines()).hasSize(1);
         assertThat(file("work")).isEmptyDirectory();
-    }
-
-    @Test
-    void anAddressIsRefusedIfItsUnexpandedPathContainsLocks() throws IOException {
-        assertThat(at("file:%7E/locks", "run", "a", "--", "true").exitCode()).isZero();
-        assertThat(file("work/~/locks/locker.db")).exists();
-
-        TestProcess run = at("file:~/locks", "run", "a", "--", "true");
-
-        assertThat(run.exitCode()).isEqualTo(78);
-        assertThat(run.err()).contains("named after the unexpanded address").contains("leadsTo=" + file("home/locks"));
-        assertThat(at("file:~/locks", "ls").exitCode()).isEqualTo(78);
     }
 }

@@ -1,7 +1,7 @@
 package io.locker.jdbc.file;
 
+import io.locker.internal.text.UserHome;
 import io.locker.spi.BackendUri;
-import io.locker.spi.UserHome;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,7 +45,6 @@ record FileAddress(Path directory, Duration lookAgain) {
      */
     static FileAddress unambiguous(BackendUri uri) {
         FileAddress location = of(uri);
-        LiteralPathDirectoryCheck.refuse(uri, location);
         if (uri.rest().isEmpty()) {
             DefaultStore.of(System.getenv(), UserHome.ofThisProcess()).requireNoOtherStore();
         }
@@ -97,7 +96,7 @@ record FileAddress(Path directory, Duration lookAgain) {
         }
     }
 
-    static String decode(String text, BackendUri uri) {
+    private static String decode(String text, BackendUri uri) {
         byte[] given = text.getBytes(StandardCharsets.UTF_8);
         ByteArrayOutputStream decoded = new ByteArrayOutputStream(given.length);
         for (int i = 0; i < given.length; i++) {
