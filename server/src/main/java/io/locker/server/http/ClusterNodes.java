@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** Lists the nodes, by asking each member for its {@link NodeReport}. One read may run at a time. */
 final class ClusterNodes {
-    private static final String NO_REPORT = "The node reports no figures; it runs an earlier version, or has ui=off.";
+    private static final String NO_REPORT = "The node reports no figures; it is starting, or has ui=off.";
 
     private final NodeAdministration engine;
 

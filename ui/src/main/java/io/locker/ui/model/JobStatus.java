@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
  * A job of {@code locker run} or of a Java program.
  *
  * @param history its recorded runs, with the ages as of the read
- * @param running whether a run has started or, since earlier versions record no start, the job's lock has a holder
+ * @param running whether a run has started, or the job's lock has a holder that has recorded no start
  * @param readAt when the history was read, on the monitor's clock
  */
 public record JobStatus(JobHistory history, boolean running, long readAt) {

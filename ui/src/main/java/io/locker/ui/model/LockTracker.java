@@ -170,7 +170,7 @@ final class LockTracker {
         return text.substring(0, Character.isHighSurrogate(text.charAt(MAX_VALUE - 1)) ? MAX_VALUE - 1 : MAX_VALUE);
     }
 
-    /** Only its form identifies a shard group, and only its leader's value the election of an earlier version. */
+    /** Only its form identifies a shard group, and only its last leader's value an election without candidates. */
     private static Kind kind(LockInfo info, @Nullable Value value) {
         String name = info.name().value();
         if (info.limit() > 0) {

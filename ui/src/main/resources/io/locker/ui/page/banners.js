@@ -47,7 +47,7 @@ function ofError(error) {
     const detail = h('code.detail', {}, userText(error.message));
     if (error.status === 404 || error.status === 307) {
         return banner('leader', 'bad', 'This node gets no data for the page from the leader.',
-            'The leader may run an earlier version, have the page turned off, or not trust this node. Use ',
+            'The leader may have the page turned off, or not trust this node. Use ',
             h('code', {}, 'locker ui'), ' meanwhile; the page keeps trying.', detail);
     }
     if (error.status !== 0) {
@@ -71,10 +71,10 @@ function ofStatus({ state, error, ageMillis, scan, viewer, counts, hasQueues }) 
             `${count(scan.read, 'lock')} so far`,
             scan.readUpTo !== null && [', up to ', h('code', {}, userText(scan.readUpTo))],
             '. Counts, order, search and cycles do not include later names.'),
-        isLive && (counts.leaderless ?? 0) > 0 && currentRoute().name !== 'elections' && banner('leaderless', 'bad',
-            `${count(counts.leaderless ?? 0, 'election')} without a leader.`,
+        isLive && counts.leaderless > 0 && currentRoute().name !== 'elections' && banner('leaderless', 'bad',
+            `${count(counts.leaderless, 'election')} without a leader.`,
             h('a', { href: href('elections') }, 'Show the elections')),
-        hasQueues === false && banner('no-queues', 'info', 'This backend has no queues.',
+        !hasQueues && banner('no-queues', 'info', 'This backend has no queues.',
             'Its waiters poll, so the page can show neither waits nor cycles.'),
         isLive && scan.omitted > 0 && banner('omitted', 'warn', 'There are too many locks to list.',
             `The page leaves out ${count(scan.omitted, 'lock')} without waiters.`),

@@ -1,6 +1,5 @@
 // The answers of the server, as io.locker.ui.web.ViewJson writes them. Only the type check reads this file.
 // Fields that end in Millis are durations as of the answer. Tokens are strings, because they may exceed 2^53.
-// A follower serves this page with the answers of its leader, so a field that an earlier version lacks is optional.
 
 /**
  * @typedef {object} Status
@@ -11,10 +10,10 @@
  * @property {{complete: boolean, read: number, readUpTo: string | null, passMillis: number | null,
  *     omitted: number}} scan
  * @property {Record<'locks' | 'held' | 'contended' | 'waiters' | 'deadHolders' | 'cycles' | 'clients' | 'elections'
- *     | 'shardGroups' | 'jobs' | 'failedJobs', number> & {selfWaits?: number, leaderless?: number}} counts
+ *     | 'shardGroups' | 'jobs' | 'failedJobs' | 'selfWaits' | 'leaderless', number>} counts
  * @property {boolean} hasNodes
- * @property {boolean} [hasQueues]
- * @property {boolean} [keepsObserving]
+ * @property {boolean} hasQueues
+ * @property {boolean} keepsObserving
  * @property {{user: string | null, restricted: boolean, breaking: 'off' | 'login' | 'on'}} viewer
  */
 
@@ -44,7 +43,7 @@
  * @property {number | null} longestWaitMillis
  * @property {boolean} waitAtLeast
  * @property {boolean} inCycle
- * @property {boolean} [leaderless]
+ * @property {boolean} leaderless
  * @property {{text: string, ageMillis: number, truncated: boolean} | null} value
  * @property {number} readAgoMillis
  */
@@ -72,13 +71,13 @@
 
 /**
  * @typedef {Session & {liveness: Liveness, holdCount: number, waitCount: number, holds: string[], waitsFor: string[],
- *     longestWaitMillis: number | null, waitAtLeast: boolean, inCycle: boolean, sessionCount?: number}} Client
+ *     longestWaitMillis: number | null, waitAtLeast: boolean, inCycle: boolean, sessionCount: number}} Client
  */
 
 /**
  * @typedef {{name: string, leader: Holder | null, value: string | null, transferTo: string | null,
- *     candidateCount: number, candidates: Waiter[], leaderlessMillis?: number | null,
- *     leaderlessAtLeast?: boolean}} Election
+ *     candidateCount: number, candidates: Waiter[], leaderlessMillis: number | null,
+ *     leaderlessAtLeast: boolean}} Election
  */
 
 /** @typedef {Session & {member: string, liveness: Liveness, shardCount: number, shards: string[]}} Member */
@@ -86,11 +85,11 @@
 
 /**
  * @typedef {{client: string, token: string, exitCode: number, at: number, sinceEndMillis: number,
- *     durationMillis: number, ending?: string, result?: string}} Run
+ *     durationMillis: number, ending: string, result: string}} Run
  */
 /**
  * @typedef {{name: string, running: boolean, failed: boolean, sinceSuccessMillis: number | null, runs: Run[],
- *     state?: string, detail?: string, paused?: boolean, nextRunAt?: number | null}} Job
+ *     state: string, detail: string | null, paused: boolean, nextRunAt: number | null}} Job
  */
 
 /**

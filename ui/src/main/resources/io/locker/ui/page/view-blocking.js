@@ -8,11 +8,11 @@ import { count, number, userText } from './text.js';
 
 /** @import { Cycle, Edge, SelfWait, Status, View } from './types.js' */
 
-/** @type {View<{status: Status, total: number, edges: Edge[], cycles: Cycle[], selfWaits?: SelfWait[]}>} */
+/** @type {View<{status: Status, total: number, edges: Edge[], cycles: Cycle[], selfWaits: SelfWait[]}>} */
 export const blocking = {
     title: 'Who blocks whom',
     subtitle: 'Candidates of elections and members of shard groups wait by design, and are left out.',
-    render: ({ status, total, edges, cycles, selfWaits = [] }) => [
+    render: ({ status, total, edges, cycles, selfWaits }) => [
         total === 0 && empty(status, 'No client is seen waiting', null),
         ...cycles.map(cycleCard),
         ...selfWaits.map(selfWaitCard),

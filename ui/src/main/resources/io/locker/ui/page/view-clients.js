@@ -21,7 +21,7 @@ export const clients = {
             ['Client', client => [
                 row(h('strong', {}, userText(client.client)), client.inCycle && cycleBadge()),
                 h('code.session', {}, userText(client.session),
-                    (client.sessionCount ?? 1) > 1 && ` and ${number((client.sessionCount ?? 1) - 1)} more`),
+                    client.sessionCount > 1 && ` and ${number(client.sessionCount - 1)} more`),
             ], 'wide', 'name'],
             ['Liveness', client => liveness(client.liveness), 'short', '-liveness'],
             ['Holds', client => names(client, client.holds, client.holdCount), undefined, '-holds'],

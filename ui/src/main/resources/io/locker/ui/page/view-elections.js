@@ -18,12 +18,12 @@ export const elections = {
 
 /** @param {Election} election */
 function electionCard(election) {
-    const { name, leader, value, transferTo, candidates, candidateCount, leaderlessMillis = null } = election;
+    const { name, leader, value, transferTo, candidates, candidateCount, leaderlessMillis } = election;
     const isLeaderless = leaderlessMillis !== null;
     const heading = h('h2', {}, row(lockLink(name), isLeaderless && badge('no leader', 'bad')));
     return h(isLeaderless ? 'section.card.leaderless' : 'section.card', { 'data-key': name }, heading, facts([
         ['Leader', leader ? candidate(leader) : badge('none', 'warn')],
-        isLeaderless && ['Vacant for', elapsed(leaderlessMillis, election.leaderlessAtLeast ?? false)],
+        isLeaderless && ['Vacant for', elapsed(leaderlessMillis, election.leaderlessAtLeast)],
         leader && !isLeaderless && ['Leads for', elapsed(leader.heldMillis, leader.heldAtLeast)],
         leader && ['Token', h('code', {}, leader.token)],
         value !== null && ['Publishes', h('code', {}, userText(value))],

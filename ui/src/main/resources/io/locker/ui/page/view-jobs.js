@@ -31,7 +31,7 @@ export const jobs = {
  * @param {Job} job
  */
 export function jobState(job) {
-    const state = job.state ?? (job.failed ? 'failed' : 'succeeded');
+    const { state } = job;
     const tone = job.failed ? 'bad' : state === 'running' ? 'info' : state === 'unknown' ? 'neutral' : 'good';
     return row(badge(state === 'unknown' ? 'not run yet' : state, tone),
         job.running && state !== 'running' && badge('running', 'info'),
@@ -62,11 +62,6 @@ function lastRun({ runs: [last] }) {
 }
 
 /** @param {Run} run */
-function result(run) {
-    return run.result ?? (run.exitCode === 0 ? 'succeeded' : `failed with exit code ${run.exitCode}`);
-}
-
-/** @param {Run} run */
 function took(run) {
     return run.ending === 'died' ? 'unknown' : runTime(run.durationMillis);
 }
@@ -82,7 +77,7 @@ function history(runs) {
     return h('span.runs', { 'role': 'img', 'aria-label': `${failed} of the last ${runs.length} runs failed` },
         [...runs].reverse().map(run => h(`i.${run.exitCode === 0 ? 'good' : 'bad'}`, {
             'data-height': Math.ceil((4 * run.durationMillis) / longest),
-            'title': `${dateAndTime(run.at)}: ${result(run)}, duration ${took(run)}`,
+            'title': `${dateAndTime(run.at)}: ${run.result}, duration ${took(run)}`,
         })));
 }
 
@@ -93,7 +88,7 @@ function runTable(runs) {
             && note(`ended ${ago(run.sinceEndMillis)}`))],
         ['Client', run => userText(run.client), 'medium'],
         ['Token', run => h('code', {}, run.token), 'medium'],
-        ['Result', run => badge(result(run), run.exitCode === 0 ? 'good' : 'bad'), 'wide'],
+        ['Result', run => badge(run.result, run.exitCode === 0 ? 'good' : 'bad'), 'wide'],
         ['Duration', took, 'short'],
     ]);
 }

@@ -13,7 +13,7 @@ import { waiterChart } from './waiter-chart.js';
 
 /** @import { Group, Listing, Lock, Status, View, WaiterHistory } from './types.js' */
 /**
- * @typedef {{history?: WaiterHistory | null} & (Listing<Lock> & {grouped?: false} | Listing<Group> & {grouped: true})}
+ * @typedef {{history: WaiterHistory | null} & (Listing<Lock> & {grouped: false} | Listing<Group> & {grouped: true})}
  *     Answer
  */
 
@@ -32,7 +32,7 @@ export const locks = {
         return [
             tiles(status, query),
             history && history.waiters.length > 0 && status.hasQueues
-                && waiterChart(history, status.keepsObserving ?? false),
+                && waiterChart(history, status.keepsObserving),
             scope(answer.grouped, query.get('prefix') ?? ''),
             answer.grouped ? listing(answer, things, hint, groupTable) : listing(answer, things, hint, lockTable),
         ];
@@ -42,14 +42,10 @@ export const locks = {
 /**
  * Says which prefix is listed, and offers to group the list.
  *
- * @param {boolean | undefined} grouped undefined if the server can neither group nor sort
+ * @param {boolean} grouped
  * @param {string} prefix
  */
 function scope(grouped, prefix) {
-    if (grouped === undefined) {
-        return h('p.scope.muted', { 'data-key': 'scope' },
-            'The leader runs an earlier version, which cannot sort or group the list.');
-    }
     const reset = { sort: '', offset: '' };
     return h('div.scope', { 'data-key': 'scope' },
         prefix === '' ? h('span') : row(note('Names that begin with'), h('code', {}, userText(prefix)),
@@ -69,7 +65,7 @@ function tiles({ counts, scan, ageMillis, hasQueues }, query) {
         h('strong', {}, ageMillis === null || value === null ? '–'
             : [number(value), !scan.complete && h('small', {}, ' so far')]));
     /** @param {number} value */
-    const ofQueues = value => (hasQueues === false ? null : value);
+    const ofQueues = value => (hasQueues ? value : null);
     /** @param {string} only */
     const filter = only => ({
         'href': href('locks', { ...Object.fromEntries(query), only, offset: '' }),

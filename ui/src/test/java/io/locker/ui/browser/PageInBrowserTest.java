@@ -190,22 +190,12 @@ final class PageInBrowserTest {
     }
 
     @Test
-    void thePageSurvivesALeaderOfAnEarlierVersion() throws Exception {
-        try (FollowerOfOlderLeader follower = new FollowerOfOlderLeader()) {
-            follower.status = 404;
+    void thePageSaysThatTheLeaderSendsNoData() throws Exception {
+        try (FollowerWithoutData follower = new FollowerWithoutData()) {
             browser.open(follower.url());
             browser.awaitText(".banner[data-key=leader]", "status=404");
             follower.status = 307;
             browser.awaitText(".banner[data-key=leader]", "redirected");
-
-            follower.status = 200;
-            browser.awaitText(".scope", "earlier version");
-            for (String view : List.of("blocking", "clients", "elections", "jobs", "locks", "lock?name=backup")) {
-                browser.open(follower.url() + "#/" + view);
-                browser.awaitText("h1", view.startsWith("lock?") ? "backup" : "");
-                browser.awaitText("#content a.lock, #content [data-key=runs]", "");
-                assertThat(browser.texts("body").get(0)).doesNotContain("undefined", "NaN", "null");
-            }
         }
     }
 

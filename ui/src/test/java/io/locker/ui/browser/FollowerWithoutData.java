@@ -6,20 +6,17 @@ import io.locker.ui.web.PageFiles;
 import io.locker.ui.web.UiRequest;
 import io.locker.ui.web.UiResponse;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 
-/** Serves today's page with answers that were recorded from the first release that had a page. */
-final class FollowerOfOlderLeader implements AutoCloseable {
+/** Serves the page, but none of its data. */
+final class FollowerWithoutData implements AutoCloseable {
     /** The status of the answers: 404 from a leader without a page, or 307 to a leader that cannot be trusted. */
-    volatile int status = 200;
+    volatile int status = 404;
 
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
-    FollowerOfOlderLeader() throws IOException {
+    FollowerWithoutData() throws IOException {
         server.createContext("/", this::answer);
         server.start();
     }
@@ -31,24 +28,15 @@ final class FollowerOfOlderLeader implements AutoCloseable {
     private void answer(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath().substring(1);
         UiRequest request = new UiRequest("GET", path, "", "");
-        UiResponse response = request.isForApi() ? recorded(path) : PageFiles.answer(request);
+        UiResponse response = request.isForApi()
+                ? new UiResponse(status, "application/problem+json", "{}")
+                : PageFiles.answer(request);
         try (exchange) {
             response.headers().forEach(exchange.getResponseHeaders()::set);
             exchange.getResponseHeaders().set("Content-Type", response.type());
             exchange.getResponseHeaders().set("Location", url() + "leader");
             exchange.sendResponseHeaders(response.status(), response.body().length);
             exchange.getResponseBody().write(response.body());
-        }
-    }
-
-    private UiResponse recorded(String path) throws IOException {
-        int current = status;
-        if (current != 200) {
-            return new UiResponse(current, "application/problem+json", "{}");
-        }
-        try (InputStream in = getClass().getResourceAsStream(path.replace("api/", "released/") + ".json")) {
-            byte[] body = Objects.requireNonNull(in, path).readAllBytes();
-            return new UiResponse(200, "application/json", new String(body, StandardCharsets.UTF_8));
         }
     }
 
