@@ -75,7 +75,7 @@ record DynamoDbConnection(
         if (address.endpoint() != null) {
             builder.endpointOverride(address.endpoint());
         }
-        DynamoDbClient client = AwsProfiles.withUnmarkedFiles(builder::build);
+        DynamoDbClient client = builder.build();
         Runnable close = () -> {
             http.close();
             client.close();
