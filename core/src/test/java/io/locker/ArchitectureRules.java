@@ -2,6 +2,8 @@ package io.locker;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
@@ -84,12 +86,14 @@ final class ArchitectureRules {
                 forbidden.add(in(other));
             }
         }
+        // The helpers for text lie below the SPI. The rule against cycles keeps them there.
+        String[] lent = room.equals("spi") ? new String[] {root + ".internal.text"} : new String[0];
         return noClasses()
                 .that()
                 .resideInAPackage(in(room))
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(forbidden.toArray(String[]::new))
+                .dependOnClassesThat(
+                        resideInAnyPackage(forbidden.toArray(String[]::new)).and(resideOutsideOfPackages(lent)))
                 .allowEmptyShould(STILL_EMPTY.contains(room));
     }
 

@@ -1,6 +1,8 @@
 package io.locker.spi;
 
 import io.locker.api.DurationText;
+import io.locker.internal.text.NearestName;
+import io.locker.internal.text.UserHome;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
@@ -151,7 +153,7 @@ public record BackendUri(String scheme, String rest, Map<String, String> paramet
     }
 
     /**
-     * Returns a parameter as a path, which may start with the {@linkplain UserHome home directory}.
+     * Returns a parameter as a path, which may start with {@code ~} or {@code $HOME}.
      *
      * @param parameter the name of the parameter
      * @return the path, which need not exist; empty if the parameter is absent

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.proxy.Route;
+import io.locker.internal.text.UserHome;
 import io.locker.kubernetes.Cluster.Endpoint;
 import io.locker.spi.HostPort;
-import io.locker.spi.UserHome;
 import io.locker.testsupport.server.KubernetesLaunchConfig;
 import io.locker.testsupport.server.TestCertificate;
 import java.io.File;

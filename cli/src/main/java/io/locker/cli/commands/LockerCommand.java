@@ -6,7 +6,7 @@ import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.FailureReporter;
 import io.locker.cli.support.Terminal;
 import io.locker.internal.provider.LockerJar;
-import io.locker.spi.NearestName;
+import io.locker.internal.text.NearestName;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.locker.internal.provider;
 
+import io.locker.internal.text.NearestName;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.BackendUri;
-import io.locker.spi.NearestName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.locker.server.command;
 
 import io.locker.api.DurationText;
 import io.locker.internal.text.BooleanText;
+import io.locker.internal.text.NearestName;
 import io.locker.server.access.ConfigLineReader;
 import io.locker.spi.DurationParser;
-import io.locker.spi.NearestName;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.locker.jdbc.file;
 
-import io.locker.spi.UserHome;
+import io.locker.internal.text.UserHome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

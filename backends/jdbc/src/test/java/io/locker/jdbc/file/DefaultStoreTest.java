@@ -3,7 +3,7 @@ package io.locker.jdbc.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.locker.spi.UserHome;
+import io.locker.internal.text.UserHome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

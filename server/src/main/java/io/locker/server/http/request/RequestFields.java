@@ -1,7 +1,7 @@
 package io.locker.server.http.request;
 
+import io.locker.internal.text.NearestName;
 import io.locker.spi.DurationParser;
-import io.locker.spi.NearestName;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;

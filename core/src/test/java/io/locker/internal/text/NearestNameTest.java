@@ -1,4 +1,4 @@
-package io.locker.spi;
+package io.locker.internal.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.locker.spi;
+package io.locker.internal.text;
 
 import java.util.Collection;
 import java.util.Locale;
