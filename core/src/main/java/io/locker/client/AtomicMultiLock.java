@@ -121,7 +121,7 @@ final class AtomicMultiLock implements MultiLock {
 
     /**
      * The hold on one of several locks that one claim acquired; it is lost together with the others. Releasing the last
-     * of them releases the whole claim, which makes up for earlier releases that did not reach the backend.
+     * of them releases the whole claim, which makes up for any release that did not reach the backend.
      */
     private static final class PartialHold implements ForwardingHold {
         private final LeakDetectingHold whole;

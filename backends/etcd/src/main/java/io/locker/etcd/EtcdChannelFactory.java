@@ -47,7 +47,7 @@ final class EtcdChannelFactory implements AutoCloseable {
     private final @Nullable TlsOptions tls;
     private final EventLoopGroup loop;
 
-    /** The event loop is of the kind that Netty 4.1 has too, which is inside older versions of gRPC. */
+    /** The event loop is of the kind that Netty 4.1 has too, which some supported versions of gRPC contain. */
     @SuppressWarnings("deprecation")
     EtcdChannelFactory(@Nullable TlsOptions tls) {
         if (tls != null) {

@@ -299,7 +299,7 @@ public final class ScheduledJob {
         };
     }
 
-    /** Returns when the job is due after a tick, counted from now. It limits a run, and serves readers of version 5. */
+    /** Returns when the job is due after a tick, counted from now. It limits a run. */
     Optional<JobSchedule> scheduleAfter(Instant tick) {
         Instant now = timetable.now();
         Optional<Duration> untilTick =
