@@ -411,6 +411,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <includeGroupIds>${locker.groups}</includeGroupIds>
+              <excludeArtifactIds>protobuf-java-util</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/lib/locker</outputDirectory>
             </configuration>
           </execution>

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.Status;
@@ -101,13 +103,14 @@ final class EtcdGatewayResponse<R extends Message> {
         try {
             JsonObject json = unwrap(unwrap(JsonParser.parseString(text).getAsJsonObject(), "result"), "error");
             if (httpStatus == OK && json.has("header")) {
-                R message = (R) EtcdJson.read(json, prototype.newBuilderForType());
+                Message.Builder message = prototype.newBuilderForType();
+                JsonFormat.parser().ignoringUnknownFields().merge(json.toString(), message);
                 fromEtcd = true;
-                return Optional.of(message);
+                return Optional.of((R) message.build());
             }
             fromEtcd |= json.has("message") && json.has("code") && httpStatus != NOT_FOUND;
             fail(json.has("message") ? json.get("message").getAsString() : text);
-        } catch (RuntimeException malformed) {
+        } catch (InvalidProtocolBufferException | RuntimeException malformed) {
             fail(text);
         }
         return Optional.empty();
