@@ -8,7 +8,7 @@ public final class LockTimeoutException extends LockException {
 
     private static final String BEHIND_MULTI_LOCK = " hint=Nobody holds the lock, but a multi-lock is first in its"
             + " queue and waits for another lock. If this caller holds that one, they are in a deadlock; add"
-            + " multiLocks=ordered to the address of all clients, upgrading older ones, or never nest a name that a"
+            + " multiLocks=ordered to the address of all clients, or never nest a name that a"
             + " multi-lock uses.";
 
     private final transient LockInfo seen;
