@@ -5,6 +5,7 @@ import io.locker.api.LockInfo;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
 import io.locker.statemachine.Claim;
+import io.locker.statemachine.Demand;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -43,6 +44,14 @@ public interface ClaimDriver {
     /** Returns the last failure of a request since the given time, to explain a timeout; null if there was none. */
     @Nullable
     LockException failureSince(long time);
+
+    /**
+     * Returns the failure of a claim or an upgrade that was not granted only because the backend has paused its grants;
+     * otherwise null. Does not block.
+     */
+    default @Nullable LockException failureByPause(ClaimHandle handle, Demand demand) {
+        return null;
+    }
 
     /**
      * Returns the future for which the caller of a release waits: the end of the claim. If the backend does not recover

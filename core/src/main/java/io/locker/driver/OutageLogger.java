@@ -3,16 +3,22 @@ package io.locker.driver;
 import io.locker.api.LockException;
 import io.locker.internal.failure.LogThrottle;
 import io.locker.internal.failure.RetryPolicy;
+import io.locker.spi.LockRecord;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** Logs, at a bounded rate, why a client cannot open or renew its sessions, and when it can again. */
+/**
+ * Logs, at a bounded rate, why a client cannot open or renew its sessions, and when it can again. Also logs each pause
+ * of a store's grants.
+ */
 final class OutageLogger {
     private static final String LOGGER = "io.locker.sessions";
 
     private final ClientContext client;
     private final LogThrottle throttle = new LogThrottle();
     private final AtomicBoolean warned = new AtomicBoolean();
+    private final AtomicLong loggedPause = new AtomicLong();
 
     OutageLogger(ClientContext client) {
         this.client = client;
@@ -33,6 +39,13 @@ final class OutageLogger {
     void succeeded() {
         if (warned.compareAndSet(true, false)) {
             log(Level.INFO, "The backend is responding again.", "");
+        }
+    }
+
+    /** Warns if the record is the first to show a pause. */
+    void received(LockRecord record) {
+        if (record.isPaused() && loggedPause.getAndSet(record.pausedUntil()) != record.pausedUntil()) {
+            log(Level.WARNING, GrantPause.warning(record), "");
         }
     }
 

@@ -67,6 +67,7 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
     private final BatchPoller poller;
     private final IdleDrivers idleDrivers;
     private final IdleStoreSuspender suspender;
+    private final OutageLogger outages;
 
     private volatile StoreLockSettings lockSettings;
 
@@ -82,6 +83,7 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
         this.client = client;
         this.store = store;
         tokenFloor = new TokenFloor(store.hasGlobalRevisions());
+        outages = new OutageLogger(client);
         poller = new BatchPoller(client, store);
         closeProgressAt = client.time().nanos();
         sweep = new DeadSessionCleanup(this, store);
@@ -189,11 +191,10 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
 
     private BackendResponse answer(BackendRequest request, WakeListener listener) {
         if (request instanceof BackendRequest.Read read) {
-            return new BackendResponse.CurrentRecord(Objects.requireNonNull(store.read(read.name())));
+            return current(store.read(read.name()));
         }
         if (request instanceof BackendRequest.Post post) {
-            return new BackendResponse.CurrentRecord(
-                    Objects.requireNonNull(store.post(post.name(), post.requests(), post.wake())));
+            return current(store.post(post.name(), post.requests(), post.wake()));
         }
         if (request instanceof BackendRequest.Write write) {
             UncontendedRelease release = write.release();
@@ -201,6 +202,7 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
             if (result.applied() && client.isClosed()) {
                 closeProgressAt = client.time().nanos();
             }
+            outages.received(result.record());
             return new BackendResponse.Written(result);
         }
         if (request instanceof BackendRequest.FindDeadSessions bury) {
@@ -217,6 +219,11 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
         }
         store.sessions().close(((BackendRequest.CloseSession) request).session());
         return new BackendResponse.Alive(false);
+    }
+
+    private BackendResponse current(LockRecord record) {
+        outages.received(Objects.requireNonNull(record));
+        return new BackendResponse.CurrentRecord(record);
     }
 
     /** Hands the wake-ups for a session to the lock clients. */

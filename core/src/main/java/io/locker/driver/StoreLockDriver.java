@@ -14,6 +14,7 @@ import io.locker.spi.StoreSessions.WakeListener;
 import io.locker.spi.TimeSource;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
+import io.locker.statemachine.Demand;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -60,6 +61,7 @@ final class StoreLockDriver implements ClaimDriver {
     private long timerAt;
     private long recordReadAt;
     private volatile @Nullable RequestFailure lastFailure;
+    private volatile @Nullable GrantPause pause;
 
     /** Whether an operation has a duration that will count from the store's time. */
     private volatile boolean needsStoreTime;
@@ -280,6 +282,12 @@ final class StoreLockDriver implements ClaimDriver {
     }
 
     @Override
+    public @Nullable LockException failureByPause(ClaimHandle handle, Demand demand) {
+        GrantPause seen = pause;
+        return seen == null ? null : seen.failureOf(handle.id(), demand, time.nanos());
+    }
+
+    @Override
     public CompletableFuture<ClaimUpdate> endOrOutage(ClaimHandle handle) {
         if (client.policies().retriesOutages()) {
             return handle.end();
@@ -373,6 +381,11 @@ final class StoreLockDriver implements ClaimDriver {
     }
 
     private void dispatchUpdates() {
+        if (lockClient.decoded().record().isPaused()) {
+            pause = new GrantPause(lockClient.decoded(), recordReadAt);
+        } else if (pause != null) {
+            pause = null;
+        }
         for (ClaimUpdate update : lockClient.updates()) {
             ClaimHandle handle = handles.get(update.id());
             if (handle != null && handle.dispatch(update)) {

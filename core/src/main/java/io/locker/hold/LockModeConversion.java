@@ -1,6 +1,7 @@
 package io.locker.hold;
 
 import io.locker.api.AcquireOptions;
+import io.locker.api.LockException;
 import io.locker.api.LockMode;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
@@ -9,6 +10,7 @@ import io.locker.driver.ClaimHandle;
 import io.locker.driver.ClientContext;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
+import io.locker.statemachine.Demand;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -143,7 +145,14 @@ final class LockModeConversion {
             handle.driver().driveLater();
             throw e;
         }
-        return update instanceof ClaimUpdate.Busy ? Optional.empty() : Optional.of(hold.converted(update));
+        if (!(update instanceof ClaimUpdate.Busy)) {
+            return Optional.of(hold.converted(update));
+        }
+        LockException pause = handle.driver().failureByPause(handle, Demand.exclusive());
+        if (pause != null) {
+            throw pause;
+        }
+        return Optional.empty();
     }
 
     private CompletableFuture<ClaimUpdate> cancelUpgrade() {

@@ -73,8 +73,9 @@ public record DecodedRecord(LockRecord record, LockState written, LockState comi
             return new DecodedRecord(record, written, written, false);
         }
         LockState coming = written.copy();
-        OperationContext context = OperationContext.atStore(record.now(), limits);
+        OperationContext context = OperationContext.atStore(record.now(), limits, record.isPaused());
         coming.advance(context);
+        coming.resume(context);
         for (String session : dead) {
             coming.dropSession(session, context);
         }
@@ -93,7 +94,13 @@ public record DecodedRecord(LockRecord record, LockState written, LockState comi
     private static boolean isSettled(LockState written, LockRecord record, Set<String> dead) {
         long change = written.nextChange();
         boolean due = change != 0 && change <= record.now();
-        return !due && dead.isEmpty() && record.inbox().isEmpty();
+        return !due && dead.isEmpty() && record.inbox().isEmpty() && !written.hasWithheldGrant();
+    }
+
+    /** Returns when the lock next changes without a request, in the store's microseconds; 0 for never. */
+    long nextChange() {
+        long change = coming.nextChange();
+        return record.isPaused() && (change == 0 || change > record.pausedUntil()) ? record.pausedUntil() : change;
     }
 
     /** Returns the details of the lock as it is written. */

@@ -114,7 +114,7 @@ final class LockBlockerWatch {
                 wait = Math.min(wait, Math.max(pace.waiting(), Math.min(quietFor / QUIET_DIVISOR, quietInterval)));
             }
         }
-        long change = decoded.coming().nextChange();
+        long change = decoded.nextChange();
         if (change != 0 && decoded.record().now() != 0 && anyWaits()) {
             wait = Math.min(wait, Math.max(0, change - decoded.record().now()) * 1000 + 1_000_000);
         }

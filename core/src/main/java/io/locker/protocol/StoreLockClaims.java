@@ -269,7 +269,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
             }
             reportUnseenWait(claim, written);
             if (claim.phase == Phase.HELD) {
-                onHolderStatus(claim, written, now);
+                onHolderStatus(claim, hasLostUpgrade(claim, written) ? Reply.UNKNOWN : written, now);
             } else if (written instanceof Reply.Settled settled) {
                 settled(claim, settled.result());
             } else if (claim.phase == Phase.WANTED) {
@@ -279,6 +279,14 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
             }
         }
         withdrawOrphans(decoded.coming(), now);
+    }
+
+    /** A store that has lost its last writes may show an upgraded hold in its former mode, and admit readers. */
+    private static boolean hasLostUpgrade(StoreClaim claim, Reply written) {
+        return claim.converting == null
+                && claim.held().claim().demand().isExclusive()
+                && written instanceof Reply.Granted granted
+                && !granted.grant().claim().demand().isExclusive();
     }
 
     /**

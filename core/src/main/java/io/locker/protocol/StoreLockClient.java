@@ -391,7 +391,7 @@ public final class StoreLockClient {
         if (slot.isInFlight() || !polls.isDue(now) || !pendingOperations.isEmpty()) {
             return false;
         }
-        long change = decoded().coming().nextChange();
+        long change = decoded().nextChange();
         return !hasUrgentRequest() && (change == 0 || change > known.storeTime(now));
     }
 

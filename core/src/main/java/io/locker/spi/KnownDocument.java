@@ -127,7 +127,13 @@ public final class KnownDocument {
         }
         return document == null
                 ? null
-                : new LockRecord(answer.revision(), answer.writtenAt(), document, answer.inbox(), answer.now());
+                : new LockRecord(
+                        answer.revision(),
+                        answer.writtenAt(),
+                        document,
+                        answer.inbox(),
+                        answer.now(),
+                        answer.pausedUntil());
     }
 
     private @Nullable String withRun(String said) {

@@ -13,9 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param document the encoded lock, or null if there is none
  * @param inbox the posted requests that the document does not include yet, in order of arrival
  * @param now the store's time of this response, in microseconds; 0 if it has no clock
+ * @param pausedUntil the store's time, in microseconds, until which it refuses each swap that makes a new grant; 0 if
+ *     there is no such pause. A store pauses when it may have forgotten holds that are still valid
  */
 public record LockRecord(
-        long revision, long writtenAt, @Nullable String document, List<InboxEntry> inbox, long now) {
+        long revision, long writtenAt, @Nullable String document, List<InboxEntry> inbox, long now, long pausedUntil) {
 
     /**
      * Validates the components.
@@ -25,6 +27,7 @@ public record LockRecord(
      * @param document the encoded lock, or null if there is none
      * @param inbox the posted requests that the document does not include yet, in order of arrival
      * @param now the store's time of this response, in microseconds
+     * @param pausedUntil the store's time until which it makes no new grant, in microseconds; 0 if there is no pause
      */
     public LockRecord {
         if ((revision == 0) != (document == null) || revision < 0 || revision >= 1L << 53) {
@@ -32,6 +35,19 @@ public record LockRecord(
                     + " revision=" + revision + " document=" + document);
         }
         inbox = List.copyOf(inbox);
+    }
+
+    /**
+     * Creates the record of a store that has not paused its grants.
+     *
+     * @param revision the revision of the write that produced the document
+     * @param writtenAt the store's time of that write, in microseconds
+     * @param document the encoded lock, or null if there is none
+     * @param inbox the posted requests that the document does not include yet, in order of arrival
+     * @param now the store's time of this response, in microseconds
+     */
+    public LockRecord(long revision, long writtenAt, @Nullable String document, List<InboxEntry> inbox, long now) {
+        this(revision, writtenAt, document, inbox, now, 0);
     }
 
     /** The record of a lock for which the store has no data. */
@@ -44,6 +60,15 @@ public record LockRecord(
      */
     public boolean isEmpty() {
         return document == null && inbox.isEmpty();
+    }
+
+    /**
+     * Returns whether the store made no new grant at the time of this response.
+     *
+     * @return true if {@link #pausedUntil} is later than {@link #now}
+     */
+    public boolean isPaused() {
+        return pausedUntil != 0 && now < pausedUntil;
     }
 
     /**

@@ -60,7 +60,8 @@ public non-sealed interface StoreBackend extends Backend {
     /**
      * Writes or removes the document of a lock if its revision is still the expected one and the inbox
      * {@linkplain Swap.Taken#fits fits}, removes the requests that the new document contains, and wakes sessions; all
-     * or nothing, and durable before it returns.
+     * or nothing, and durable before it returns. During a {@linkplain LockRecord#pausedUntil pause}, a document with a
+     * new grant is not written.
      *
      * @param swap the write and its condition
      * @return whether the document was written, and in either case the current record, with the requests that remain in

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Claims are granted strictly in order of arrival. Compatible claims at the head of the queue are granted together;
  * no claim overtakes another. A pending upgrade takes precedence over the queue and stops new grants. The first claim
  * decides whether the lock is used with modes or as a semaphore of a given size, until it has no holder or waiter
- * again.
+ * again. While a store has paused its grants, claims and upgrades wait even if the holders would admit them.
  *
  * <p>This class is deterministic: each operation gets the time and the limits from an {@link OperationContext}, and
  * reports its effects on other claims as events there. It is mutable and not thread-safe. Every operation may be
@@ -62,7 +62,7 @@ public final class LockState extends LockView {
         if (!(known instanceof Reply.Unknown)) {
             return known;
         }
-        boolean waits = !hasRoomFor(claim.demand());
+        boolean waits = context.isPaused() || !hasRoomFor(claim.demand());
         Reply refusal = refusalOf(claim, waits, context);
         if (refusal != null) {
             return refusal;
@@ -147,7 +147,7 @@ public final class LockState extends LockView {
         boolean wouldWait = grant != null
                 && grant.claim().demand().mode() == LockMode.UPDATE
                 && mode == LockMode.EXCLUSIVE
-                && !holders.isAlone(id);
+                && (context.isPaused() || !holders.isAlone(id));
         if (!wouldWait) {
             return convert(id, mode, context);
         }
@@ -273,6 +273,26 @@ public final class LockState extends LockView {
             attached = null;
         }
         grantNext(context);
+    }
+
+    /** Makes the grants that a pause has held back, unless it still lasts. */
+    public void resume(OperationContext context) {
+        if (hasWithheldGrant()) {
+            grantNext(context);
+        }
+    }
+
+    /** Returns whether only a pause can have kept the pending upgrade, or else the first waiter, from its grant. */
+    public boolean hasWithheldGrant() {
+        Waiter head = head();
+        return upgrading != null
+                ? holders.isAlone(upgrading)
+                : head != null && holders.admit(head.claim().demand());
+    }
+
+    /** Returns whether the holders leave room for a claim, or for its upgrade if it is one of them. */
+    public boolean holdersAdmit(ClaimId id, Demand demand) {
+        return holders.isAlone(id) || holders.admit(demand);
     }
 
     /** Applies a posted request, and replies as {@link #acquire}, {@link #withdraw} or {@link #release} does. */
@@ -415,7 +435,7 @@ public final class LockState extends LockView {
      * place where grants are made; every operation ends here.
      */
     void grantNext(OperationContext context) {
-        if (upgrading != null && holders.isAlone(upgrading)) {
+        if (upgrading != null && holders.isAlone(upgrading) && !context.isPaused()) {
             upgrade(upgrading, context);
         }
         Waiter head = head();
@@ -435,7 +455,7 @@ public final class LockState extends LockView {
     }
 
     private boolean mayHold(Claim claim, OperationContext context) {
-        return isNext(claim) && context.admits(this, claim);
+        return !context.isPaused() && isNext(claim) && context.admits(this, claim);
     }
 
     /** Returns whether a claim is at the head of the queue, and is compatible with the holders. */

@@ -52,9 +52,15 @@ public final class OperationContext {
     private final long now;
     private final StateMachineLimits limits;
     private final GrantPolicy policy;
+    private final boolean paused;
     private final List<Event> events = new ArrayList<>(2);
 
     OperationContext(long now, StateMachineLimits limits, GrantPolicy policy) {
+        this(now, limits, policy, false);
+    }
+
+    private OperationContext(long now, StateMachineLimits limits, GrantPolicy policy, boolean paused) {
+        this.paused = paused;
         this.now = now;
         this.limits = limits;
         this.policy = policy;
@@ -68,6 +74,11 @@ public final class OperationContext {
      */
     public static OperationContext atStore(long now, StateMachineLimits limits) {
         return new OperationContext(now, limits, STORE);
+    }
+
+    /** Creates the context for one write to a store that may have paused its grants, so that every claim waits. */
+    public static OperationContext atStore(long now, StateMachineLimits limits, boolean paused) {
+        return new OperationContext(now, limits, STORE, paused);
     }
 
     /** Returns the events so far, in order. */
@@ -85,6 +96,10 @@ public final class OperationContext {
 
     boolean isDue(long time) {
         return time != 0 && time <= now;
+    }
+
+    boolean isPaused() {
+        return paused;
     }
 
     boolean ordersLocks() {
