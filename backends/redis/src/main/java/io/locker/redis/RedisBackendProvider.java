@@ -23,9 +23,10 @@ import java.util.Set;
  * <p>Parameters: {@code prefix}, the prefix of all keys ({@code locker} by default); {@code keyPrefix}, text that
  * precedes the prefix, to match an ACL pattern; {@code passwordFile}, a file with the password; {@code wait}, how many
  * replicas must confirm a grant (0), and {@code waitTimeout}, how long to wait for them, in milliseconds;
- * {@code allowEviction=true}, to use a server that may evict keys; {@code ca}, a PEM file of the certificates to trust;
- * {@code cert} and {@code key}, the client's PEM files; {@code sentinelMasterId}, {@code sentinelUser},
- * {@code sentinelPassword} and {@code sentinelPasswordFile}.
+ * {@code allowEviction=true}, to use a server that may evict keys; {@code maxGrantPause}, a limit in seconds on the
+ * pause of grants after a promotion or a restart, which otherwise lasts for the longest lease in use; {@code ca}, a PEM
+ * file of the certificates to trust; {@code cert} and {@code key}, the client's PEM files; {@code sentinelMasterId},
+ * {@code sentinelUser}, {@code sentinelPassword} and {@code sentinelPasswordFile}.
  */
 @org.jetbrains.annotations.ApiStatus.Internal
 public final class RedisBackendProvider implements BackendProvider {

@@ -13,16 +13,6 @@
 -- While a cluster moves the slot to another node, a key that is gone cannot be made anew on this one. So no script lets
 -- a key go that it writes or reads later.
 
-local micros, microsText
-local function now()
-    if not micros then
-        local time = redis.call('TIME')
-        microsText = time[1] .. string.sub('00000', #time[2]) .. time[2]
-        micros = tonumber(microsText)
-    end
-    return micros
-end
-
 -- Stands where nothing else is written. A server that has lost its replicas, or cannot save, refuses writes, and what
 -- it says of a lock may be out of date. With '1' something is written for WAIT to wait for: who asks must not rely on a
 -- write of somebody else that may still be lost. Without a revision there has never been a lock.
@@ -34,11 +24,6 @@ local function assertWritable()
             redis.call('SET', KEYS[2], last)
         end
     end
-end
-
--- Formatting a number costs about as much as a command, and most numbers are the time.
-local function text(number)
-    return number == micros and microsText or string.format('%.0f', number)
 end
 
 -- Draws numbers and returns the last of them. They follow the clock, so that they also grow when the last writes were

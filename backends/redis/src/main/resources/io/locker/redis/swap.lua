@@ -16,15 +16,15 @@ local fits = present == ARGV[5] and (ARGV[8] ~= '1' or requests == taken) and (l
 for at = 10, 9 + taken do
     fits = fits and redis.call('HEXISTS', KEYS[1], ARGV[at]) == 1
 end
-if not fits then
+local document = ARGV[7]
+if fits and length > 0 then
+    document = document .. string.sub(redis.call('HGET', KEYS[1], 'd'), offset + 1, offset + length) .. tail
+end
+if not fits or isHeldBack(document) then
     assertWritable()
     return {0, now(), '0', record(delta)}
 end
 
-local document = ARGV[7]
-if length > 0 then
-    document = document .. string.sub(redis.call('HGET', KEYS[1], 'd'), offset + 1, offset + length) .. tail
-end
 -- A lock that is there can be handed over and released also when the memory is full.
 if fields > 0 then
     redis.call('PERSIST', KEYS[1])
@@ -43,6 +43,10 @@ end
 for at = 10, 9 + taken do
     requests = requests - redis.call('HDEL', KEYS[1], ARGV[at])
 end
+-- A client that knows no pauses looks for a grant to make only if the inbox has a request. This one changes nothing.
+if pausedUntil > 0 and requests == 0 and (string.find(document, '\nwait ') or string.find(document, '\nupgrade ')) then
+    requests = redis.call('HSET', KEYS[1], text(draw(1)), 'withdraw pause/1')
+end
 if requests == 0 and ARGV[6] ~= '1' and fields > 0 then
     redis.call('ZREM', KEYS[3], ARGV[1])
 end
@@ -51,5 +55,7 @@ local left = {}
 if requests > 0 then
     left = record(function() return '' end)
 end
-wake(ARGV[3], ARGV[4], 10 + taken, ARGV[6] == '1' and #ARGV > 9 + taken and signer(revision, document, left))
+-- A wake-up cannot carry the pause.
+local carries = ARGV[6] == '1' and #ARGV > 9 + taken and pausedUntil == 0
+wake(ARGV[3], ARGV[4], 10 + taken, carries and signer(revision, document, left))
 return {1, now(), revision, left}

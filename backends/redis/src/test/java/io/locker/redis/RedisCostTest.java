@@ -67,7 +67,7 @@ final class RedisCostTest {
     }
 
     @Test
-    void aCycleOnANewNameRunsTenCommands() throws Exception {
+    void aCycleOnANewNameRunsElevenCommands() throws Exception {
         try (Locker locker = Locker.open(server.url(), LONG_LEASE.withTime(new VirtualTime()));
                 RedisMonitor monitor = RedisMonitor.of(server.port())) {
             locker.lock("orders/1").acquire(within(Await.SOON)).close();
@@ -76,7 +76,7 @@ final class RedisCostTest {
             locker.lock("orders/2").acquire(within(Await.SOON)).close();
 
             assertThat(String.join(" ", monitor.scriptCommands()))
-                    .isEqualTo("info time hgetall set zadd hset info hgetall zrem del");
+                    .isEqualTo("info hget time hgetall set zadd hset info hgetall zrem del");
         }
     }
 
@@ -172,10 +172,10 @@ final class RedisCostTest {
                 }
                 List<String> left = console.keys("*");
                 reporter.publishEntry(Map.of("names", Integer.toString(NAMES), "left", left.toString()));
-                // The counter and the session.
-                assertThat(left).hasSize(2);
+                // The counter, the server's record and the session.
+                assertThat(left).hasSize(3);
             }
-            assertThat(console.keys("*")).containsExactly("{locker}:revision");
+            assertThat(console.keys("*")).containsExactlyInAnyOrder("{locker}:revision", "{locker}:server");
         } finally {
             threads.shutdown();
         }

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tests faults that make the server lose data under load. A guard never accepts an older token after a newer one. */
 @Timeout(120)
 final class RedisDataLossTest {
+    private static final String WITHOUT_PAUSE = "?maxGrantPause=0";
     private static final int TIMES = 3;
     private static final int SOME_GRANTS = 200;
 
@@ -96,7 +97,7 @@ final class RedisDataLossTest {
         LockerOptions options = LockerOptions.defaults().withLease(Duration.ofSeconds(10));
         MemoryFencedResource resource = new MemoryFencedResource();
         try (Locker alice = Locker.open(bothServers(), options.withHolder("alice"));
-                Locker bob = Locker.open(bothServers(), options.withHolder("bob"))) {
+                Locker bob = Locker.open(bothServers() + WITHOUT_PAUSE, options.withHolder("bob"))) {
             // Alice's session is known to both servers, her hold only to the one that dies.
             alice.lock("other").acquire(within(Await.SOON)).close();
             Await.until("the replica has all", this::isReplicaInStep);
@@ -126,7 +127,7 @@ final class RedisDataLossTest {
     void aReleaseThatAFailoverLostIsRepeated() throws Exception {
         startReplica();
         try (Locker alice = Locker.open(bothServers());
-                Locker bob = Locker.open(bothServers())) {
+                Locker bob = Locker.open(bothServers() + WITHOUT_PAUSE)) {
             Hold hold = alice.lock("orders/42").acquire(within(Await.SOON));
             Await.until("the replica has all", this::isReplicaInStep);
             cutReplication();

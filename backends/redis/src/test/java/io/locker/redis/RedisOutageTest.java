@@ -23,6 +23,12 @@ class RedisOutageTest extends OutageContract {
         return RedisLaunchConfig.PLAIN.with("--appendonly", "yes");
     }
 
+    /** The tests share the server, so the pause after one test's restart would delay the others. */
+    @Override
+    protected String address(TestServer server) {
+        return server.url() + "?maxGrantPause=0";
+    }
+
     @Override
     protected BlockedWrites blockWrites(TestServer server, FaultProxy proxy) {
         ask(server, "CLIENT", "PAUSE", "600000", "WRITE");
@@ -49,7 +55,8 @@ class RedisOutageTest extends OutageContract {
     @Override
     protected Optional<PasswordLogin> passwordLogin(TestServer server) {
         ask(server, "ACL", "SETUSER", "app", "on", ">secret", "~*", "&*", "+@all");
-        return Optional.of(new PasswordLogin("redis://app@127.0.0.1:" + server.port(), server.port(), "secret"));
+        return Optional.of(new PasswordLogin(
+                "redis://app@127.0.0.1:" + server.port() + "?maxGrantPause=0", server.port(), "secret"));
     }
 
     private static void ask(TestServer server, String... command) {

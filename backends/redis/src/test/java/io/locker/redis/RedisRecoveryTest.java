@@ -99,7 +99,7 @@ final class RedisRecoveryTest extends RedisFaultTestBase {
 
     @Test
     void raisingTheCounterKeepsTokensRisingAfterARestore() throws Exception {
-        try (Locker locker = Locker.open(server().url(), RedisTestStore.LONG_LEASE)) {
+        try (Locker locker = Locker.open(server().url() + "?maxGrantPause=0", RedisTestStore.LONG_LEASE)) {
             configure("SAVE");
             // A counter far ahead of the clock stands for an earlier server whose clock was ahead.
             configure("SET", "{locker}:revision", "4000000000000000");

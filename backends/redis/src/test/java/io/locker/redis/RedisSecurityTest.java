@@ -223,7 +223,7 @@ final class RedisSecurityTest {
                 Await.get(turn).close();
             }
             try (RedisConsole console = RedisConsole.of(server.port())) {
-                assertThat(console.keys("*")).containsExactly("{locker}:revision");
+                assertThat(console.keys("*")).containsExactlyInAnyOrder("{locker}:revision", "{locker}:server");
             }
         }
 

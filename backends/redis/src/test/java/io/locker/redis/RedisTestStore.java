@@ -78,14 +78,14 @@ final class RedisTestStore {
     }
 
     /**
-     * Returns the remaining keys of locks and sessions, and index entries without a lock. The permanent counter is
+     * Returns the remaining keys of locks and sessions, and index entries without a lock. The permanent keys are
      * excluded.
      */
     List<String> leftovers() {
         try (RedisConsole console = console()) {
             String tag = "{" + prefix + "}:";
             List<String> left = new ArrayList<>(console.keys(tag + "*"));
-            left.removeAll(List.of(tag + "revision", tag + "names"));
+            left.removeAll(List.of(tag + "revision", tag + "names", tag + "server"));
             RedisReply names = console.ask("ZRANGE", tag + "names", "0", "-1");
             for (int at = 0; at < names.list().size(); at++) {
                 String name = names.at(at).text();

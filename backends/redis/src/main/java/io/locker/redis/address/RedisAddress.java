@@ -39,6 +39,7 @@ public record RedisAddress(
             "wait",
             "waitTimeout",
             "allowEviction",
+            "maxGrantPause",
             "ca",
             "cert",
             "key",
@@ -56,13 +57,15 @@ public record RedisAddress(
      * @param replicas how many replicas must confirm a grant
      * @param confirmWithin how long to wait for them; null if unspecified
      * @param allowEviction whether a server may evict keys
+     * @param maxGrantPause how long grants pause at most after a promotion or a restart; null for no limit
      */
     public record Settings(
             String keyPrefix,
             String prefix,
             int replicas,
             @Nullable Duration confirmWithin,
-            boolean allowEviction) {}
+            boolean allowEviction,
+            @Nullable Duration maxGrantPause) {}
 
     /** Reads an address. */
     public static RedisAddress of(BackendUri uri) {
@@ -167,7 +170,9 @@ public record RedisAddress(
                 prefix,
                 number("wait", parameters.getOrDefault("wait", "0")),
                 within == null ? null : Duration.ofMillis(Math.max(1, within.toMillis())),
-                yesOrNo("allowEviction", parameters.getOrDefault("allowEviction", "false")));
+                yesOrNo("allowEviction", parameters.getOrDefault("allowEviction", "false")),
+                uri.duration("maxGrantPause", TimeUnit.SECONDS, Duration.ZERO, Duration.ofDays(365))
+                        .orElse(null));
     }
 
     private static int number(String parameter, String text) {

@@ -13,18 +13,25 @@ public final class RedisKeys {
     private final String tag;
     private final byte[] revision;
     private final byte[] names;
+    private final byte[] server;
     private final byte[] hashes;
 
     public RedisKeys(String keyPrefix, String prefix) {
         tag = keyPrefix + "{" + prefix + "}:";
         revision = Utf8.bytes(tag + "revision");
         names = Utf8.bytes(tag + "names");
+        server = Utf8.bytes(tag + "server");
         hashes = Utf8.bytes(tag + "l:");
     }
 
-    /** Returns the key of the revision counter, which is the only permanent key. */
+    /** Returns the key of the revision counter, which is permanent. */
     public byte[] revision() {
         return revision;
+    }
+
+    /** Returns the key of the server's identity, its leases and its pause, which is permanent. */
+    public byte[] server() {
+        return server;
     }
 
     /** Returns the key of the index of all locks that have a document or requests. */

@@ -38,7 +38,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/** Examines the primary for {@code locker doctor}. It writes no key. */
+/** Examines the primary for {@code locker doctor}. It creates no key. */
 public final class RedisExaminer {
     private static final String DURABLE_SETTINGS =
             "Set appendonly yes, appendfsync always and no-appendfsync-on-rewrite no, or protect the resource with a"
@@ -49,6 +49,7 @@ public final class RedisExaminer {
     private final RedisKeys keys;
     private final FoundPrimary primary;
     private final Checkup checkup;
+    private final PauseExaminer pause;
 
     private RedisExaminer(OpenRequest request, Settings settings, FoundPrimary primary, Checkup checkup) {
         this.request = request;
@@ -56,6 +57,7 @@ public final class RedisExaminer {
         keys = new RedisKeys(settings.keyPrefix(), settings.prefix());
         this.primary = primary;
         this.checkup = checkup;
+        pause = new PauseExaminer(primary.server(), settings.maxGrantPause(), checkup);
     }
 
     public static void examine(OpenRequest request, Checkup checkup) {
@@ -69,7 +71,7 @@ public final class RedisExaminer {
             FoundPrimary primary = finder.find(request.time().nanos() + timeout.toNanos());
             RedisExaminer examiner = new RedisExaminer(request, settings, primary, checkup);
             examiner.examine(finder);
-            if (!checkup.isSetUp() && !checkup.isReplica()) {
+            if (!checkup.isReplica()) {
                 examiner.rehearse(address);
             }
             primaries(address, request, primary.server()).examine(checkup);
@@ -118,11 +120,18 @@ public final class RedisExaminer {
                 address.sentinelLogin(),
                 address.tls(),
                 address.database(),
-                new Settings(given.keyPrefix(), given.prefix(), 0, given.confirmWithin(), allowEviction));
+                new Settings(
+                        given.keyPrefix(),
+                        given.prefix(),
+                        0,
+                        given.confirmWithin(),
+                        allowEviction,
+                        given.maxGrantPause()));
     }
 
     /**
-     * Reads a lock as a client does. That runs a script and checks that the server accepts writes, but writes no key.
+     * Reads a lock as a client does. That runs a script, checks that the server accepts writes, and shows any pause. If
+     * the store is set up, the trial with a lock reports a failure.
      */
     private void rehearse(RedisAddress address) {
         // Eviction is a finding of its own, unless the server hides its policy.
@@ -133,8 +142,11 @@ public final class RedisExaminer {
                 ConnectionOverrides.NONE,
                 request.requestTimeout(),
                 request.time())) {
-            backend.read(new LockName("locker-doctor"));
+            pause.examine(backend.read(new LockName("locker-doctor")));
         } catch (LockException e) {
+            if (checkup.isSetUp()) {
+                return;
+            }
             checkup.finding(
                     Check.RIGHTS,
                     String.valueOf(e.getMessage()),
@@ -159,6 +171,7 @@ public final class RedisExaminer {
             RedisCapacity capacity = new RedisCapacity(primary.server(), checkup);
             capacity.examine(fact("maxclients").isEmpty() ? setting("maxclients") : fact("maxclients"));
         }
+        pause.examineIdentity();
         examineClock();
         try (RedisSubscription subscription = new RedisSubscription(finder.findForSubscription(deadline()))) {
             examineWakeUps(subscription);
@@ -212,7 +225,7 @@ public final class RedisExaminer {
         if (fact("aof_enabled").equals("0")) {
             checkup.finding(
                     Check.DURABILITY,
-                    "Redis has no append-only file, so a restart loses grants, and a lock can have two holders."
+                    "Redis has no append-only file, so a restart can undo a grant." + pause.consequence()
                             + " appendonly=no",
                     Guarantee.DURABLE,
                     DURABLE_SETTINGS);
@@ -236,7 +249,7 @@ public final class RedisExaminer {
             checkup.finding(
                     Check.DURABILITY,
                     "Redis responds before a grant is on disk, so a power failure, or a crash while the disk is slow,"
-                            + " can undo the grant." + fields,
+                            + " can undo the grant." + pause.consequence() + fields,
                     Guarantee.DURABLE,
                     DURABLE_SETTINGS);
         }
@@ -251,7 +264,7 @@ public final class RedisExaminer {
         } else if (settings.replicas() < replicas) {
             checkup.finding(
                     Check.REPLICATION,
-                    "A grant does not wait for all replicas, so a failover can give a lock two holders." + fields,
+                    "A grant does not wait for all replicas, so a failover can undo it." + pause.consequence() + fields,
                     Guarantee.LINEARIZABLE,
                     "Add wait=" + replicas + " to the address, or protect the resource with a guard.");
         } else if (settings.replicas() > replicas) {

@@ -62,8 +62,10 @@ public final class RedisBackend implements StoreBackend {
         boolean confirmed = confirmation.replicas() > 0;
         connections = new RedisConnections(finder, keys, timeout, time);
         link = connections.requests();
-        store = new RedisRecordStore(link, keys, confirmed);
-        sessions = new RedisSessionStore(connections, keys, timeout, confirmed);
+        RedisGrantPause pause =
+                new RedisGrantPause(keys, location.settings().maxGrantPause(), connections.wakeUps()::reportGap);
+        store = new RedisRecordStore(link, keys, pause, confirmed);
+        sessions = new RedisSessionStore(connections, keys, pause, timeout, confirmed);
         sentinels = new SentinelWatch(finder, location.nodes(), time);
         capabilities = new Capabilities(connectOrClose(confirmed), POLL_INTERVAL, MAX_DOCUMENT);
         if (location.primary() != null) {

@@ -7,33 +7,53 @@ import io.locker.redis.resp.RedisErrorReplyException;
 import io.locker.redis.resp.RedisReply;
 import io.locker.redis.resp.RedisRequest;
 import io.locker.redis.resp.Utf8;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A script that the server runs atomically. It is called by its digest, and sent in full if the server has not cached
  * it.
  */
 final class RedisLuaScript {
-    static final RedisLuaScript READ = new RedisLuaScript("common.lua", "delta.lua", "read.lua");
-    static final RedisLuaScript READ_ALL = new RedisLuaScript("common.lua", "read-all.lua");
-    static final RedisLuaScript POST = new RedisLuaScript("common.lua", "delta.lua", "post.lua");
-    static final RedisLuaScript SWAP = new RedisLuaScript("common.lua", "delta.lua", "signed.lua", "swap.lua");
-    static final RedisLuaScript TAKE = new RedisLuaScript("common.lua", "take.lua");
-    static final RedisLuaScript RELEASE = new RedisLuaScript("common.lua", "release.lua");
-    static final RedisLuaScript BURY = new RedisLuaScript("common.lua", "bury.lua");
-    static final RedisLuaScript OPEN = new RedisLuaScript("open.lua");
-    static final RedisLuaScript BEAT = new RedisLuaScript("beat.lua");
+    /** The scripts share most of their parts, which are read once, while this class is initialized. */
+    private static final Map<String, String> PARTS = new HashMap<>();
+
+    static final RedisLuaScript READ = observing("delta.lua", "read.lua");
+    static final RedisLuaScript READ_ALL = observing("read-all.lua");
+    static final RedisLuaScript POST = observing("delta.lua", "post.lua");
+    static final RedisLuaScript SWAP = observing("delta.lua", "signed.lua", "swap.lua");
+    static final RedisLuaScript TAKE = observing("take.lua");
+    static final RedisLuaScript RELEASE = plain("clock.lua", "common.lua", "release.lua");
+    static final RedisLuaScript BURY = plain("clock.lua", "common.lua", "bury.lua");
+    static final RedisLuaScript OPEN = plain("open.lua");
+    static final RedisLuaScript BEAT = plain("clock.lua", "pause.lua", "leases.lua", "beat.lua");
+    static final RedisLuaScript LEASE = plain("clock.lua", "pause.lua", "leases.lua", "lease.lua");
 
     private final byte[] text;
     private final byte[] digest;
 
-    private RedisLuaScript(String... parts) {
-        StringBuilder whole = new StringBuilder(resource("primary.lua"));
-        for (String part : parts) {
-            whole.append('\n').append(resource(part));
-        }
-        text = Utf8.bytes(whole.toString());
+    private RedisLuaScript(String body) {
+        text = Utf8.bytes(join("primary.lua") + body);
         digest = Utf8.bytes(Sha1.hex(text));
+    }
+
+    private static RedisLuaScript plain(String... parts) {
+        return new RedisLuaScript(join(parts));
+    }
+
+    /** Creates a script for locks, which must be called through {@link RedisGrantPause}. */
+    private static RedisLuaScript observing(String... parts) {
+        return new RedisLuaScript(join("clock.lua", "pause.lua", "grants.lua", "common.lua")
+                + "return {pausedUntil, serverRun, (function()\n" + join(parts) + "end)()}");
+    }
+
+    private static String join(String... parts) {
+        StringBuilder whole = new StringBuilder();
+        for (String part : parts) {
+            whole.append(PARTS.computeIfAbsent(part, RedisLuaScript::resource)).append('\n');
+        }
+        return whole.toString();
     }
 
     RedisReply run(RedisConnection wire, List<byte[]> keys, List<byte[]> arguments, long deadline)

@@ -9,6 +9,7 @@ import io.locker.redis.connection.BrokenConnectionException;
 import io.locker.redis.resp.RedisReply;
 import io.locker.redis.resp.RedisRequest;
 import io.locker.redis.resp.Utf8;
+import io.locker.redis.store.RedisGrantPause.Answer;
 import io.locker.redis.topology.FoundPrimary;
 import io.locker.redis.topology.RedisPrimaryConnection;
 import io.locker.redis.topology.RedisPrimaryConnection.Repeatability;
@@ -50,16 +51,18 @@ final class RedisRecordStore {
     private final DocumentCache documents = new DocumentCache(Sha1::hex, SHORTEST_CACHED_DOCUMENT);
     private final RedisPrimaryConnection link;
     private final RedisKeys keys;
+    private final RedisGrantPause pause;
     private final boolean confirmed;
     private final SharedScriptCalls takes;
     private final SharedScriptCalls releases;
 
-    RedisRecordStore(RedisPrimaryConnection link, RedisKeys keys, boolean confirmed) {
+    RedisRecordStore(RedisPrimaryConnection link, RedisKeys keys, RedisGrantPause pause, boolean confirmed) {
+        this.pause = pause;
         this.link = link;
         this.keys = keys;
         this.confirmed = confirmed;
-        takes = new SharedScriptCalls(RedisLuaScript.TAKE, keys);
-        releases = new SharedScriptCalls(RedisLuaScript.RELEASE, keys);
+        takes = new SharedScriptCalls(RedisLuaScript.TAKE, keys, pause);
+        releases = new SharedScriptCalls(RedisLuaScript.RELEASE, keys, null);
     }
 
     LockRecord read(LockName name) {
@@ -72,9 +75,8 @@ final class RedisRecordStore {
 
     private LockRecord read(LockName name, @Nullable KnownDocument known) {
         LockRecord answer = link.run(Repeatability.REPEATABLE, (found, deadline) -> {
-            RedisReply said =
-                    RedisLuaScript.READ.run(found.wire(), keys.of(name), ending(beginning(name), known), deadline);
-            LockRecord record = record(said.at(0).number(), said.at(1));
+            LockRecord record = record(
+                    pause.run(RedisLuaScript.READ, found, keys.of(name), ending(beginning(name), known), deadline));
             if (!record.isEmpty()) {
                 confirm(found, deadline, false);
             }
@@ -86,11 +88,13 @@ final class RedisRecordStore {
     List<LockRecord> readAll(List<LockName> names) {
         List<byte[]> all = new ArrayList<>(keys.ofNoLock());
         names.forEach(name -> all.add(keys.of(name).get(0)));
-        RedisReply said = link.run(
+        Answer answer = link.run(
                 Repeatability.REPEATABLE,
-                (found, deadline) -> RedisLuaScript.READ_ALL.run(found.wire(), all, List.of(NONE, NO), deadline));
+                (found, deadline) -> pause.run(RedisLuaScript.READ_ALL, found, all, List.of(NONE, NO), deadline));
+        RedisReply said = answer.reply();
         return IntStream.range(0, names.size())
-                .mapToObj(at -> record(said.at(0).number(), said.at(1).at(at)))
+                .mapToObj(at -> record(
+                        said.at(0).number(), answer.pausedUntil(), said.at(1).at(at)))
                 .toList();
     }
 
@@ -103,10 +107,10 @@ final class RedisRecordStore {
                     arguments.add(Utf8.bytes(Integer.toString(requests.size())));
                     requests.forEach(request -> arguments.add(Utf8.bytes(request)));
                     wake.forEach(session -> arguments.add(Utf8.bytes(session)));
-                    RedisReply said =
-                            RedisLuaScript.POST.run(found.wire(), keys.of(name), ending(arguments, known), deadline);
+                    Answer said =
+                            pause.run(RedisLuaScript.POST, found, keys.of(name), ending(arguments, known), deadline);
                     confirm(found, deadline, !requests.isEmpty());
-                    return record(said.at(0).number(), said.at(1));
+                    return record(said);
                 });
         return documents.resolvePosted(name, known, answer, () -> read(name, null));
     }
@@ -132,7 +136,7 @@ final class RedisRecordStore {
         if (!result.reply().isList()) {
             return RELEASED;
         }
-        LockRecord before = record(result.now(), result.reply());
+        LockRecord before = record(result.now(), result.pausedUntil(), result.reply());
         return before.revision() == release.expected()
                 ? new SwapResult(true, written(before, "0", null))
                 : new SwapResult(false, resolve(release.name(), null, before));
@@ -147,14 +151,19 @@ final class RedisRecordStore {
         SharedScriptCalls.Result result = runShared(takes, name, document);
         long now = result.now();
         return result.reply().isList()
-                ? new SwapResult(false, resolve(name, null, record(now, result.reply())))
-                : new SwapResult(true, new LockRecord(result.reply().number(), now, document, List.of(), now));
+                ? new SwapResult(false, resolve(name, null, record(now, result.pausedUntil(), result.reply())))
+                : new SwapResult(
+                        true,
+                        new LockRecord(result.reply().number(), now, document, List.of(), now, result.pausedUntil()));
     }
 
     private SharedScriptCalls.Result runShared(SharedScriptCalls calls, LockName lock, String argument) {
         byte[] name = Utf8.bytes(lock.value());
         SharedScriptCalls.Part part = new SharedScriptCalls.Part(keys.hash(name), name, Utf8.bytes(argument));
-        return link.run(Repeatability.ONCE, (found, deadline) -> calls.run(found.wire(), part, deadline));
+        return link.run(Repeatability.ONCE, (found, deadline) -> {
+            pause.identifyIfNew(found, deadline);
+            return calls.run(found.wire(), part, deadline);
+        });
     }
 
     private SwapResult swap(Swap swap) {
@@ -174,11 +183,12 @@ final class RedisRecordStore {
             arguments.add(splice == null ? NO : Utf8.bytes(Integer.toString(splice.offset())));
             arguments.add(splice == null ? NO : Utf8.bytes(Integer.toString(splice.length())));
             arguments.add(splice == null ? NONE : Utf8.bytes(splice.tail()));
-            RedisReply said =
-                    RedisLuaScript.SWAP.run(found.wire(), keys.of(swap.name()), ending(arguments, known), deadline);
+            Answer swapped =
+                    pause.run(RedisLuaScript.SWAP, found, keys.of(swap.name()), ending(arguments, known), deadline);
+            RedisReply said = swapped.reply();
             boolean applied = said.at(0).isNumber(1);
             confirm(found, deadline, applied);
-            LockRecord told = record(said.at(1).number(), said.at(3));
+            LockRecord told = record(said.at(1).number(), swapped.pausedUntil(), said.at(3));
             return new SwapResult(applied, applied ? written(told, said.at(2).text(), document) : told);
         });
         return new SwapResult(answer.applied(), resolve(swap.name(), answer.applied() ? null : known, answer.record()));
@@ -187,12 +197,21 @@ final class RedisRecordStore {
     /** Returns the record after a swap: its document, and the requests that it left in the inbox. */
     private static LockRecord written(LockRecord told, String revision, @Nullable String document) {
         return document == null
-                ? new LockRecord(0, 0, null, told.inbox(), told.now())
-                : new LockRecord(Long.parseLong(revision), told.now(), document, told.inbox(), told.now());
+                ? new LockRecord(0, 0, null, told.inbox(), told.now(), told.pausedUntil())
+                : new LockRecord(
+                        Long.parseLong(revision), told.now(), document, told.inbox(), told.now(), told.pausedUntil());
+    }
+
+    /** Decodes an answer that consists of the time and a hash. */
+    private static LockRecord record(Answer answer) {
+        return record(
+                answer.reply().at(0).number(),
+                answer.pausedUntil(),
+                answer.reply().at(1));
     }
 
     /** Decodes a record from the fields of a hash. */
-    private static LockRecord record(long now, RedisReply hash) {
+    private static LockRecord record(long now, long pausedUntil, RedisReply hash) {
         long revision = 0;
         long writtenAt = 0;
         String document = null;
@@ -208,7 +227,7 @@ final class RedisRecordStore {
             }
         }
         inbox.sort(Comparator.comparingLong(entry -> Long.parseLong(entry.id())));
-        return new LockRecord(revision, writtenAt, document, inbox, now);
+        return new LockRecord(revision, writtenAt, document, inbox, now, pausedUntil);
     }
 
     List<LockName> names(String prefix, String after, int limit) {

@@ -5,6 +5,7 @@ import io.locker.redis.address.RedisKeys;
 import io.locker.redis.resp.RedisReply;
 import io.locker.redis.resp.RedisRequest;
 import io.locker.redis.resp.Utf8;
+import io.locker.redis.store.RedisGrantPause.Use;
 import io.locker.redis.topology.RedisPrimaryConnection;
 import io.locker.redis.topology.RedisPrimaryConnection.Repeatability;
 import io.locker.spi.StoreSessions;
@@ -27,6 +28,7 @@ final class RedisSessionStore implements StoreSessions {
     private final RedisPrimaryConnection heartbeats;
     private final Duration requestTimeout;
     private final RedisKeys keys;
+    private final RedisGrantPause pause;
     private final RedisWakeUps wakes;
 
     /** Redis publishes before its replicas confirm, so a client that waits for them must read its grants. */
@@ -35,7 +37,13 @@ final class RedisSessionStore implements StoreSessions {
     /** Sessions of this client, and how long they live after a heartbeat, in milliseconds. */
     private final Map<String, Long> own = new ConcurrentHashMap<>();
 
-    RedisSessionStore(RedisConnections connections, RedisKeys keys, Duration requestTimeout, boolean confirmed) {
+    RedisSessionStore(
+            RedisConnections connections,
+            RedisKeys keys,
+            RedisGrantPause pause,
+            Duration requestTimeout,
+            boolean confirmed) {
+        this.pause = pause;
         this.confirmed = confirmed;
         link = connections.requests();
         heartbeats = connections.heartbeats();
@@ -69,14 +77,21 @@ final class RedisSessionStore implements StoreSessions {
             // By the first heartbeat, the server may have reached maxclients.
             heartbeats.ask(new RedisRequest("PING"));
         }
-        // Send a repeatable request first, to detect a connection that the server has closed.
-        link.ask(new RedisRequest("PING"));
+        // This request is repeatable, so it also detects a connection that the server has closed.
+        useLease(timeToLive, Use.OPENED);
         RedisReply said = link.run(
                 Repeatability.ONCE, (found, deadline) -> RedisLuaScript.OPEN.run(found.wire(), key, life, deadline));
         if (said.isNumber(0)) {
             throw new IllegalArgumentException("A session id must not be reused. session=" + session.id());
         }
         own.put(session.id(), timeToLive);
+    }
+
+    private void useLease(long timeToLive, Use use) {
+        link.run(Repeatability.REPEATABLE, (found, deadline) -> {
+            pause.useLease(found, timeToLive, use, deadline);
+            return true;
+        });
     }
 
     @Override
@@ -107,14 +122,23 @@ final class RedisSessionStore implements StoreSessions {
 
     private boolean extend(String session, long timeToLive, Duration timeout) {
         List<byte[]> key = List.of(keys.session(session));
-        List<byte[]> life = List.of(number(timeToLive));
-        return heartbeats
-                .run(
-                        Repeatability.REPEATABLE,
-                        timeout,
-                        (found, deadline) -> RedisLuaScript.BEAT.run(found.wire(), key, life, deadline))
-                .isNumber(1);
+        long deadline = heartbeats.deadlineAfter(timeout);
+        Heartbeat beat = heartbeats.run(Repeatability.REPEATABLE, timeout, (found, due) -> {
+            List<byte[]> life = List.of(number(timeToLive), pause.key(), pause.argument());
+            RedisReply said = RedisLuaScript.BEAT.run(found.wire(), key, life, due);
+            return new Heartbeat(said.at(0).isNumber(1), pause.readHeartbeat(found, said));
+        });
+        if (!beat.hasSeenRecord()) {
+            // While a cluster moves the slot, the record may be on another node than the session.
+            heartbeats.run(Repeatability.REPEATABLE, heartbeats.timeUntil(deadline), (found, due) -> {
+                pause.useLease(found, beat.isAlive() ? timeToLive : 0, Use.RENEWED, due);
+                return true;
+            });
+        }
+        return beat.isAlive();
     }
+
+    private record Heartbeat(boolean isAlive, boolean hasSeenRecord) {}
 
     private static byte[] number(long number) {
         return Utf8.bytes(Long.toString(number));
@@ -128,9 +152,12 @@ final class RedisSessionStore implements StoreSessions {
 
     @Override
     public void close(String session) {
-        own.remove(session);
+        Long timeToLive = own.remove(session);
         wakes.forget(session);
-        link.ask(new RedisRequest("DEL").add(keys.session(session)));
+        boolean wasAlive =
+                link.ask(new RedisRequest("DEL").add(keys.session(session))).isNumber(1);
+        // If the session is missing, this may be the client's only request to a server that has forgotten it.
+        useLease(wasAlive && timeToLive != null ? timeToLive : 0, Use.CLOSED);
     }
 
     @Override

@@ -149,6 +149,11 @@ final class RedisWakeUps implements AutoCloseable {
         }
     }
 
+    /** Tells each session that it may have missed wake-ups. */
+    void reportGap() {
+        subscribers.values().forEach(subscriber -> WakeUpSubscriber.call(subscriber.listener::gap));
+    }
+
     /** Stops the delivery to a session. */
     void forget(String session) {
         RedisSubscription connected;

@@ -34,6 +34,7 @@ final class SharedScriptCalls {
 
     private final RedisLuaScript script;
     private final List<byte[]> commonKeys;
+    private final @Nullable RedisGrantPause pause;
     private volatile @Nullable Call latest;
 
     /** One lock's part of a call: the key of its hash, its name, and the script's argument for it. */
@@ -49,8 +50,8 @@ final class SharedScriptCalls {
         }
     }
 
-    /** The script's time, and its result for one lock. */
-    record Result(long now, RedisReply reply) {}
+    /** The script's time, the end of the pause or 0, and the result for one lock. */
+    record Result(long now, long pausedUntil, RedisReply reply) {}
 
     /** A part with its place in the call, counted from 1, and the parts before it. */
     private record Joined(Part part, int place, @Nullable Joined previous) {
@@ -64,7 +65,9 @@ final class SharedScriptCalls {
         }
     }
 
-    SharedScriptCalls(RedisLuaScript script, RedisKeys keys) {
+    /** Creates the calls of a script. Only one that observes the server gets the pause. */
+    SharedScriptCalls(RedisLuaScript script, RedisKeys keys, @Nullable RedisGrantPause pause) {
+        this.pause = pause;
         this.script = script;
         commonKeys = keys.ofNoLock();
     }
@@ -89,12 +92,19 @@ final class SharedScriptCalls {
             }
             List<byte[]> keys = new ArrayList<>(commonKeys);
             keys.add(part.key);
-            return result(script.run(wire, keys, List.of(NO_NAME, UNCONFIRMED, part.name, part.argument), deadline), 1);
+            List<byte[]> arguments = new ArrayList<>(List.of(NO_NAME, UNCONFIRMED, part.name, part.argument));
+            if (pause != null) {
+                keys.add(pause.key());
+                arguments.add(pause.argument());
+            }
+            return result(script.run(wire, keys, arguments, deadline), 1);
         }
     }
 
-    private static Result result(RedisReply all, int place) {
-        return new Result(all.at(0).number(), all.at(place));
+    private Result result(RedisReply said, int place) {
+        RedisGrantPause.Answer all = pause == null ? new RedisGrantPause.Answer(said, 0) : pause.read(said);
+        return new Result(
+                all.reply().at(0).number(), all.pausedUntil(), all.reply().at(place));
     }
 
     /** Takes no lock, because a caller that loses its processor must not hold up the thread that writes. */
@@ -133,14 +143,20 @@ final class SharedScriptCalls {
                 for (Joined joined = all; joined != null; joined = joined.previous) {
                     parts[joined.place - 1] = joined.part;
                 }
-                request.add(commonKeys.size() + (long) parts.length);
+                request.add(commonKeys.size() + (long) parts.length + (pause == null ? 0 : 1));
                 commonKeys.forEach(request::add);
                 for (Part part : parts) {
                     request.add(part.key);
                 }
+                if (pause != null) {
+                    request.add(pause.key());
+                }
                 request.add(NO_NAME).add(UNCONFIRMED);
                 for (Part part : parts) {
                     request.add(part.name).add(part.argument);
+                }
+                if (pause != null) {
+                    request.add(pause.argument());
                 }
             }
             return request;

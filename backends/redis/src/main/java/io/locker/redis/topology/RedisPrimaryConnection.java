@@ -117,6 +117,16 @@ public final class RedisPrimaryConnection implements AutoCloseable {
         return run(effect, limit.toNanos(), work);
     }
 
+    /** Returns the deadline for several runs that share a timeout. */
+    public long deadlineAfter(Duration limit) {
+        return time.nanos() + limit.toNanos();
+    }
+
+    /** Returns the timeout that is left until a deadline. */
+    public Duration timeUntil(long deadline) {
+        return Duration.ofNanos(deadline - time.nanos());
+    }
+
     private <T> T run(Repeatability effect, long limit, Work<T> work) {
         long deadline = time.nanos() + limit;
         boolean loggedInAgain = false;

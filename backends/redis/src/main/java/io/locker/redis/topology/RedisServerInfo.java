@@ -35,6 +35,11 @@ public record RedisServerInfo(HostPort node, Map<String, String> facts) {
         return Optional.ofNullable(facts.get("run_id"));
     }
 
+    /** Returns whether a client can tell this process from a successor. Some services give all the run ID 0. */
+    public boolean tellsIdentity() {
+        return fact("run_id").chars().anyMatch(digit -> digit != '0');
+    }
+
     /** Without INFO there is no run ID, and only the address can be compared. */
     boolean isSameProcess(RedisServerInfo other) {
         return node.equals(other.node) && fact("run_id").equals(other.fact("run_id"));

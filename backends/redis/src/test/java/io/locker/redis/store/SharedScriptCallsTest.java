@@ -35,8 +35,9 @@ final class SharedScriptCallsTest {
     private final RedisConnection wire = RedisConsole.connect(new HostPort("127.0.0.1", server.port()));
     private final RedisConsole console = RedisConsole.of(server.port());
     private final RedisKeys keys = new RedisKeys("", "locker");
-    private final SharedScriptCalls takes = new SharedScriptCalls(RedisLuaScript.TAKE, keys);
-    private final SharedScriptCalls releases = new SharedScriptCalls(RedisLuaScript.RELEASE, keys);
+    private final SharedScriptCalls takes =
+            new SharedScriptCalls(RedisLuaScript.TAKE, keys, new RedisGrantPause(keys, null, () -> {}));
+    private final SharedScriptCalls releases = new SharedScriptCalls(RedisLuaScript.RELEASE, keys, null);
 
     @AfterEach
     void close() {

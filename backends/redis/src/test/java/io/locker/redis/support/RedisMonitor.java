@@ -18,8 +18,8 @@ public final class RedisMonitor implements AutoCloseable {
     /** The request by which a session stays alive. */
     public static final String HEARTBEAT = "heartbeat";
 
-    /** Matches a heartbeat: a script call with one session key, and the lease as its only argument. */
-    private static final String BEAT = "^[^\"]*\"EVALSHA\" \"\\w+\" \"1\" \"[^\"]*:s:[^\"]*\" \"\\d+\"$";
+    /** Matches a heartbeat: a script call with one session key, and the lease as its first argument. */
+    private static final String BEAT = "^[^\"]*\"EVALSHA\" \"\\w+\" \"1\" \"[^\"]*:s:[^\"]*\" \"\\d+\" .*$";
 
     private final Socket socket;
     private final RedisConsole console;
