@@ -85,6 +85,7 @@ final class ObservedLockState {
         LockState coming = state.copy();
         OperationContext context = OperationContext.atStore(storeTime, StateMachineLimits.defaults());
         coming.advance(context);
+        coming.resume(context);
         inbox.forEach(entry -> coming.applyRequest(InboxRequest.decode(entry.request()), context));
         boolean idle = coming.isIdle() && !(state.isIdle() && inbox.isEmpty());
         return idle || coming.grants().stream().anyMatch(Grant::isOpen);

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A simulated store: carries out one request at a time, in the order of their arrival. It is right unless a bug is
@@ -44,6 +45,7 @@ final class SimStore {
     private final SimSessions sessions;
     private final Waker waker;
     private final StoreBugs bugs;
+    private @Nullable SimGrantPause pause;
 
     private Map<String, LockRecord> records = new TreeMap<>();
 
@@ -75,6 +77,11 @@ final class SimStore {
         rules = bugs.rules();
         sessions = new SimSessions(rules, clock::micros);
         revision = rules.revisions() == StoreCharacteristics.Revisions.COUNTER ? 100 : 0;
+    }
+
+    /** Makes this store observe the pauses of its grants. */
+    void obey(SimGrantPause grantPause) {
+        pause = grantPause;
     }
 
     boolean has(PlantedBug bug) {
@@ -193,8 +200,10 @@ final class SimStore {
     }
 
     private LockRecord timed(LockRecord kept) {
+        long pausedUntil = pause == null ? 0 : pause.until();
         return rules.hasTime()
-                ? new LockRecord(kept.revision(), kept.writtenAt(), kept.document(), kept.inbox(), clock.micros())
+                ? new LockRecord(
+                        kept.revision(), kept.writtenAt(), kept.document(), kept.inbox(), clock.micros(), pausedUntil)
                 : kept;
     }
 
@@ -228,7 +237,7 @@ final class SimStore {
     private SwapResult swap(Swap swap, int process, long expected) {
         LockRecord before = kept(swap.name());
         boolean matches = before.revision() == expected && bugs.fits(before, swap.taken());
-        if (!matches && !bugs.ignoresExpected(swap)) {
+        if ((!matches && !bugs.ignoresExpected(swap)) || (pause != null && pause.refuses(swap))) {
             trace.note("store refuses", process, swap.expected());
             return new SwapResult(false, timed(before));
         }

@@ -47,7 +47,7 @@ final class SimWakeUps implements SimStore.Waker {
 
     @Override
     public void wake(String session, LockName name, LockRecord written, int writer) {
-        if (!carries || isOld(writer) || isOld(SessionIdFormat.processOf(session))) {
+        if (!carries || written.isPaused() || isOld(writer) || isOld(SessionIdFormat.processOf(session))) {
             wake(session, name);
             return;
         }

@@ -43,6 +43,7 @@ public final class StoreWorld implements SimulatedWorld {
     private final HandOverLimitCheck fairness;
     private final SimWakeUps wakeUps;
     private final SimStore store;
+    private final SimGrantPause grantPause;
     private final StoreClock storeClock;
     private final HoldChecker holds = new HoldChecker();
     private final TicketNumberCheck tickets = new TicketNumberCheck();
@@ -80,6 +81,8 @@ public final class StoreWorld implements SimulatedWorld {
         fairness = new HandOverLimitCheck(timeline, scenario.lockSettings().handOvers(), scenario.unawareness());
         ledger = new StoreWriteChecker(new WorldCheckContext(), refuses);
         store = new SimStore(new StoreBugs(rules, timeline, dice.split()), storeClock, trace, ledger, wakeUps);
+        grantPause = new SimGrantPause(this, storeClock, seed, bugs);
+        store.obey(grantPause);
         resource = new SimFencedResource(trace, !rules.has(PlantedBug.RESOURCE_UNFENCED));
         faults = new StoreWorldFaultInjector(this, dice.split());
     }
@@ -102,6 +105,11 @@ public final class StoreWorld implements SimulatedWorld {
         @Override
         public void changed(ObservedLockState book) {
             promptness.changed(book, scenario.rules().hasTime() ? storeClock.micros() : 0);
+        }
+
+        @Override
+        public boolean hasPaused() {
+            return grantPause.hasLastedUntil(0);
         }
 
         @Override
@@ -279,6 +287,7 @@ public final class StoreWorld implements SimulatedWorld {
     @Override
     public void busy(LockName name, ClaimId claim, long askedAt) {
         if (ledger.book(name).idleSince() <= askedAt
+                && !grantPause.hasLastedUntil(askedAt)
                 && processes.stream().noneMatch(process -> process.hadOtherWaiter(name, claim, askedAt))) {
             throw new Violation(
                     CheckedProperty.HONESTY, "A lock with no holders or waiters was reported as busy. claim=" + claim);
@@ -352,6 +361,10 @@ public final class StoreWorld implements SimulatedWorld {
 
     StoreCharacteristics rules() {
         return scenario.rules();
+    }
+
+    SimGrantPause grantPause() {
+        return grantPause;
     }
 
     SimStore store() {

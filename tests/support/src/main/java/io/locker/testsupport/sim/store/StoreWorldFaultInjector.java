@@ -134,7 +134,7 @@ final class StoreWorldFaultInjector {
     }
 
     private void lose(SimStore.Disk disk) {
-        world.forgiveAll();
+        world.grantPause().onLoss();
         world.store().restore(disk);
     }
 

@@ -10,6 +10,8 @@ import io.locker.statemachine.InboxRequest;
 import io.locker.statemachine.Invariants;
 import io.locker.statemachine.LockDocumentCodec;
 import io.locker.statemachine.LockState;
+import io.locker.statemachine.OperationContext;
+import io.locker.statemachine.StateMachineLimits;
 import io.locker.statemachine.StoredResults;
 import io.locker.testsupport.sim.world.CheckedProperty;
 import io.locker.testsupport.sim.world.Violation;
@@ -33,6 +35,11 @@ final class StoreWriteChecker {
 
         /** Something has changed at a lock. */
         void changed(ObservedLockState book);
+
+        /** Whether the store has ever paused its grants, so that a write may leave a grant to a later one. */
+        default boolean hasPaused() {
+            return false;
+        }
 
         /** The hold with this token was broken. */
         void broken(long token);
@@ -108,10 +115,14 @@ final class StoreWriteChecker {
         changed(book, present);
     }
 
-    private static LockState check(LockName name, LockRecord after) {
+    private LockState check(LockName name, LockRecord after) {
         try {
             LockState present = decode(name, after);
-            Invariants.check(present);
+            LockState resumed = present.copy();
+            if (around.hasPaused()) {
+                resumed.resume(OperationContext.atStore(0, StateMachineLimits.defaults()));
+            }
+            Invariants.check(resumed);
             return present;
         } catch (IllegalStateException | IllegalArgumentException e) {
             throw new Violation(CheckedProperty.MACHINE, "The state of a lock is inconsistent. why=" + e.getMessage());
