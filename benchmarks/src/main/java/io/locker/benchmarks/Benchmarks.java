@@ -3,6 +3,7 @@ package io.locker.benchmarks;
 import io.locker.benchmarks.crowd.LoadedFailoverTrial;
 import io.locker.benchmarks.crowd.NodeCapacityTrial;
 import io.locker.benchmarks.faults.FaultMatrixTrial;
+import io.locker.benchmarks.forgetting.ForgettingTrial;
 import io.locker.benchmarks.growth.GrowthTrial;
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.Settings;
@@ -46,6 +47,7 @@ public final class Benchmarks {
                 new Kind("locker: holds lost when a leader with many locks is killed", LoadedFailoverTrial::new));
         kinds.put("growth", new Kind("the cost of each operation at two sizes", GrowthTrial::new));
         kinds.put("faults", new Kind("fault tolerance, compared with Redisson and Curator", FaultMatrixTrial::new));
+        kinds.put("forgetting", new Kind("second holders after failovers and restarts of Redis", ForgettingTrial::new));
         return kinds;
     }
 

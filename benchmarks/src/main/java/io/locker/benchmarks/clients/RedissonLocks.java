@@ -1,13 +1,16 @@
 package io.locker.benchmarks.clients;
 
+import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.redisson.Redisson;
 import org.redisson.api.RFencedLock;
 import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
+import org.redisson.config.SentinelServersConfig;
 
 /**
  * Redisson's locks, with the watchdog that renews them.
@@ -32,7 +35,14 @@ record RedissonLocks(RedissonClient client, BiFunction<RedissonClient, String, C
 
     private static RedissonClient client(String address, Optional<Duration> lease) {
         Config config = new Config();
-        config.useSingleServer().setAddress(address);
+        if (address.startsWith("redis-sentinel:")) {
+            URI uri = URI.create(address);
+            SentinelServersConfig sentinels = config.useSentinelServers().setMasterName(uri.getFragment());
+            Stream.of(uri.getAuthority().split(",", -1))
+                    .forEach(node -> sentinels.addSentinelAddress("redis://" + node));
+        } else {
+            config.useSingleServer().setAddress(address);
+        }
         lease.ifPresent(time -> config.setLockWatchdogTimeout(time.toMillis()));
         return Redisson.create(config);
     }

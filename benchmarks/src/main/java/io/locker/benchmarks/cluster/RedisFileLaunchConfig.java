@@ -24,6 +24,11 @@ record RedisFileLaunchConfig(List<String> settings, List<String> flags) implemen
         return new RedisFileLaunchConfig(all, List.of());
     }
 
+    /** Returns a server with Redis's own defaults, so without an append-only file. */
+    static RedisFileLaunchConfig stock(String... settings) {
+        return new RedisFileLaunchConfig(List.of(settings), List.of());
+    }
+
     static RedisFileLaunchConfig sentinel(String... settings) {
         return new RedisFileLaunchConfig(List.of(settings), List.of("--sentinel"));
     }

@@ -1,0 +1,174 @@
+package io.locker.benchmarks.forgetting;
+
+import io.locker.benchmarks.clients.ClientOptions;
+import io.locker.benchmarks.clients.Competitor;
+import io.locker.benchmarks.cluster.Deployment;
+import io.locker.benchmarks.forgetting.WatchedLoad.Counts;
+import io.locker.benchmarks.lab.Report;
+import io.locker.benchmarks.lab.Settings;
+import io.locker.benchmarks.lab.Trial;
+import io.locker.testkit.Await;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+
+/**
+ * Counts second holders while Redis fails over or restarts again and again. All libraries use the same servers at the
+ * same time, and so meet the same faults.
+ */
+public final class ForgettingTrial implements Trial {
+    private static final List<String> HEAD = List.of(
+            "Fault", "Library", "Faults", "Faults with an overlap", "Grants", "Valid together", "Working together");
+
+    /** Locker without its pause shows that the faults can cause overlaps, and that the trial finds them. */
+    private static final List<Library> LIBRARIES = List.of(
+            new Library("Locker", Competitor.LOCKER_REDIS, ""),
+            new Library("Locker, `maxGrantPause=0`", Competitor.LOCKER_REDIS, "?prefix=eager&maxGrantPause=0"),
+            new Library("Redisson `RLock`", Competitor.REDISSON_RLOCK, ""));
+
+    /** A load has recovered from a fault when it has made this many grants. */
+    private static final int GRANTS_BETWEEN_FAULTS = 50;
+
+    private final List<RedisFault> faults;
+    private final int repeats;
+    private final Duration lease;
+    private final String launcher;
+    private final Path results;
+
+    private record Library(String label, Competitor competitor, String parameters) {}
+
+    /** Reads the settings. */
+    public ForgettingTrial(Settings settings) {
+        List<String> all = Stream.of(RedisFault.values()).map(RedisFault::title).toList();
+        faults = settings.choices("faults", String.join(",", all), all).stream()
+                .map(title -> RedisFault.valueOf(title.toUpperCase(Locale.ROOT).replace('-', '_')))
+                .toList();
+        repeats = settings.number("repeats", 20);
+        lease = settings.seconds("lease", 5);
+        launcher = settings.text("locker", "./locker");
+        results = settings.results();
+    }
+
+    @Override
+    public void run(Report report) throws Exception {
+        report.note("The lease is " + lease.toSeconds() + " s.");
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            List<Future<List<List<String>>>> runs = new ArrayList<>();
+            faults.forEach(fault -> runs.add(threads.submit(() -> measure(fault, report))));
+            List<List<String>> rows = new ArrayList<>();
+            for (Future<List<List<String>>> run : runs) {
+                rows.addAll(run.get());
+            }
+            report.table(HEAD, rows);
+            report.keep("rows", rows);
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private List<List<String>> measure(RedisFault fault, Report report) throws Exception {
+        List<WatchedLoad> loads =
+                Stream.generate(WatchedLoad::new).limit(LIBRARIES.size()).toList();
+        try (Deployment servers = fault.deploy()) {
+            servers.awaitHealthy();
+            try (CompetingJobs jobs =
+                    new CompetingJobs(launcher, servers.address(), lease, results.resolve(fault.title()))) {
+                for (int at = 0; at < loads.size(); at++) {
+                    Library library = LIBRARIES.get(at);
+                    loads.get(at)
+                            .start(() -> library.competitor.open(
+                                    servers.address() + library.parameters, ClientOptions.withLease(lease)));
+                }
+                return new Series(fault, servers, loads, jobs).run(report);
+            } finally {
+                loads.forEach(WatchedLoad::close);
+            }
+        }
+    }
+
+    /** The injections of one fault. */
+    private final class Series {
+        private final RedisFault fault;
+        private final Deployment servers;
+        private final List<WatchedLoad> loads;
+        private final CompetingJobs jobs;
+
+        Series(RedisFault fault, Deployment servers, List<WatchedLoad> loads, CompetingJobs jobs) {
+            this.fault = fault;
+            this.servers = servers;
+            this.loads = loads;
+            this.jobs = jobs;
+        }
+
+        List<List<String>> run(Report report) {
+            int[] harmful = new int[loads.size() + 1];
+            awaitRecovery();
+            for (int done = 1; done <= repeats; done++) {
+                List<Long> before = overlaps();
+                fault.inject(servers);
+                Await.letPass(lease);
+                awaitRecovery();
+                List<Long> after = overlaps();
+                for (int at = 0; at < harmful.length; at++) {
+                    harmful[at] += after.get(at) > before.get(at) ? 1 : 0;
+                }
+                report.print("fault=" + fault.title() + " done=" + done + " overlaps=" + after);
+            }
+            report.print("fault=" + fault.title() + " jobsStopped=" + jobs.count("stopped"));
+            return rows(harmful);
+        }
+
+        /** Each fault must meet a running job, a waiting one, and clients that take locks. */
+        private void awaitRecovery() {
+            long runs = jobs.count("run");
+            servers.awaitHealthy();
+            List<Long> before =
+                    loads.stream().map(load -> load.counts().grants()).toList();
+            for (int at = 0; at < loads.size(); at++) {
+                WatchedLoad load = loads.get(at);
+                long enough = before.get(at) + GRANTS_BETWEEN_FAULTS;
+                RedisFault.await(
+                        LIBRARIES.get(at).label + " grants locks",
+                        () -> load.counts().grants() >= enough);
+            }
+            RedisFault.await("a job has begun", () -> jobs.count("run") > runs);
+            RedisFault.await("the other job waits", jobs::areBothConnected);
+        }
+
+        private List<Long> overlaps() {
+            return Stream.concat(loads.stream().map(load -> load.counts().overlaps()), Stream.of(jobs.count("overlap")))
+                    .toList();
+        }
+
+        private List<List<String>> rows(int[] harmful) {
+            List<List<String>> rows = new ArrayList<>();
+            for (int at = 0; at < loads.size(); at++) {
+                Counts counts = loads.get(at).counts();
+                rows.add(row(
+                        LIBRARIES.get(at).label,
+                        harmful[at],
+                        counts.grants(),
+                        counts.validTogether(),
+                        counts.workingTogether()));
+            }
+            long overlaps = jobs.count("overlap");
+            rows.add(
+                    1,
+                    row("`locker run`", harmful[loads.size()], jobs.count("run") + overlaps, Report.UNKNOWN, overlaps));
+            return rows;
+        }
+
+        private List<String> row(String label, Object... figures) {
+            return Stream.concat(Stream.of(fault.title(), label, repeats), Stream.of(figures))
+                    .map(Object::toString)
+                    .toList();
+        }
+    }
+}
