@@ -4,12 +4,15 @@ import io.locker.benchmarks.clients.ComparedClient;
 import io.locker.benchmarks.clients.ComparedLock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
- * Clients of one library that compete for a few locks. A holder works in short steps, asks its library before each
+ * Clients of one library that compete for a few lasting locks, and for a stream of new names. A holder works in short steps, asks its library before each
  * whether the hold is valid, and stops if it is not.
  */
 final class WatchedLoad implements AutoCloseable {
@@ -19,10 +22,16 @@ final class WatchedLoad implements AutoCloseable {
     /**
      * The steps in one hold of each lock. Short holds meet a failover in mid-grant, and long ones outlast a restart.
      */
-    private static final int[] STEPS = {1, 1, 1, 1, 5, 5, 5, 5, 20, 20, 40, 40};
+    private static final int[] STEPS = {1, 5, 5, 20, 40, 40};
+
+    /** Each lane has all clients ask for a new name at the same moment, once in this period. */
+    private static final long PERIOD_MILLIS = 600;
+
+    private static final int LANES = 4;
 
     private final List<ComparedClient> clients = new ArrayList<>();
     private final List<Thread> workers = new ArrayList<>();
+    private final Map<String, Resource> resources = new ConcurrentHashMap<>();
     private final AtomicLong grants = new AtomicLong();
     private final AtomicLong validTogether = new AtomicLong();
     private final AtomicLong workingTogether = new AtomicLong();
@@ -43,26 +52,44 @@ final class WatchedLoad implements AutoCloseable {
     /** What the holders of one lock see of each other. */
     private record Resource(int steps, AtomicLong lastGrant, AtomicInteger working) {}
 
-    /** Opens the clients, and starts a thread for each client and lock. */
+    /** Opens the clients, and starts a thread for each client and each lasting lock or lane. */
     void start(Callable<ComparedClient> open) throws Exception {
         for (int i = 0; i < CLIENTS; i++) {
             clients.add(open.call());
         }
-        for (int at = 0; at < STEPS.length; at++) {
-            Resource resource = new Resource(STEPS[at], new AtomicLong(), new AtomicInteger());
-            for (ComparedClient client : clients) {
-                ComparedLock lock = client.lock("load/" + at);
-                Thread worker = new Thread(() -> compete(lock, resource), "load-" + at);
-                worker.setDaemon(true);
-                workers.add(worker);
-                worker.start();
+        for (ComparedClient client : clients) {
+            for (int at = 0; at < STEPS.length; at++) {
+                String name = "lasting/" + at;
+                startWorker(client, () -> name, STEPS[at]);
+            }
+            for (int at = 0; at < LANES; at++) {
+                long offset = at * PERIOD_MILLIS / LANES;
+                startWorker(client, () -> awaitNewName(offset), 1);
             }
         }
     }
 
-    private void compete(ComparedLock lock, Resource resource) {
+    private static String awaitNewName(long offset) {
+        long now = System.nanoTime() / 1_000_000;
+        long delay = PERIOD_MILLIS - Math.floorMod(now - offset, PERIOD_MILLIS);
+        sleep(delay);
+        return "new/" + (now + delay);
+    }
+
+    private void startWorker(ComparedClient client, Supplier<String> names, int steps) {
+        Thread worker = new Thread(() -> compete(client, names, steps), "load");
+        worker.setDaemon(true);
+        workers.add(worker);
+        worker.start();
+    }
+
+    private void compete(ComparedClient client, Supplier<String> names, int steps) {
         while (!closed) {
+            String name = names.get();
+            Resource resource =
+                    resources.computeIfAbsent(name, first -> new Resource(steps, new AtomicLong(), new AtomicInteger()));
             try {
+                ComparedLock lock = client.lock(name);
                 lock.acquire();
                 try {
                     work(lock, resource);
@@ -70,7 +97,7 @@ final class WatchedLoad implements AutoCloseable {
                     lock.release();
                 }
             } catch (Exception outageOrLoss) {
-                step(); // a library that fails at once must not take the processor
+                sleep(STEP_MILLIS); // a library that fails at once must not take the processor
             }
         }
     }
@@ -87,7 +114,7 @@ final class WatchedLoad implements AutoCloseable {
                 hasMetAnother = true;
                 workingTogether.incrementAndGet();
             }
-            step();
+            sleep(STEP_MILLIS);
             resource.working.decrementAndGet();
             boolean hasSuccessor = resource.lastGrant.get() != own;
             if (!lock.isValid()) {
@@ -100,9 +127,9 @@ final class WatchedLoad implements AutoCloseable {
         }
     }
 
-    private static void step() {
+    private static void sleep(long millis) {
         try {
-            Thread.sleep(STEP_MILLIS);
+            Thread.sleep(millis);
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
         }
