@@ -36,7 +36,7 @@ final class HandedOverMinimumTest {
     }
 
     @Test
-    void aSlowGrantDoesNotShortenItAndTheWaitInTheQueueDoesNotProlongIt() {
+    void aSlowGrantAfterAWaitNeitherShortensNorProlongsIt() {
         ClaimId blocking = b.acquire("b1");
         service.settle();
         ClaimId first = joinableAcquire();

@@ -83,7 +83,7 @@ final class KilledRunTest extends CommandTest {
     }
 
     @Test
-    void aCommandThatEndsByItselfKeepsItsBackgroundProcessesAndLeavesNoWatchdog() throws IOException {
+    void aNormalEndSparesBackgroundProcessesAndLeavesNoWatchdog() throws IOException {
         String script = "sleep 300 >/dev/null 2>&1 & echo $! >pid; echo held; until [ -e go ]; do sleep 0.05; done";
         TestProcess holder = run("a", "--", "sh", "-c", script).awaitOut("held");
         ProcessHandle watchdog = holder.descendants().stream()

@@ -50,8 +50,8 @@ record DefaultStore(Path directory, Optional<Path> passedOver) {
         Path other = passedOver.orElse(directory);
         if (Files.exists(other.resolve(FileAddress.DATABASE)) && !isSameDirectory(other)) {
             throw new IllegalArgumentException(
-                    "The default store is in the user's home, or under XDG_STATE_HOME if the home cannot be written, but"
-                            + " the other place has a store. Name the store that you mean in the address of every"
+                    "The default store is in the user's home, or under XDG_STATE_HOME if the home cannot be written,"
+                            + " but the other place has a store. Name the store that you mean in the address of every"
                             + " client, as file:DIRECTORY. Or stop all clients, and move the other store's files"
                             + " locker.db* and locker.sessions to the default; if both have a store, remove one."
                             + " default=" + directory + " other=" + other);
