@@ -2,7 +2,9 @@ package io.locker.internal.holding;
 
 import io.locker.api.Hold;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * encloses it has lost a hold too.
  */
 public final class InterruptOnLoss {
-    private static final ThreadLocal<@Nullable InterruptOnLoss> INNERMOST = new ThreadLocal<>();
+    /** Has an entry only while a thread works, so nothing stays behind on the threads of a pool. */
+    private static final Map<Thread, InterruptOnLoss> INNERMOST = new ConcurrentHashMap<>();
 
-    private final @Nullable InterruptOnLoss enclosing = INNERMOST.get();
+    private final @Nullable InterruptOnLoss enclosing = INNERMOST.get(Thread.currentThread());
     private final InterruptScope scope = new InterruptScope();
     private volatile boolean lost;
 
@@ -30,9 +33,11 @@ public final class InterruptOnLoss {
         InterruptOnLoss watch = new InterruptOnLoss();
         List<CompletableFuture<?>> losses =
                 holds.stream().<CompletableFuture<?>>map(Hold::lost).toList();
-        INNERMOST.set(watch);
+        INNERMOST.put(Thread.currentThread(), watch);
         try {
-            losses.forEach(loss -> loss.thenRun(watch::interrupt));
+            for (CompletableFuture<?> loss : losses) {
+                CompletableFuture<?> unused = loss.thenRun(watch::interrupt);
+            }
             return work.run();
         } finally {
             watch.end();
@@ -49,7 +54,11 @@ public final class InterruptOnLoss {
     /** Holds are often lost together, and the inner work may have used up the interrupt that was meant for both. */
     private void end() {
         scope.close();
-        INNERMOST.set(enclosing);
+        if (enclosing == null) {
+            INNERMOST.remove(Thread.currentThread());
+        } else {
+            INNERMOST.put(Thread.currentThread(), enclosing);
+        }
         if (lost) {
             for (InterruptOnLoss outer = enclosing; outer != null; outer = outer.enclosing) {
                 if (outer.lost) {

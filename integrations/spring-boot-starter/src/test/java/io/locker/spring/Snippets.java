@@ -4,7 +4,6 @@ import static io.locker.spring.OnBusy.SKIP;
 
 import io.locker.api.Hold;
 import java.time.Duration;
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.support.TransactionSynchronization;
 import reactor.core.publisher.Mono;
@@ -18,8 +17,6 @@ abstract class Snippets {
     }
 
     interface Order {}
-
-    interface Relay {}
 
     Stock stock;
 
@@ -59,14 +56,6 @@ abstract class Snippets {
         ship(order).timeout(Duration.ofSeconds(5)).block();
         // endregion
     }
-
-    @SuppressWarnings("ClassCanBeStatic") // the guide shows it as a top-level class
-    // region owner
-    class Owner {
-        @Autowired
-        Relay relay;
-    }
-    // endregion
 
     record Release(Hold hold) implements TransactionSynchronization {
         @Override
