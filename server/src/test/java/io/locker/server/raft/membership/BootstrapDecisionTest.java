@@ -100,7 +100,7 @@ final class BootstrapDecisionTest {
     }
 
     @Test
-    void aJoiningNodeWaitsForAResponseAndIsANewMemberEvenIfItWasAMemberBefore() {
+    void aJoiningNodeIsANewMemberEvenIfItWasAMemberBefore() {
         assertThat(joining.evaluateRound(Map.of())).isEmpty();
         Role role = joining.evaluateRound(round(member("a:1", Activity.FOLLOWS, Map.of())))
                 .orElseThrow();
