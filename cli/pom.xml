@@ -411,7 +411,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <includeGroupIds>${locker.groups}</includeGroupIds>
-              <excludeArtifactIds>protobuf-java-util</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/lib/locker</outputDirectory>
             </configuration>
           </execution>

@@ -2,9 +2,7 @@ package io.locker.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.util.JsonFormat;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
@@ -88,16 +86,8 @@ final class EtcdGatewayConnection implements EtcdConnection {
         return response.status();
     }
 
-    private static String json(Message message) {
-        try {
-            return JsonFormat.printer().omittingInsignificantWhitespace().print(message);
-        } catch (InvalidProtocolBufferException e) {
-            throw new AssertionError("Only a field of the type Any can fail to print.", e);
-        }
-    }
-
     private FullHttpRequest encode(MethodDescriptor<?, ?> method, Message message, String token) {
-        byte[] body = json(message).getBytes(UTF_8);
+        byte[] body = EtcdJson.write(message).toString().getBytes(UTF_8);
         FullHttpRequest request = new DefaultFullHttpRequest(
                 HttpVersion.HTTP_1_1, HttpMethod.POST, EtcdMethods.gatewayPath(method), Unpooled.wrappedBuffer(body));
         request.headers()

@@ -5,9 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.util.JsonFormat;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.Status;
@@ -103,14 +101,13 @@ final class EtcdGatewayResponse<R extends Message> {
         try {
             JsonObject json = unwrap(unwrap(JsonParser.parseString(text).getAsJsonObject(), "result"), "error");
             if (httpStatus == OK && json.has("header")) {
-                Message.Builder message = prototype.newBuilderForType();
-                JsonFormat.parser().ignoringUnknownFields().merge(json.toString(), message);
+                R message = (R) EtcdJson.read(json, prototype.newBuilderForType());
                 fromEtcd = true;
-                return Optional.of((R) message.build());
+                return Optional.of(message);
             }
             fromEtcd |= json.has("message") && json.has("code") && httpStatus != NOT_FOUND;
             fail(json.has("message") ? json.get("message").getAsString() : text);
-        } catch (InvalidProtocolBufferException | RuntimeException malformed) {
+        } catch (RuntimeException malformed) {
             fail(text);
         }
         return Optional.empty();
