@@ -38,19 +38,24 @@ public final class Footprint {
 
     private Footprint() {}
 
-    /** Returns the size of a table. Takes time in proportion to the result. */
+    /** Returns the size of a table without its replies. Takes time in proportion to the result. */
     public static long of(LockTable table) {
         long bytes = 0;
         for (Session session : table.sessions.all()) {
             bytes += SESSION + text(session.id) + text(session.holder) + texts(session.origin());
-            for (Reply reply : session.replies().values()) {
-                bytes += of(reply);
-            }
         }
         for (LockView lock : table.locks()) {
             bytes += of(lock);
         }
         return bytes;
+    }
+
+    /** Returns the size of the replies that the sessions of a table have not acknowledged. */
+    public static long ofReplies(LockTable table) {
+        return table.sessions.all().stream()
+                .flatMap(session -> session.replies().values().stream())
+                .mapToLong(Footprint::of)
+                .sum();
     }
 
     /** Returns the size of a lock with its claims, its notes and its value. */
@@ -95,36 +100,25 @@ public final class Footprint {
         return bytes;
     }
 
-    /**
-     * Returns how much a command can add to a table. A reply can also repeat what the table already has, such as the
-     * claim of a grant, which {@link #repeatedBy} adds.
-     */
+    /** Returns how much a command can add to a table, apart from its reply. */
     public static long addedBy(Command command, StateMachineLimits limits) {
         if (command instanceof Command.OpenSession open) {
             return SESSION + text(open.session()) + text(limits.cut(open.holder()));
         }
         if (command instanceof Command.Acquire acquire) {
-            return REPLY + addedBy(acquire);
+            return addedBy(acquire);
         }
         if (command instanceof Command.Attach attach) {
-            return REPLY + (attach.text().isEmpty() ? 0 : TIMED + text(attach.text()));
+            return attach.text().isEmpty() ? 0 : TIMED + text(attach.text());
         }
         if (command instanceof Command.Settle settle) {
-            return REPLY
-                    + settle.results().values().stream()
-                            .mapToLong(Footprint::text)
-                            .sum();
+            return settle.results().values().stream().mapToLong(Footprint::text).sum();
         }
         if (command instanceof Command.BreakHolds breaking) {
             // The notes take the place of grants, and share their texts.
             return Math.max(0, text(limits.cut(breaking.by())) + text(limits.cut(breaking.reason())) - GRANT);
         }
-        return command instanceof Command.ClientCommand ? REPLY : 0;
-    }
-
-    /** Returns what the reply to a request adds beyond {@link #addedBy}. */
-    public static long repeatedBy(Reply reply) {
-        return contents(reply);
+        return 0;
     }
 
     /** A claim on several locks stands in each of them, and there lists all the others. */

@@ -17,6 +17,9 @@ import java.util.function.LongSupplier;
  * <p>Each command is charged its {@link Footprint}, and nothing is credited. When the sum reaches the limit, the table
  * is counted anew. A full table must be able to shrink, so the commands that finish claims have a reserve. Even beyond
  * that, a client can close its session, end a claim, and acknowledge its replies.
+ *
+ * <p>Replies come and go with each request. Only their excess over an allowance counts, so that a full node stays full
+ * until a claim ends.
  */
 final class TableMemoryLimit {
     /** The reserve is this part of the limit. */
@@ -29,6 +32,7 @@ final class TableMemoryLimit {
 
     private final long most;
     private final long reserve;
+    private final long replyAllowance;
     private final LongSupplier unapplied;
 
     /** The claims that were allowed to end beyond the reserve. Each repeat would leave another reply. */
@@ -37,8 +41,12 @@ final class TableMemoryLimit {
     /** The sessions that have paid with their replies since the last count, and cannot pay with them again. */
     private final Set<String> credited = new HashSet<>();
 
-    private long counted;
+    private long data;
+    private long replies;
+
+    /** The part of both sums that was added since the last count. */
     private long charged;
+
     private long countedAt;
     private boolean isCounted;
 
@@ -47,6 +55,7 @@ final class TableMemoryLimit {
         this.most = most;
         this.unapplied = unapplied;
         reserve = most / RESERVE_DIVISOR;
+        replyAllowance = reserve / 2;
     }
 
     static long charge(Command command) {
@@ -61,23 +70,31 @@ final class TableMemoryLimit {
     /** Returns whether a command may be appended: it needs no memory, was applied before, or fits. */
     boolean has(Command command, LockTable table, long now) {
         long more = charge(command);
-        if (more == 0 || isKnown(command, table)) {
+        if ((more == 0 && !(command instanceof Command.ClientCommand)) || isKnown(command, table)) {
             return true;
         }
         long limit = addsData(command) ? most : most + reserve;
-        if (!isCounted || (counted + charged + more > limit && isCountDue(more, now))) {
+        if (!isCounted || (used() + more > limit && isCountDue(more, now))) {
             count(table, now);
         }
-        boolean fits =
-                counted + charged + more <= limit || endsClaim(command, table) || paysWithReplies(command, more, table);
-        charged += fits ? more : 0;
-        return fits;
+        if (used() + more > limit && !endsClaim(command, table) && !paysWithReplies(command, more, table)) {
+            return false;
+        }
+        data += more;
+        charged += more;
+        return true;
+    }
+
+    private long used() {
+        return data + Math.max(0, replies - replyAllowance);
     }
 
     /** Charges for the reply to a request, whose size only the table knows. */
     void applied(Command command, Reply reply) {
         if (command instanceof Command.ClientCommand) {
-            charged += Footprint.repeatedBy(reply);
+            long bytes = Footprint.of(reply);
+            replies += bytes;
+            charged += bytes;
         }
     }
 
@@ -89,16 +106,18 @@ final class TableMemoryLimit {
 
     /** Large commands that come and go can use up the limit within one pause, although the table is nearly empty. */
     private boolean isCountDue(long more, long now) {
-        return now - countedAt >= PAUSE + PAUSE_FOR_EACH_BYTE * counted || (charged > 0 && charged + more >= reserve);
+        long pause = PAUSE + PAUSE_FOR_EACH_BYTE * (data + replies - charged);
+        return now - countedAt >= pause || (charged > 0 && charged + more >= reserve);
     }
 
     private void count(LockTable table, long now) {
-        counted = Footprint.of(table) + unapplied.getAsLong();
+        data = Footprint.of(table) + unapplied.getAsLong();
+        replies = Footprint.ofReplies(table);
         charged = 0;
         countedAt = now;
         isCounted = true;
         credited.clear();
-        if (counted <= most) {
+        if (used() <= most) {
             ended.clear();
         }
     }
@@ -119,9 +138,11 @@ final class TableMemoryLimit {
 
     /** Only a request acknowledges replies, so a client whose replies fill the table could otherwise never go on. */
     private boolean paysWithReplies(Command command, long more, LockTable table) {
-        return command instanceof Command.ClientCommand requested
+        long price = Math.max(1, more);
+        return replies > replyAllowance
+                && command instanceof Command.ClientCommand requested
                 && !credited.contains(requested.request().session())
-                && Footprint.acknowledgedBy(requested.request(), table, more) >= more
+                && Footprint.acknowledgedBy(requested.request(), table, price) >= price
                 && credited.add(requested.request().session());
     }
 }

@@ -137,6 +137,20 @@ final class TableMemoryLimitTest {
     }
 
     @Test
+    void aFewRepliesBuyNoRoomInAFullTable() {
+        long taken = takeAll(number -> {
+            Command.Acquire plain = acquire("s", number, "lock-" + number);
+            Command.RequestId request = new Command.RequestId("s", number, Math.max(0, number - 10));
+            return new Command.Acquire(request, plain.lock(), plain.claim(), true);
+        });
+        Command.RequestId acknowledging = new Command.RequestId("s", taken + 2, taken);
+        Command.Acquire another = acquire("s", taken + 2, "another");
+
+        assertThat(take(new Command.Acquire(acknowledging, another.lock(), another.claim(), true)))
+                .isFalse();
+    }
+
+    @Test
     void aTableFarAboveTheLimitStillLetsEachClaimEnd() {
         int most = fill();
         unapplied = BYTES;
