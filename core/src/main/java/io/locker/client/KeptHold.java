@@ -37,6 +37,7 @@ final class KeptHold implements AcquiredHold, HoldOrigin.Known {
     private final @Nullable CompletableFuture<Optional<Loss.Reason>> returned;
 
     private final Thread taker = Thread.currentThread();
+    private volatile long waitTimeNanos = Long.MAX_VALUE;
     private volatile boolean released;
     private volatile @Nullable LeakDetectingHold ordinary;
     private @Nullable List<Consumer<Hold>> subscriptions;
@@ -56,6 +57,11 @@ final class KeptHold implements AcquiredHold, HoldOrigin.Known {
 
     ClientHold grant() {
         return grant;
+    }
+
+    /** Records the borrower's wait time, which can differ from that of the grant. */
+    void acquiredWith(AcquireOptions options) {
+        waitTimeNanos = options.waitAtMost().map(Duration::toNanos).orElse(Long.MAX_VALUE);
     }
 
     void markReleased() {
@@ -114,6 +120,16 @@ final class KeptHold implements AcquiredHold, HoldOrigin.Known {
     @Override
     public HoldOrigin origin() {
         return grant.origin();
+    }
+
+    @Override
+    public long waitTimeNanos() {
+        return waitTimeNanos;
+    }
+
+    @Override
+    public long requestLimitNanos() {
+        return grant.requestLimitNanos();
     }
 
     @Override

@@ -164,7 +164,7 @@ final class KeptLock {
     private @Nullable KeptHold beginFirstHold(ClientHold granted) {
         mutex.lock();
         try {
-            KeptHold borrowed = tryKeep(granted) ? beginHold(keeping.firstReturn()) : null;
+            KeptHold borrowed = tryKeep(granted) ? beginHold(first, keeping.firstReturn()) : null;
             if (borrowed == null) {
                 grant = granted;
                 endedInUse = true;
@@ -194,7 +194,7 @@ final class KeptLock {
     @Nullable
     KeptHold take(AcquireParameters target, long askedAt) {
         CompletableFuture<Optional<Loss.Reason>> returned = reporter.accepts() ? new CompletableFuture<>() : null;
-        KeptHold borrowed = beginHold(returned);
+        KeptHold borrowed = beginHold(target, returned);
         if (borrowed == null) {
             end();
         } else if (returned != null) {
@@ -203,7 +203,8 @@ final class KeptLock {
         return borrowed;
     }
 
-    private @Nullable KeptHold beginHold(@Nullable CompletableFuture<Optional<Loss.Reason>> returned) {
+    private @Nullable KeptHold beginHold(
+            AcquireParameters target, @Nullable CompletableFuture<Optional<Loss.Reason>> returned) {
         mutex.lock();
         try {
             ClientHold lent = grant;
@@ -216,6 +217,7 @@ final class KeptLock {
                 return null;
             }
             borrower = new KeptHold(this, lent, token, now, returned);
+            borrower.acquiredWith(target.options());
             return borrower;
         } finally {
             mutex.unlock();

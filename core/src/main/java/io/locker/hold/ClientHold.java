@@ -53,6 +53,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
     private final HeldGrant heldGrant;
     private final Optional<LockInfo.AttachedValue> attached;
     private final String actor;
+    private final long waitTimeNanos;
     private final HoldLogger log;
     private final AtomicReference<HoldLifecycle> state;
     private final AtomicReference<@Nullable Extras> extras = new AtomicReference<>();
@@ -82,6 +83,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         LockDetails lock = granted.lock();
         attached = LockInfoFactory.attached(lock.attached(), lock.now());
         actor = context.localActor(options);
+        waitTimeNanos = options.waitAtMost().map(Duration::toNanos).orElse(Long.MAX_VALUE);
         outcome = new CompletableFuture<>();
         grantEnded = new CompletableFuture<>();
         log = new HoldLogger(this, client.threads());
@@ -110,6 +112,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         this.grant = grant;
         attached = previous.attached;
         actor = previous.actor;
+        waitTimeNanos = previous.waitTimeNanos;
         grantEnded = previous.grantEnded;
         outcome = previous.outcome;
         log = new HoldLogger(this, client.threads());
@@ -184,6 +187,17 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
     @Override
     public HoldOrigin origin() {
         return context.origin();
+    }
+
+    @Override
+    public long waitTimeNanos() {
+        return waitTimeNanos;
+    }
+
+    @Override
+    public long requestLimitNanos() {
+        long now = time.nanos();
+        return lifecycle().deadline(now + client.requestTimeout().toNanos()) - now;
     }
 
     Claim claim() {

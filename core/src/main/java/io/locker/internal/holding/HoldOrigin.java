@@ -13,17 +13,28 @@ import java.util.function.Function;
 /** The backend that granted a hold, as the client got it, and how a guard reads a lock from it. */
 public record HoldOrigin(Backend backend, Function<LockName, LockInfo> reader) {
 
-    /** A hold that knows its origin. */
+    /** A hold that knows its origin, and how long a guard may wait on its behalf. */
     public interface Known {
         HoldOrigin origin();
+
+        /** Returns the wait time with which the hold was acquired; {@link Long#MAX_VALUE} if there was none. */
+        long waitTimeNanos();
+
+        /** Returns the client's request timeout, or what is left of the maximum hold time if that is less. */
+        long requestLimitNanos();
     }
 
     /** Returns the origin of a hold or of a view of it; empty for an application's own implementation. */
     public static Optional<HoldOrigin> of(Hold hold) {
+        return known(hold).map(Known::origin);
+    }
+
+    /** Returns the hold behind a view; empty for an application's own implementation. */
+    public static Optional<Known> known(Hold hold) {
         if (hold instanceof ForwardingHold view) {
-            return of(view.delegate());
+            return known(view.delegate());
         }
-        return hold instanceof Known known ? Optional.of(known.origin()) : Optional.empty();
+        return hold instanceof Known known ? Optional.of(known) : Optional.empty();
     }
 
     /** Returns the id of a backend in memory; empty for any other. */

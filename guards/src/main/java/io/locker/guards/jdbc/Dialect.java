@@ -114,6 +114,31 @@ record Dialect(SqlProduct product) {
         return fill("insert into $t (resource, token, seen_at) values (?, ?, $s)" + conflict + telling(), table);
     }
 
+    /**
+     * Does on PostgreSQL what {@link #raise} does, unless another transaction has locked the row; token, resource,
+     * token.
+     */
+    String raiseIfFree(String table) {
+        return fill(
+                "update $t set token = ?, seen_at = $s where ctid = (select ctid from $t where resource = ?"
+                        + " and token <= ? for update skip locked)" + telling(),
+                table);
+    }
+
+    /**
+     * Does on PostgreSQL what {@link #add} does, unless another transaction is known to be adding the row; resource,
+     * token, resource. A transaction makes that known by an advisory lock, so that others can name its session. It
+     * takes 16 of them at most, because they fill shared memory. The trigger takes the same locks.
+     */
+    String addIfFree(String table) {
+        String marks = "current_setting('locker.marks', true)";
+        return fill(
+                "insert into $t (resource, token, seen_at) select ?, ?, $s where case when length(" + marks + ") >= 16"
+                        + " then true else set_config('locker.marks', concat(" + marks + ", '.'), true) <> ''"
+                        + " and pg_try_advisory_xact_lock($k) end on conflict (resource) do nothing" + telling(),
+                table);
+    }
+
     /** Whether {@link #add} does nothing for a resource that is there. */
     boolean ignoresDuplicates() {
         return product == SqlProduct.POSTGRESQL || product == SqlProduct.SQLITE;
@@ -180,6 +205,11 @@ record Dialect(SqlProduct product) {
         return fill("select token from $t" + hint + " where resource = '" + FLOOR + "'" + sharing(), table);
     }
 
+    /** Does on PostgreSQL what {@link #floor} does, unless a clean-up is raising it. */
+    String floorIfFree(String table) {
+        return floor(table) + " skip locked";
+    }
+
     /** Finds what has not been used recently; seconds, limit. */
     String old(String table) {
         String limit = switch (product) {
@@ -232,11 +262,17 @@ record Dialect(SqlProduct product) {
         return fill(create + product.tableOptions(), table);
     }
 
-    /** Puts the table, the type of names and the time into a statement. Oracle reserves the word resource. */
+    /**
+     * Puts the table, the type of names, the time, and the key of a resource's advisory lock into a statement. Oracle
+     * reserves the word resource.
+     */
     String fill(String sql, String table) {
         String own = product == SqlProduct.ORACLE
                 ? sql.replace("resource", "\"RESOURCE\"").replace("bigint", "number(19)")
                 : sql;
-        return own.replace("$n", product.nameType()).replace("$t", table).replace("$s", product.epochSeconds());
+        return own.replace("$k", "hashtextextended(?, '$t'::regclass::oid::bigint)")
+                .replace("$n", product.nameType())
+                .replace("$t", table)
+                .replace("$s", product.epochSeconds());
     }
 }

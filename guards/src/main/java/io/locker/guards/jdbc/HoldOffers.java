@@ -2,8 +2,10 @@ package io.locker.guards.jdbc;
 
 import io.locker.api.Hold;
 import io.locker.guards.Offer;
+import java.time.Duration;
 import java.util.AbstractList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The offers of some holds, with which {@link JdbcGuard#checkWithSnapshot} does what {@link GuardTable#admitHolds}
@@ -12,6 +14,7 @@ import java.util.List;
 @org.jetbrains.annotations.ApiStatus.Internal
 public final class HoldOffers extends AbstractList<Offer> {
     final List<Hold> holds;
+    final @Nullable Duration waitTime;
 
     /**
      * Creates the offers.
@@ -19,7 +22,18 @@ public final class HoldOffers extends AbstractList<Offer> {
      * @param holds of one client, in the order in which to check them
      */
     public HoldOffers(List<Hold> holds) {
+        this(holds, null);
+    }
+
+    /**
+     * Creates the offers of a call.
+     *
+     * @param holds of one client, in the order in which to check them
+     * @param waitTime what is left of the call's wait time; null for the wait time with which the holds were acquired
+     */
+    public HoldOffers(List<Hold> holds, @Nullable Duration waitTime) {
         this.holds = List.copyOf(holds);
+        this.waitTime = waitTime;
     }
 
     @Override

@@ -30,7 +30,7 @@ import javax.sql.DataSource;
  * <ul>
  *   <li><b>No older token after a newer one.</b> Of two transactions that checked the same resource, the one with the
  *       lower token never commits after the one with the greater. The second transaction waits in its check until the
- *       first has ended.
+ *       first has ended, or until its limit.
  *   <li><b>Stable reads.</b> From the check until the end of the transaction, no other transaction changes the resource
  *       under this guard. That is why the check must come first: data read before it may already be out of date. Use
  *       {@link #checkWithSnapshot} if the transaction may have read something.
@@ -52,6 +52,18 @@ import javax.sql.DataSource;
  * the other transaction has committed. The caller must roll back, and may retry the transaction from the start as long
  * as the hold is valid. A check reports MariaDB's error 1020, SQL Server's 3960 and ORA-08177 with that state too. On
  * SQLite the check must be the first statement of its transaction.
+ *
+ * <h2>The limit on a check's wait</h2>
+ *
+ * <p>A transaction that hangs keeps the row of its resource, even after its hold has ended. A later check waits for
+ * that row at most for the wait time with which its hold was acquired, until that hold ends, or for the client's
+ * request timeout, whichever comes first. A check without a hold waits at most five seconds. It then throws
+ * {@link GuardTimeoutException}. The guard leaves the transaction's settings as they were, and ends no other session.
+ *
+ * <p>PostgreSQL, H2 and SQLite keep the limit to the millisecond, but wait at least 200 ms, and keep a shorter lock
+ * timeout of their own. The other databases round it up to whole seconds. If a hold is broken or its lease expires, a
+ * check that has waited for a second is cancelled, except on H2 and SQLite, where it waits for the rest of its limit.
+ * Derby ends a wait only by closing the connection.
  *
  * <h2>Failures</h2>
  *
@@ -130,7 +142,8 @@ public final class JdbcGuard {
 
     /**
      * Checks that a holder may change a resource in the current transaction. Call this method before the transaction
-     * reads or writes the resource. It waits for running transactions that have checked the same resource.
+     * reads or writes the resource. It waits for running transactions that have checked the same resource, within the
+     * limit that this class describes.
      *
      * @param connection a connection with auto-commit disabled
      * @param resource the name of the resource to change; usually the name of the lock
@@ -141,15 +154,15 @@ public final class JdbcGuard {
      * @throws IllegalStateException if the connection is in auto-commit mode; nothing was changed
      * @throws IllegalArgumentException if the resource name is invalid or the hold is shared; see
      *     {@link Offer#of(String, Hold)}
+     * @throws GuardTimeoutException if another transaction has kept the resource for too long; the caller must roll
+     *     back
      * @throws SQLException if a database error occurs; the caller must roll back, and may retry the transaction
      */
     public void check(Connection connection, String resource, Hold hold) throws SQLException {
         Offer offer = Offer.of(resource, hold);
         requireTransaction(connection, offer);
         try {
-            GuardTable rows = tableOn(connection);
-            rows.admitAtOwnRow(offer, hold);
-            rows.admit(offer);
+            tableOn(connection).admit(offer, hold);
         } catch (StaleTokenException e) {
             throw GuardTable.explain(e, hold, table);
         }
@@ -167,12 +180,12 @@ public final class JdbcGuard {
      * @throws SQLException if a database error occurs; the caller must roll back, and may retry the transaction
      */
     public void check(Connection connection, Offer offer) throws SQLException {
-        check(connection, offer, 0);
+        check(connection, offer, WaitLimit.DEFAULT);
     }
 
-    void check(Connection connection, Offer offer, int timeoutSeconds) throws SQLException {
+    void check(Connection connection, Offer offer, WaitLimit limit) throws SQLException {
         requireTransaction(connection, offer);
-        new GuardTable(this, new JdbcStatements(connection, timeoutSeconds)).admit(offer);
+        tableOn(connection).admit(offer, limit);
     }
 
     /**
@@ -199,7 +212,7 @@ public final class JdbcGuard {
             requireTransaction(connection, offer);
         }
         if (offers instanceof HoldOffers of) {
-            tableOn(connection).admitHolds(of.holds);
+            tableOn(connection).admitHolds(of.holds, of.waitTime);
         } else {
             tableOn(connection).admitWithSnapshot(offers);
         }
@@ -281,8 +294,8 @@ public final class JdbcGuard {
      *     resources
      * @param olderThan the minimum time since the last check, on the database's clock; at least one second
      * @return the number of unused resources found
-     * @throws SQLException if a database error occurs; resources that were already removed stay removed, and a retry is
-     *     safe
+     * @throws SQLException if a database error occurs, or a transaction of the clean-up has waited for others for five
+     *     seconds; resources that were already removed stay removed, and a retry is safe
      */
     public int cleanUp(DataSource connections, Duration olderThan) throws SQLException {
         long seconds = olderThan.toSeconds();

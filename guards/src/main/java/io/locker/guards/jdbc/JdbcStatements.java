@@ -10,19 +10,90 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the guard's statements on a JDBC connection. */
 final class JdbcStatements implements Statements {
     private final Connection connection;
-    private final int timeoutSeconds;
+    private int timeoutSeconds;
     private @Nullable SqlProduct product;
 
-    /** A timeout of zero stands for none. */
-    JdbcStatements(Connection connection, int timeoutSeconds) {
+    /** Guards the next four fields. A statement ends only after its cancellation, which so cannot hit a later one. */
+    private final ReentrantLock cancelling = new ReentrantLock();
+
+    private @Nullable Statement running;
+    private @Nullable Thread runner;
+    private boolean interrupted;
+    private boolean cancellable = true;
+
+    JdbcStatements(Connection connection) {
         this.connection = connection;
-        this.timeoutSeconds = timeoutSeconds;
+    }
+
+    /** Sets the query timeout of the following statements; zero for none. */
+    void setTimeoutSeconds(int seconds) {
+        timeoutSeconds = seconds;
+    }
+
+    boolean hasMariaDbDriver() throws SQLException {
+        return connection.getMetaData().getDriverName().startsWith("MariaDB");
+    }
+
+    /** H2 and SQLite notice no cancellation while they wait for a lock. */
+    boolean canCancel() {
+        return product != SqlProduct.H2 && product != SqlProduct.SQLITE;
+    }
+
+    /** Derby has no timeout that a session could set. Only an interrupt ends its wait, and closes the connection. */
+    boolean isDerby() {
+        return product == SqlProduct.DERBY;
+    }
+
+    /** Cancels the running statement from another thread, after the given action. Does nothing if none runs. */
+    void cancel(Runnable first) {
+        cancelling.lock();
+        try {
+            if (running == null || runner == null || !cancellable) {
+                return;
+            }
+            first.run();
+            if (!isDerby()) {
+                running.cancel();
+            } else if (!runner.isInterrupted()) {
+                interrupted = true;
+                runner.interrupt();
+            }
+        } catch (SQLException e) {
+            System.getLogger(JdbcGuard.class.getName())
+                    .log(System.Logger.Level.DEBUG, "Failed to cancel a guard's statement.", e);
+        } finally {
+            cancelling.unlock();
+        }
+    }
+
+    void stopCancelling() {
+        cancelling.lock();
+        try {
+            cancellable = false;
+        } finally {
+            cancelling.unlock();
+        }
+    }
+
+    private void setRunning(@Nullable Statement statement) {
+        cancelling.lock();
+        try {
+            running = statement;
+            runner = Thread.currentThread();
+            if (interrupted) {
+                interrupted = false;
+                Thread.interrupted(); // The interrupt was meant for the database, and not for the caller.
+            }
+        } finally {
+            cancelling.unlock();
+        }
     }
 
     boolean isInTransaction() throws SQLException {
@@ -89,14 +160,29 @@ final class JdbcStatements implements Statements {
     @Override
     public int update(String sql, Object... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            return bind(statement, parameters).executeUpdate();
+            setRunning(bind(statement, parameters));
+            try {
+                return statement.executeUpdate();
+            } finally {
+                setRunning(null);
+            }
         }
     }
 
     @Override
     public List<List<String>> query(int columns, String sql, Object... parameters) throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement(sql);
-                ResultSet result = bind(query, parameters).executeQuery()) {
+        try (PreparedStatement query = connection.prepareStatement(sql)) {
+            setRunning(bind(query, parameters));
+            try {
+                return rowsOf(query, columns);
+            } finally {
+                setRunning(null);
+            }
+        }
+    }
+
+    private static List<List<String>> rowsOf(PreparedStatement query, int columns) throws SQLException {
+        try (ResultSet result = query.executeQuery()) {
             List<List<String>> rows = new ArrayList<>();
             while (result.next()) {
                 List<String> row = new ArrayList<>();

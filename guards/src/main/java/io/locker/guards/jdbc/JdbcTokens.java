@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  * checked in its own transaction.
  *
  * <p>On SQLite the open transaction blocks all other writes to the same file, including those of the admitted writer.
- * Use a separate file for the guard. SQLite, H2 and Derby limit a writer's wait only by their own lock timeouts, and
- * HSQLDB does not limit it.
+ * Use a separate file for the guard.
  */
 public final class JdbcTokens implements TokenStore {
 
@@ -46,8 +45,7 @@ public final class JdbcTokens implements TokenStore {
      * Admits a writer, as specified by {@link TokenStore#enter}.
      *
      * @param offer the resource and the token
-     * @param atMost the maximum wait, rounded up to seconds, if the driver supports statement timeouts; the wait cannot
-     *     be interrupted
+     * @param atMost the maximum wait, as exact as {@link JdbcGuard} describes; the wait cannot be interrupted
      * @return the admission, which the caller must close when the work is done; empty if the wait timed out
      */
     @Override
@@ -58,8 +56,7 @@ public final class JdbcTokens implements TokenStore {
             connection = connections.getConnection();
             autoCommit = connection.getAutoCommit();
             connection.setAutoCommit(false);
-            guard.check(
-                    connection, offer, (int) Math.max(1, atMost.plusMillis(999).toSeconds()));
+            guard.check(connection, offer, WaitLimit.of(atMost));
             return Optional.of(stay(connection, autoCommit));
         } catch (StaleTokenException refused) {
             end(connection, autoCommit, false);

@@ -1,6 +1,7 @@
 package io.locker.guards.jdbc;
 
 import io.locker.api.FencingToken;
+import io.locker.api.Hold;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
@@ -29,6 +31,11 @@ import java.util.regex.Pattern;
  * of a transaction: it fires only with the first change, so what was read before may be out of date. Only the owner of
  * the table and a superuser can bypass it, by disabling it. The trigger cannot verify that a number really is the token
  * of the writer's hold.
+ *
+ * <p>The trigger waits at most five seconds for another transaction that has the resource. A transaction can choose
+ * another limit with {@link #show(Connection, Hold)}, or with {@code set local locker.wait_millis = 2000}; a shorter
+ * {@code lock_timeout} stays in force. The change then fails with SQLSTATE 55P03, and with the message of a
+ * {@link GuardTimeoutException}. PostgreSQL applies the limit to each transaction that the trigger has to wait for.
  */
 public final class PostgresTrigger {
     /** The setting that carries the token of a transaction. */
@@ -44,6 +51,8 @@ public final class PostgresTrigger {
      * Nothing was changed.
      */
     public static final String MISSING = "LK002";
+
+    private static final String WAIT = "locker.wait_millis";
 
     private static final Pattern NAME = Pattern.compile("[a-z_][a-z0-9_]{0,40}");
 
@@ -73,6 +82,7 @@ public final class PostgresTrigger {
                 .replace("$protected", table)
                 .replace("$guard", JdbcGuard.TABLE)
                 .replace("$setting", SETTING)
+                .replace("$wait", WAIT)
                 .replace("$resource", resource);
     }
 
@@ -99,9 +109,27 @@ public final class PostgresTrigger {
             throw new IllegalStateException(
                     "A token must be presented inside a transaction; call setAutoCommit(false) first. token=" + token);
         }
+        set(connection, SETTING, token.toString());
+    }
+
+    /**
+     * Presents the token of a hold as {@link #show(Connection, FencingToken)} does, and gives the triggers the limit on
+     * their wait that {@link JdbcGuard} would have now.
+     *
+     * @param connection a connection with auto-commit disabled
+     * @param hold the hold of the lock
+     * @throws IllegalStateException if the connection is in auto-commit mode; nothing was changed
+     * @throws SQLException if a database error occurs; nothing was changed
+     */
+    public static void show(Connection connection, Hold hold) throws SQLException {
+        show(connection, hold.token());
+        set(connection, WAIT, Long.toString(WaitLimit.of(List.of(hold), null).nanos() / 1_000_000));
+    }
+
+    private static void set(Connection connection, String setting, String value) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement("select set_config(?, ?, true)")) {
-            statement.setString(1, SETTING);
-            statement.setString(2, token.toString());
+            statement.setString(1, setting);
+            statement.setString(2, value);
             statement.execute();
         }
     }

@@ -15,7 +15,7 @@ public interface Statements {
      * @return its statements
      */
     static Statements of(Connection connection) {
-        return new JdbcStatements(connection, 0);
+        return new JdbcStatements(connection);
     }
 
     /**
@@ -39,6 +39,18 @@ public interface Statements {
      * @throws SQLException if the database fails
      */
     void execute(String sql) throws SQLException;
+
+    /**
+     * Changes a setting of the session, or changes it back.
+     *
+     * @param sql the statement
+     * @param undo the statement that the connection must still get if the check is abandoned from now on; empty for
+     *     none. Only a reactive check can be abandoned
+     * @throws SQLException if the database fails
+     */
+    default void changeSession(String sql, String undo) throws SQLException {
+        execute(sql);
+    }
 
     /**
      * Changes rows.

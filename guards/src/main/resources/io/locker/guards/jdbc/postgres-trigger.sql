@@ -4,32 +4,77 @@
 do $install$ begin
 perform pg_advisory_xact_lock(hashtextextended('locker trigger ' || current_schema(), 0));
 
+-- Waits for the transaction that has a resource's row. Returns the row's token, or null once it has added the row.
+create or replace function $guard_await(wanted text, offered bigint) returns bigint
+language plpgsql security definer as $body$
+declare
+  seen bigint;
+  blocker text;
+begin
+  loop
+    select token into seen from $guard where resource = wanted for update;
+    if found then
+      return seen;
+    end if;
+    insert into $guard (resource, token, seen_at)
+      values (wanted, offered, extract(epoch from clock_timestamp())::bigint) on conflict (resource) do nothing;
+    if found then
+      return null;
+    end if;
+  end loop;
+exception when lock_not_available then
+  select format('session=%s end="select pg_terminate_backend(%1$s) from pg_locks where pid = %1$s'
+      || ' and transactionid = %L"', pid, transactionid) into blocker
+    from pg_locks where locktype = 'transactionid' and mode = 'ExclusiveLock' and pid <> pg_backend_pid()
+      and (transactionid = (select xmax from $guard where resource = wanted) or pid in (
+        select pid from pg_locks where locktype = 'advisory' and granted and objsubid = 1
+          and database = (select oid from pg_database where datname = current_database())
+          and ((classid::bigint << 32) | objid::bigint) = hashtextextended(wanted, '$guard'::regclass::oid::bigint)));
+  raise exception using errcode = 'lock_not_available',
+    message = 'An earlier holder''s transaction is still open, so the guard has stopped waiting for it, and nothing was'
+      || ' changed. If that transaction hangs, end its database session or its process. resource=' || wanted || ' '
+      || coalesce(blocker, 'session=unknown end="select pg_terminate_backend(SESSION)"');
+end $body$;
+
+-- A handler of exceptions costs a subtransaction, so only a row that is known to be taken goes to the function above.
+-- A new row cannot be seen before its commit. An advisory lock tells of it, for the first 16 rows of a transaction.
 create or replace function $guard_admit(wanted text, offered bigint) returns void
 language plpgsql security definer as $body$
 declare
   seen bigint;
+  own_timeout text;
+  marks text;
+  unused text;
+  added boolean := false;
 begin
-  loop
-    select token into seen from $guard where resource = wanted for update;
-    if found and seen = offered then
-      return;
-    elsif found and seen < offered then
-      update $guard set token = offered, seen_at = extract(epoch from clock_timestamp())::bigint
-        where resource = wanted;
-      return;
-    elsif not found then
-      insert into $guard (resource, token, seen_at)
-        values (wanted, offered, extract(epoch from clock_timestamp())::bigint) on conflict (resource) do nothing;
-      continue when not found;
-      select token into strict seen from $guard where resource = ' floor' for share;
-      if seen <= offered then
-        return;
-      end if;
+  select token into seen from $guard where resource = wanted for update skip locked;
+  if not found then
+    own_timeout := current_setting('lock_timeout');
+    unused := set_config('lock_timeout', least(nullif(1000 * extract(epoch from own_timeout::interval), 0),
+      greatest(200, coalesce(nullif(current_setting('$wait', true), '')::bigint, 5000)))::int::text, true);
+    marks := concat(current_setting('locker.marks', true), '.');
+    insert into $guard (resource, token, seen_at)
+      select wanted, offered, extract(epoch from clock_timestamp())::bigint
+      where case when exists (select from $guard where resource = wanted) then false when length(marks) > 16 then true
+        else set_config('locker.marks', marks, true) <> ''
+          and pg_try_advisory_xact_lock(hashtextextended(wanted, '$guard'::regclass::oid::bigint)) end
+      on conflict (resource) do nothing;
+    if not found then
+      seen := $guard_await(wanted, offered);
     end if;
+    added := seen is null;
+    if added then
+      select token into strict seen from $guard where resource = ' floor' for share;
+    end if;
+    unused := set_config('lock_timeout', own_timeout, true);
+  end if;
+  if seen > offered then
     raise exception using errcode = 'LK001',
       message = 'A later holder of the lock has accessed the resource, and nothing was changed. resource=' || wanted
         || ' offered=' || offered || ' seen=' || seen;
-  end loop;
+  elsif seen < offered and not added then
+    update $guard set token = offered, seen_at = extract(epoch from clock_timestamp())::bigint where resource = wanted;
+  end if;
 end $body$;
 
 create or replace function $protected_locker_guard() returns trigger
@@ -97,11 +142,13 @@ end $body$;
 
 -- The functions act for their owner: they look into this schema, and into nobody's temporary tables.
 do $body$ begin
+  execute format('alter function $guard_await(text, bigint) set search_path = %I, pg_temp', current_schema());
   execute format('alter function $guard_admit(text, bigint) set search_path = %I, pg_temp', current_schema());
   execute format('alter function $protected_locker_guard() set search_path = %I, pg_temp', current_schema());
   execute format('alter function $protected_locker_guard_parts() set search_path = %I, pg_temp', current_schema());
   execute format('alter function $protected_locker_guard_later() set search_path = %I, pg_temp', current_schema());
 end $body$;
+revoke all on function $guard_await(text, bigint) from public;
 revoke all on function $guard_admit(text, bigint) from public;
 revoke all on function $protected_locker_guard_parts() from public;
 

@@ -68,9 +68,6 @@ abstract class JdbcTokensTests extends GuardedConnectionTests {
     void aWaitThatTakesTooLongTimesOut() throws Exception {
         try (Stay inside = enter(new Offer("a", FIVE))) {
             assertThat(inside).isNotNull();
-            if (kind != TestDatabase.POSTGRESQL && kind != TestDatabase.MARIADB) {
-                return; // A statement's timeout does not end an embedded database's wait for a lock.
-            }
             Optional<Stay> later = tokens.enter(new Offer("a", SIX), Duration.ofMillis(300));
             assertThat(later).isEmpty();
         }

@@ -2,7 +2,10 @@ package io.locker.guards.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.locker.Locker;
+import io.locker.api.AcquireOptions;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.guards.FrozenHolderScenario;
@@ -15,6 +18,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -25,6 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("ci")
 class PostgresTriggerTest {
@@ -92,6 +99,46 @@ class PostgresTriggerTest {
                 .isInstanceOfSatisfying(
                         SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo(state));
         assertThat(states()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aChangeStopsWaitingForAnOpenTransactionAndNamesItsSession(boolean isKnown) throws Exception {
+        String change = "update orders set state = 'paid' where id = '42'";
+        if (isKnown) {
+            with(FIVE, change);
+        }
+        try (Locker locker = Locker.open("memory:" + UUID.randomUUID());
+                Hold hold = locker.lock("orders/42").acquire(AcquireOptions.within(Duration.ofMillis(300)));
+                Connection hung = begin();
+                Connection later = begin()) {
+            guard.check(hung, new Offer("orders/42", FIVE));
+            PostgresTrigger.show(later, hold);
+
+            Throwable failure = catchThrowable(() -> run(later, change));
+
+            assertThat(failure)
+                    .hasFieldOrPropertyWithValue("SQLState", "55P03")
+                    .hasMessageContainingAll("earlier holder's transaction is still open", "resource=orders/42");
+            TestDatabase.execute(connections, JdbcWaitLimitTests.endStatement(failure));
+            with(SIX, change);
+        }
+    }
+
+    @Test
+    void theTriggerLeavesTheLockTimeoutAsItWas() throws SQLException {
+        try (Connection connection = begin()) {
+            run(connection, "set local lock_timeout = '1h'");
+            PostgresTrigger.show(connection, FIVE);
+            run(connection, "insert into orders select n, 'new' from generate_series(100, 200) n");
+
+            assertThat(Statements.of(connection)
+                            .query(
+                                    2,
+                                    "select current_setting('lock_timeout'), count(*) from pg_locks"
+                                            + " where locktype = 'advisory' and pid = pg_backend_pid()"))
+                    .containsExactly(List.of("1h", "16"));
+        }
     }
 
     @Test

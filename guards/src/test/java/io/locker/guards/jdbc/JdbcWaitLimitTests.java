@@ -1,0 +1,166 @@
+package io.locker.guards.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.locker.Locker;
+import io.locker.LockerOptions;
+import io.locker.api.AcquireOptions;
+import io.locker.api.Hold;
+import io.locker.guards.Offer;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A check behind a transaction that never ends. Each test sets one limit, and leaves the others at ten minutes. */
+abstract class JdbcWaitLimitTests extends JdbcOtherStoreTests {
+    private static final Duration BRIEF = Duration.ofMillis(300);
+    private static final Duration LONG = Duration.ofMinutes(10);
+
+    /** Less than the shortest lock timeout that a database of these tests has by itself. */
+    private static final long BOUND_SECONDS = 18;
+
+    JdbcWaitLimitTests(TestDatabase kind) {
+        super(kind);
+    }
+
+    private static Locker open(Duration requestTimeout) {
+        return Locker.open(
+                "memory:" + UUID.randomUUID(),
+                LockerOptions.defaults().withLease(LONG).withRequestTimeout(requestTimeout));
+    }
+
+    private Connection hang() throws SQLException {
+        Connection hung = begin();
+        guard.check(hung, new Offer("a", FIVE));
+        return hung;
+    }
+
+    private Future<Throwable> checkInBackground(Hold hold) {
+        return threads.submit(() -> {
+            try (Connection later = begin()) {
+                Throwable failure = catchThrowable(() -> guard.check(later, "a", hold));
+                assertThat(Thread.currentThread().isInterrupted()).isFalse();
+                return failure;
+            }
+        });
+    }
+
+    private static Throwable assertTimesOut(Future<Throwable> check) throws Exception {
+        Throwable failure = check.get(BOUND_SECONDS, TimeUnit.SECONDS);
+        assertThat(failure)
+                .isInstanceOf(GuardTimeoutException.class)
+                .hasMessageContainingAll("earlier holder's transaction is still open", "resource=a");
+        return failure;
+    }
+
+    private void assertTimesOut(Duration requestTimeout, AcquireOptions options) throws Exception {
+        try (Locker locker = open(requestTimeout);
+                Connection hung = hang();
+                Hold hold = locker.lock("a").acquire(options)) {
+            assertTimesOut(checkInBackground(hold));
+            hung.commit();
+        }
+    }
+
+    static String endStatement(Throwable failure) {
+        assertThat(failure).message().containsPattern("session=\\d+ end=\"");
+        return String.valueOf(failure.getMessage()).split("end=\"", -1)[1].split("\"", -1)[0];
+    }
+
+    @Test
+    void aWaitEndsWithTheWaitTime() throws Exception {
+        assertTimesOut(LONG, AcquireOptions.within(BRIEF));
+    }
+
+    @Test
+    @Tag("ci")
+    void aWaitEndsWithTheMaximumHoldTime() throws Exception {
+        assertTimesOut(LONG, AcquireOptions.defaults().maxHold(Duration.ofSeconds(1)));
+    }
+
+    @Test
+    @Tag("ci")
+    void aWaitEndsAfterTheRequestTimeout() throws Exception {
+        assertTimesOut(Duration.ofSeconds(1), AcquireOptions.defaults());
+    }
+
+    @Test
+    @Tag("ci")
+    void aWaitEndsWhenItsHoldIsBroken() throws Exception {
+        assumeTrue(kind != TestDatabase.H2 && kind != TestDatabase.SQLITE, "The wait cannot be cancelled.");
+        try (Locker locker = open(LONG);
+                Connection hung = hang();
+                Hold hold = locker.lock("a").acquire()) {
+            Future<Throwable> check = checkInBackground(hold);
+            assertThatThrownBy(() -> check.get(1500, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+
+            locker.lock("a").breakHolds("test");
+
+            assertTimesOut(check);
+            hung.commit();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Tag("ci")
+    void theFailureGivesTheStatementThatEndsTheOpenTransaction(boolean isKnown) throws Exception {
+        assumeTrue(kind != TestDatabase.DERBY && kind != TestDatabase.SQLITE, "No statement ends a session.");
+        if (isKnown) {
+            write("a", FIVE);
+        }
+        try (Locker locker = open(LONG);
+                Connection hung = hang();
+                Hold hold = locker.lock("a").acquire(AcquireOptions.within(Duration.ofSeconds(1)))) {
+            Throwable failure = assertTimesOut(checkInBackground(hold));
+            if (kind == TestDatabase.MARIADB || kind == TestDatabase.MYSQL) {
+                // The server lists the transactions of other tests too.
+                String id = Statements.of(hung)
+                        .query(1, "select connection_id()")
+                        .get(0)
+                        .get(0);
+                assertThat(failure)
+                        .message()
+                        .containsPattern("(session=|candidates=\\S*(\\d+, )*)" + id + "\\b.* end=\"kill ");
+                TestDatabase.execute(connections, "kill " + id);
+            } else {
+                TestDatabase.execute(connections, endStatement(failure));
+            }
+
+            write("a", SIX);
+        }
+    }
+
+    @Test
+    void aCheckLeavesTheSettingsOfItsTransactionAsTheyWere() throws Exception {
+        List<String> setAndShow = switch (kind) {
+            case POSTGRESQL -> List.of("set local lock_timeout = '77s'", "show lock_timeout");
+            case MARIADB, MYSQL -> List.of("set innodb_lock_wait_timeout = 77", "select @@innodb_lock_wait_timeout");
+            case H2 -> List.of("set lock_timeout 77000", "call lock_timeout()");
+            case SQLITE -> List.of("pragma busy_timeout = 77000", "pragma busy_timeout");
+            case HSQLDB, DERBY -> List.of();
+        };
+        assumeTrue(!setAndShow.isEmpty(), "A session has no lock timeout.");
+        try (Connection connection = begin()) {
+            Statements statements = Statements.of(connection);
+            statements.execute(setAndShow.get(0));
+
+            guard.check(connection, new Offer("a", FIVE));
+            guard.checkWithSnapshot(connection, List.of(new Offer("a", SIX), new Offer("b", SIX)));
+
+            assertThat(statements.query(1, setAndShow.get(1)).get(0).get(0)).startsWith("77");
+        }
+    }
+}
