@@ -102,8 +102,7 @@ class DefaultShutdownTest {
     @Test
     void aCallThatItsExecutorInterruptsAfterTheLimitFreesItsLock() throws Exception {
         try (Program program = new Program("an executor bean", "nothing else", "nothing")) {
-            CompletableFuture<Boolean> endedFirst =
-                    program.mailer.closed.thenApply(closed -> program.finished.isDone());
+            CompletableFuture<Boolean> endedFirst = program.mailer.closed.thenApply(closed -> program.finished.isDone());
             program.shortenDefaultLimit(Duration.ZERO);
             program.call.run();
             Await.get(program.started);
@@ -203,8 +202,8 @@ class DefaultShutdownTest {
     /** An application whose one call goes on until it is told to end. */
     static class Program implements AutoCloseable {
         /** The stack of a thread that waits for locked calls, or for the tasks of one of Spring's pools. */
-        private static final Pattern WAITING = Pattern.compile(
-                "Unsafe.park .*(RunningCalls.awaitUntil |CountDownLatch.await \\S*LifecycleGroup.stop )");
+        private static final Pattern WAITING =
+                Pattern.compile("Unsafe.park .*(RunningCalls.awaitUntil |CountDownLatch.await \\S*LifecycleGroup.stop )");
 
         private final String address = "memory:" + UUID.randomUUID();
         private final Locker other = Locker.open(address);

@@ -12,6 +12,7 @@ import io.locker.guards.jdbc.JdbcGuard;
 import io.locker.spring.boot.LockerAutoConfiguration;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.MariaDbLaunchConfig;
+import io.locker.testsupport.server.MysqlLaunchConfig;
 import io.locker.testsupport.server.PostgresLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
@@ -64,6 +66,12 @@ class R2dbcGuardTest {
                     .thenReturn(Objects.requireNonNull(token).value());
         }
 
+        @Locked(value = "brief", guard = true, waitTime = "1s")
+        @Transactional
+        public Mono<String> briefly(String query) {
+            return database.sql(query).map(row -> String.valueOf(row.get(0))).one();
+        }
+
         @Locked(value = "zähler", guard = true)
         public Mono<Void> withoutTransaction() {
             return Mono.empty();
@@ -95,6 +103,29 @@ class R2dbcGuardTest {
         }
     }
 
+    @Test
+    @Tag("slow")
+    void theGuardRunsInAnR2dbcTransactionOnMysql() throws Exception {
+        try (TestServer server = TestServers.own(new MysqlLaunchConfig())) {
+            assertGuards("mariadb", server, "mysql", "root");
+        }
+    }
+
+    private static void assertStopsWaiting(Counter counter, DataSource source, boolean isPostgres) throws Exception {
+        String setting = isPostgres ? "show lock_timeout" : "select @@innodb_lock_wait_timeout";
+        try (Connection hung = source.getConnection()) {
+            hung.setAutoCommit(false);
+            new JdbcGuard().check(hung, new Offer("brief", new FencingToken(1)));
+
+            assertThatThrownBy(() -> counter.briefly(setting).block(Duration.ofSeconds(40)))
+                    .isInstanceOf(CannotAcquireLockException.class)
+                    .message()
+                    .containsPattern("earlier holder's transaction is still open.* session=\\d+ end=");
+            hung.rollback();
+        }
+        assertThat(counter.briefly(setting).block(Await.SOON)).isEqualTo(isPostgres ? "0" : "50");
+    }
+
     private void assertGuards(String driver, TestServer server, String database, String user) throws Exception {
         String url = "jdbc:" + driver + "://127.0.0.1:" + server.port() + "/%s?user=" + user;
         new JdbcTemplate(new DriverManagerDataSource(url.formatted(database))).execute("create database guarded");
@@ -116,6 +147,7 @@ class R2dbcGuardTest {
             assertThat(byDefault.block(Await.SOON)).isEqualTo(3);
         }
 
+        assertStopsWaiting(counter, source, driver.equals("postgresql"));
         try (Connection blocking = source.getConnection()) {
             blocking.setAutoCommit(false);
             assertThatThrownBy(() -> new JdbcGuard().check(blocking, new Offer("zähler", new FencingToken(token))))

@@ -100,7 +100,7 @@ public final class BlockingCall {
         locks.entered().forEach(TransactionHoldBinder::join);
         // The guard waits for an earlier holder's commit, so it must precede the check of entities.
         if (method.annotation().guard()) {
-            guard.check(locks.holds());
+            guard.check(locks.holds(), locks.waitTimeLeft());
             locks.clearCachesIfNewGrant();
         }
         Object result = method.annotation().refresh() ? proceedWithCurrentEntities(inner) : proceed(inner);

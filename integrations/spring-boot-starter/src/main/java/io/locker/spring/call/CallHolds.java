@@ -75,6 +75,12 @@ public final class CallHolds {
         return !own.isEmpty();
     }
 
+    /** Returns what is left of the call's wait time; null if it has none. */
+    @Nullable
+    Duration waitTimeLeft() {
+        return requests.isEmpty() ? null : requests.get(0).waitTimeLeft(start);
+    }
+
     /** Returns the lock whose wait has failed, or null. */
     @Nullable
     LockName awaited() {

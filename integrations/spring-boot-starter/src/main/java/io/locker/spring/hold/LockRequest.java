@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** One lock or semaphore that a call of a {@link Locked} method needs. */
 public record LockRequest(Locker locker, LockName name, Locked locked, AcquireOptions options) {
@@ -29,6 +30,11 @@ public record LockRequest(Locker locker, LockName name, Locked locked, AcquireOp
                 .map(left -> new LockRequest(
                         locker, name, locked, options.waitAtMost(left.isNegative() ? Duration.ZERO : left)))
                 .orElse(this);
+    }
+
+    /** Returns what is left of the wait time of a call that began at the given time; null if it has none. */
+    public @Nullable Duration waitTimeLeft(long startNanos) {
+        return waitingSince(startNanos).options().waitAtMost().orElse(null);
     }
 
     public boolean mayWait() {

@@ -4,6 +4,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.spring.hold.LockRequest;
 import io.locker.spring.hold.Turns;
+import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,11 @@ final class HoldScope {
     private final CompletableFuture<Boolean> idle = new CompletableFuture<>();
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
 
+    private final long start = System.nanoTime();
+
+    /** A request of the scope's call, all of which have the same wait time; null if the scope takes no locks. */
+    private volatile @Nullable LockRequest request;
+
     /** Gives back what a scope has taken, without blocking. */
     interface Release {
         CompletableFuture<?> start();
@@ -57,6 +63,17 @@ final class HoldScope {
                 enclosing == null ? null : enclosing.withEnclosing().findFirst().orElse(null);
         this.transaction = transaction;
         OPEN.incrementAndGet();
+    }
+
+    void waitsFor(LockRequest one) {
+        request = one;
+    }
+
+    /** Returns what is left of the call's wait time; null if it has none. */
+    @Nullable
+    Duration waitTimeLeft() {
+        LockRequest one = request;
+        return one == null ? null : one.waitTimeLeft(start);
     }
 
     static @Nullable HoldScope in(ContextView context) {

@@ -76,6 +76,7 @@ final class ReactiveCall {
         scope = CallersTransaction.isSupported()
                 ? ReactiveTransactions.newScope(method, context)
                 : new HoldScope(HoldScope.in(context), null);
+        assembly.requests().stream().findFirst().ifPresent(scope::waitsFor);
         ofSubscriber = assembly.threads().of(Thread.currentThread());
         starting = StartingThread.of(assembly, context, SubscriberDefer.isDetached(subscriber));
         ofThread = TransactionHolds.of(assembly, subscriber, starting);

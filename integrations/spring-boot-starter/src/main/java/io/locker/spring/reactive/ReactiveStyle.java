@@ -182,7 +182,11 @@ public class ReactiveStyle implements CallStyle {
                 method,
                 guarded
                         ? R2dbcGuard.checkBefore(
-                                RunningTasks.track(scope, wanted), guard, scope.plainHolds(), ReactiveThreads.stages())
+                                RunningTasks.track(scope, wanted),
+                                guard,
+                                scope.plainHolds(),
+                                scope::waitTimeLeft,
+                                ReactiveThreads.stages())
                         : wanted));
     }
 }

@@ -39,6 +39,10 @@ final class R2dbcStatements implements Statements {
     @GuardedBy("this")
     private @Nullable Future<?> running;
 
+    /** The statement that restores a setting which the check has changed; empty if there is none. */
+    @GuardedBy("this")
+    private String undo = "";
+
     /** Throws an {@link IllegalStateException} if the guard does not know the database's placeholders. */
     R2dbcStatements(ConnectionFactory factory, Connection connection) {
         this.connection = connection;
@@ -58,12 +62,28 @@ final class R2dbcStatements implements Statements {
                 .map(found -> found.group().equals("PostgreSQL") ? SqlProduct.POSTGRESQL : SqlProduct.MYSQL);
     }
 
-    /** Sends no further statement, because the transaction is about to roll back and give its connection away. */
+    /** Sends no more of the check, because the transaction is about to roll back and give its connection away. */
     synchronized void cancel() {
-        cancelled = true;
-        if (running != null) {
+        if (running != null && !cancelled) {
             running.cancel(false);
         }
+        if (!cancelled && !undo.isEmpty()) {
+            CompletableFuture<?> unused = send(undo, new Object[0], Result::getRowsUpdated);
+        }
+        cancelled = true;
+    }
+
+    @Override
+    public void changeSession(String sql, String undo) throws SQLException {
+        if (!undo.isEmpty()) {
+            setUndo(undo);
+        }
+        execute(sql);
+        setUndo(undo);
+    }
+
+    private synchronized void setUndo(String sql) {
+        undo = sql;
     }
 
     @Override

@@ -2,15 +2,19 @@ package io.locker.spring.transaction;
 
 import io.locker.api.Hold;
 import io.locker.guards.jdbc.GuardTable;
+import io.locker.guards.jdbc.GuardTimeoutException;
 import io.locker.guards.jdbc.HoldOffers;
 import io.locker.guards.jdbc.JdbcGuard;
 import io.locker.guards.jdbc.StaleSnapshotException;
 import io.locker.guards.jdbc.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.UncategorizedSQLException;
@@ -60,8 +64,9 @@ public final class TransactionGuard {
         }
     }
 
-    public void check(List<Hold> holds) {
-        new Checks(this, holds).run();
+    /** Checks the holds of a call, and waits at most for the rest of its wait time, which is null if it has none. */
+    public void check(List<Hold> holds, @Nullable Duration waitTime) {
+        new Checks(this, holds, waitTime).run();
     }
 
     /** Spring ignores {@code @Transactional} in a slice such as {@code @WebMvcTest}, so nothing needs a guard. */
@@ -87,7 +92,10 @@ public final class TransactionGuard {
     }
 
     /** The part that needs spring-jdbc. */
-    private record Checks(TransactionGuard owner, List<Hold> holds) {
+    private record Checks(
+            TransactionGuard owner,
+            List<Hold> holds,
+            @Nullable Duration waitTime) {
         void run() {
             boolean checked = false;
             for (Object resource :
@@ -107,8 +115,10 @@ public final class TransactionGuard {
                 if (connection.getAutoCommit()) {
                     return false;
                 }
-                owner.guard.obtain().checkWithSnapshot(connection, new HoldOffers(holds));
+                owner.guard.obtain().checkWithSnapshot(connection, new HoldOffers(holds, waitTime));
                 return true;
+            } catch (GuardTimeoutException e) {
+                throw new CannotAcquireLockException(e.getMessage(), e);
             } catch (StaleSnapshotException e) {
                 throw new OptimisticLockingFailureException(STALE_SNAPSHOT + names(holds), e);
             } catch (SQLException e) {
