@@ -164,6 +164,7 @@ final class PostgresExaminer {
             }
             examineSequence();
             server.examineOldSnapshots();
+            server.examineGuardedTransactions();
             examineWakeUps();
         }
     }

@@ -54,6 +54,7 @@ public final class MysqlServerChecks {
             examineReplication(needsRowFormat);
         }
         examineNeighbours(prefix);
+        new GuardedTransactions(queries, checkup).examineMysql();
         new MysqlLimits(queries, checkup).examine();
     }
 

@@ -253,6 +253,10 @@ public final class PostgresServerChecks {
         }
     }
 
+    public void examineGuardedTransactions() {
+        new GuardedTransactions(queries, checkup).examinePostgres();
+    }
+
     public String setting(String name) {
         return queries.column("select current_setting('" + name + "')").get(0);
     }

@@ -18,9 +18,13 @@ import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.connection.ConnectionOpener;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.spi.StoreBackend;
+import io.locker.testkit.Await;
 import io.locker.testsupport.server.MariaDbLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,6 +49,23 @@ final class PortableMariaDbSafeguardsTest {
     @Test
     void theDoctorFindsCommitsThatAreNotSynced() {
         assertThat(findings(address)).contains("innodb_flush_log_at_trx_commit=2");
+    }
+
+    @Test
+    void theDoctorNamesATransactionThatKeepsARowOfTheGuard() throws Exception {
+        run(server, "create table locker_guard (token bigint)");
+        try (Connection hung = connect(server);
+                Statement statement = hung.createStatement()) {
+            hung.setAutoCommit(false);
+            statement.execute("insert into locker_guard values (1)");
+            ResultSet id = statement.executeQuery("select connection_id()");
+            id.next();
+            String session = "session=" + id.getString(1) + " ";
+
+            Await.until("the finding", () -> findings(address).contains(session));
+            hung.rollback();
+            assertThat(findings(address)).doesNotContain(session);
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.locker.jdbc.product;
 
+import static io.locker.jdbc.product.SqlServers.connect;
 import static io.locker.jdbc.product.SqlServers.findings;
 import static io.locker.jdbc.product.SqlServers.provider;
 import static io.locker.jdbc.product.SqlServers.request;
@@ -19,6 +20,9 @@ import io.locker.testkit.TestProcess;
 import io.locker.testsupport.server.PostgresLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
@@ -60,6 +64,23 @@ final class PortablePostgresSafeguardsTest {
 
         try (StoreBackend store = open()) {
             assertThat(store.read(NAME).document()).isEqualTo("held");
+        }
+    }
+
+    @Test
+    void theDoctorNamesATransactionThatKeepsARowOfTheGuard() throws Exception {
+        run(primary, "create table locker_guard (token bigint)");
+        try (Connection hung = connect(primary);
+                Statement statement = hung.createStatement()) {
+            hung.setAutoCommit(false);
+            statement.execute("insert into locker_guard values (1)");
+            ResultSet id = statement.executeQuery("select pg_backend_pid()");
+            id.next();
+            String session = "session=" + id.getString(1) + " ";
+
+            Await.until("the finding", () -> findings(address).contains(session));
+            hung.rollback();
+            assertThat(findings(address)).doesNotContain(session);
         }
     }
 
