@@ -63,6 +63,7 @@ final class ForceUnlockCommand implements Callable<Integer> {
                     before.isFree()
                             ? "The lock is not held. name=" + checked
                             : "The lock was broken. name=" + checked + ": " + HolderText.heldBy(before.holders()));
+            LockText.noteOnSeries(before).ifPresent(Terminal::say);
         }
         return ExitCode.OK;
     }
@@ -72,7 +73,10 @@ final class ForceUnlockCommand implements Callable<Integer> {
             throw new CommandException(
                     ExitCode.BUSY,
                     "The lock is held with a different token; that hold was not broken. --token=" + token + " "
-                            + lock.explain());
+                            + lock.explain()
+                            + LockText.noteOnSeries(lock)
+                                    .map(note -> " " + note)
+                                    .orElse(""));
         }
         return lock;
     }

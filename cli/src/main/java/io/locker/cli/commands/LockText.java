@@ -6,6 +6,7 @@ import io.locker.api.LockInfo.AttachedValue;
 import io.locker.api.LockInfo.Holder;
 import io.locker.api.LockInfo.Share;
 import io.locker.api.LockInfo.Waiter;
+import io.locker.api.LockMode;
 import io.locker.api.LockStatus;
 import io.locker.cli.support.Durations;
 import io.locker.cli.support.HolderText;
@@ -109,6 +110,17 @@ final class LockText {
                         .append(Durations.describe(value.age()))
                         .append(" old"));
         return page.toString();
+    }
+
+    /** Returns what an operator must know about an exclusive holder, whose hand-overs the backend does not see. */
+    static Optional<String> noteOnSeries(LockInfo info) {
+        boolean mayBeSeries = info.limit() == 0
+                && info.holders().stream()
+                        .anyMatch(holder -> holder.share().mode() == LockMode.EXCLUSIVE && !holder.isKept());
+        return mayBeSeries
+                ? Optional.of("The purpose, time and token belong to a series of holds: in the first half second, the"
+                        + " process may have passed the lock to another of its threads.")
+                : Optional.empty();
     }
 
     /** The value of an election is shown as its leader gave it, without the line that elections put before it. */

@@ -28,6 +28,9 @@ final class ShowCommand implements Callable<Integer> {
     public Integer call() {
         LockStatus status = inspect(new LockName(LockNames.checked(name)));
         Terminal.out().println(json ? LockJson.of(status) : LockText.page(status));
+        if (!json) {
+            LockText.noteOnSeries(status.info()).ifPresent(Terminal::say);
+        }
         return ExitCode.OK;
     }
 

@@ -150,6 +150,12 @@ final class LockOutputTest {
         }
 
         @Test
+        void onlyAnExclusiveHolderMayStandForASeriesOfHolds() {
+            assertThat(LockText.noteOnSeries(HELD)).get().asString().contains("series of holds");
+            assertThat(LockText.noteOnSeries(PERMITS)).isEmpty();
+        }
+
+        @Test
         void showsALeadersValueWithoutItsInternalHeader() {
             assertThat(pageWithValue("election/1 value " + GREAT + "\nhttp://node-7"))
                     .endsWith("\n  leader's value \"http://node-7\", 2 s old");
