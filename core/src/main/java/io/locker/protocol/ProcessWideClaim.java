@@ -29,6 +29,12 @@ public abstract class ProcessWideClaim {
         LEAVING
     }
 
+    /**
+     * For how many nanoseconds after the grant the lock may be handed over. The backend goes on showing the first
+     * owner, so a hold that an operator has had time to see must not pass its grant on.
+     */
+    static final long LONGEST_SERIES = 500_000_000L;
+
     final LockName name;
     final ClaimId id;
     final LockOperation.WaitMode waitMode;
@@ -159,10 +165,12 @@ public abstract class ProcessWideClaim {
     }
 
     /**
-     * Whether the local queue has a next caller, and other processes have not waited too long for a hand-over to it.
+     * Whether the local queue has a next caller, the grant is young, and other processes have not waited too long for a
+     * hand-over.
      */
     final boolean mayBeHandedOver(long now) {
         return !localQueue.isEmpty()
+                && now - grantedAt < LONGEST_SERIES
                 && new FencingToken(held().token()).next().isPresent()
                 && (!contended || quota > 0 || (most > 0 && now - servesUntil < 0));
     }

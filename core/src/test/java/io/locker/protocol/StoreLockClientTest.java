@@ -362,6 +362,19 @@ class StoreLockClientTest {
         }
 
         @Test
+        void theHoldAfterASlowOneGetsAGrantOfItsOwn() {
+            holds(record(5, OWN));
+            joins(SECOND);
+            assertThat(lockClient.updates()).anyMatch(ClaimUpdate.Granted.class::isInstance);
+            now += ProcessWideClaim.LONGEST_SERIES;
+
+            lockClient.want(new LockOperation.Release(OWN, 0), now);
+
+            assertThat(lockClient.updates()).noneMatch(ClaimUpdate.Granted.class::isInstance);
+            assertThat(writes().document()).isNull();
+        }
+
+        @Test
         void yieldsToOtherClientsAfterAShortTime() {
             holds(record(5, OWN, OTHER));
             now += MOST.moment();
