@@ -16,15 +16,16 @@ import java.util.stream.Stream;
 /** Two loops of {@code locker run} on one lock, so that one job runs while the other waits. */
 final class CompetingJobs implements AutoCloseable {
     /**
-     * Works for ten seconds, and needs up to two to stop after TERM. A lock on a local file shows a second job. The
+     * Works until its round is over, and needs up to two seconds to stop after TERM. A lock on a local file shows a second job. The
      * sleeps ignore TERM, as a step does that must not be interrupted.
      */
     private static final String JOB = """
             exec 9>>"$0/working"
             flock -n 9 || { echo overlap >>"$0/events"; exit; }
+            read -r own <"$0/round"
             echo run >>"$0/events"
             trap 'stopped=yes' TERM
-            for second in 1 2 3 4 5 6 7 8 9 10; do
+            while read -r round <"$0/round"; [ "${round:-$own}" = "$own" ]; do
                 last=$stopped
                 (trap '' TERM; sleep 1)
                 [ -z "$last" ] || { echo stopped >>"$0/events"; exit; }
@@ -43,6 +44,7 @@ final class CompetingJobs implements AutoCloseable {
         this.address = address;
         this.directory = Files.createDirectories(directory).toAbsolutePath();
         Files.writeString(directory.resolve("events"), "");
+        beginRound(0);
         command = new ProcessBuilder(launcher, "run", "--at", address, "--ttl", lease.toSeconds() + "s")
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
@@ -64,6 +66,15 @@ final class CompetingJobs implements AutoCloseable {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
+        }
+    }
+
+    /** Lets the job of an earlier round finish. */
+    void beginRound(int round) {
+        try {
+            Files.writeString(directory.resolve("round"), round + "\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

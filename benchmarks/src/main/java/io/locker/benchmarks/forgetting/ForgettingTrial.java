@@ -109,12 +109,14 @@ public final class ForgettingTrial implements Trial {
 
         List<List<String>> run(Report report) {
             int[] harmful = new int[loads.size() + 1];
-            awaitRecovery();
+            awaitRecovery(0);
             for (int done = 1; done <= repeats; done++) {
                 List<Long> before = overlaps();
                 fault.inject(servers);
                 Await.letPass(lease);
-                awaitRecovery();
+                long runs = jobs.count("run");
+                jobs.beginRound(done);
+                awaitRecovery(runs);
                 List<Long> after = overlaps();
                 for (int at = 0; at < harmful.length; at++) {
                     harmful[at] += after.get(at) > before.get(at) ? 1 : 0;
@@ -126,8 +128,7 @@ public final class ForgettingTrial implements Trial {
         }
 
         /** Each fault must meet a running job, a waiting one, and clients that take locks. */
-        private void awaitRecovery() {
-            long runs = jobs.count("run");
+        private void awaitRecovery(long runs) {
             servers.awaitHealthy();
             List<Long> before =
                     loads.stream().map(load -> load.counts().grants()).toList();

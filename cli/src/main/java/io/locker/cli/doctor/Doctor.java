@@ -63,6 +63,8 @@ public final class Doctor {
                 fillIn(
                         List.of(Check.RIGHTS, Check.ACQUIRE, Check.HAND_OVER),
                         "No lock was tried, because a write to a replica can stop its replication.");
+            } else if (hasFinding(Check.ACQUIRE)) {
+                fillIn(List.of(Check.RIGHTS, Check.HAND_OVER), "No lock was tried, because the backend grants none now.");
             } else {
                 runTrials(scratchName, mayCreate);
             }
@@ -159,8 +161,12 @@ public final class Doctor {
     }
 
     private boolean exclusionFails() {
+        return hasFinding(Check.EXCLUSION);
+    }
+
+    private boolean hasFinding(Check check) {
         return checkup.results().stream()
-                .anyMatch(result -> result.check() == Check.EXCLUSION && result.status() == Checkup.Status.FINDING);
+                .anyMatch(result -> result.check() == check && result.status() == Checkup.Status.FINDING);
     }
 
     private void tryLock(String name, boolean mayCreate) throws InterruptedException {

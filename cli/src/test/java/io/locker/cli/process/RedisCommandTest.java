@@ -52,6 +52,23 @@ final class RedisCommandTest extends ServerBackendCommandTest {
     class OfAFault {
 
         @Test
+        void thePauseAfterARestartIsExplained() {
+            TestProcess holder = run("--ttl", "2m", "a", "--", "sh", "-c", "echo began; sleep 600");
+            holder.awaitOut("began");
+            server.kill();
+            server.restart();
+            assertThat(holder.exitCode()).isEqualTo(79);
+
+            TestProcess run = run("--no-wait", "b", "--", "true");
+            TestProcess doctor = locker("doctor");
+
+            assertThat(run.exitCode()).isEqualTo(69);
+            assertThat(run.err()).contains("because a failover or a restart", "remaining=");
+            assertThat(doctor.exitCode()).isOne();
+            assertThat(doctor.out()).contains("Redis grants no lock for now", "No lock was tried");
+        }
+
+        @Test
         void anUnreachableServerIsReportedInOneSentence() {
             server.kill();
             for (List<String> words : List.of(List.of("run", "a", "--", "true"), List.of("ls"))) {

@@ -23,7 +23,7 @@ final class UnreachableBackendTest extends CommandTest {
 
     @Override
     String at() {
-        return "redis://:right@127.0.0.1:" + server.port();
+        return "redis://:right@127.0.0.1:" + server.port() + "?maxGrantPause=1s";
     }
 
     @Test
