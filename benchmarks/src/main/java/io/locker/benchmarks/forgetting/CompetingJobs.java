@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 /** Two loops of {@code locker run} on one lock, so that one job runs while the other waits. */
 final class CompetingJobs implements AutoCloseable {
     /**
-     * Works until its round is over, and needs up to two seconds to stop after TERM. A lock on a local file shows a second job. The
-     * sleeps ignore TERM, as a step does that must not be interrupted.
+     * Works until its round is over, and needs up to two seconds to stop after TERM. A lock on a local file shows a
+     * second job. The sleeps ignore TERM, as a step does that must not be interrupted.
      */
     private static final String JOB = """
             exec 9>>"$0/working"

@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * Clients of one library that compete for a few lasting locks, and for a stream of new names. A holder works in short steps, asks its library before each
- * whether the hold is valid, and stops if it is not.
+ * Clients of one library that compete for a few lasting locks, and for a stream of new names. A holder works in short
+ * steps, asks its library before each whether the hold is valid, and stops if it is not.
  */
 final class WatchedLoad implements AutoCloseable {
     private static final int CLIENTS = 4;
@@ -86,8 +86,8 @@ final class WatchedLoad implements AutoCloseable {
     private void compete(ComparedClient client, Supplier<String> names, int steps) {
         while (!closed) {
             String name = names.get();
-            Resource resource =
-                    resources.computeIfAbsent(name, first -> new Resource(steps, new AtomicLong(), new AtomicInteger()));
+            Resource resource = resources.computeIfAbsent(
+                    name, first -> new Resource(steps, new AtomicLong(), new AtomicInteger()));
             try {
                 ComparedLock lock = client.lock(name);
                 lock.acquire();

@@ -64,7 +64,9 @@ public final class Doctor {
                         List.of(Check.RIGHTS, Check.ACQUIRE, Check.HAND_OVER),
                         "No lock was tried, because a write to a replica can stop its replication.");
             } else if (hasFinding(Check.ACQUIRE)) {
-                fillIn(List.of(Check.RIGHTS, Check.HAND_OVER), "No lock was tried, because the backend grants none now.");
+                fillIn(
+                        List.of(Check.RIGHTS, Check.HAND_OVER),
+                        "No lock was tried, because the backend grants none now.");
             } else {
                 runTrials(scratchName, mayCreate);
             }
