@@ -26,11 +26,15 @@ final class ChildCommandBuilder {
         String command = options.command().get(0);
         executables.check(command);
         Watchdog.requireIfDemanded(options.care().dieWithParent(), Watchdog.programs());
-        List<String> words = new ArrayList<>(options.command());
-        // env would take such a word for a variable.
-        if (!words.get(0).contains("=")) {
-            words.addAll(0, withSignals(executables, Long.getLong("locker.caller.ignored", 0)));
+        List<String> words = new ArrayList<>(withSignals(executables, Long.getLong("locker.caller.ignored", 0)));
+        if (!words.isEmpty() && command.contains("=")) {
+            // env would take such a word for a variable. With 0, nice only replaces itself by the command.
+            if (executables.find("nice").isEmpty()) {
+                return options.command();
+            }
+            words.addAll(List.of("nice", "-n", "0", "--"));
         }
+        words.addAll(options.command());
         return words;
     }
 

@@ -1,13 +1,34 @@
 package io.locker.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class ChildCommandBuilderTest {
+    @Test
+    void aCommandWithAnEqualsSignCanBeSentQuit(@TempDir Path directory) throws IOException {
+        Executables executables = new Executables(System.getenv("PATH"));
+        assumeTrue(Files.exists(Path.of("/proc/self/status")) && executables.knows("env", "default-signal"));
+        Path command = Files.writeString(directory.resolve("day=1"), "#!/bin/sh\nexec grep SigBlk /proc/self/status\n");
+        assertThat(command.toFile().setExecutable(true)).isTrue();
+        RunOptions options = RunParser.parse(List.of("a", "--", command.toString()));
+
+        Process process = new ProcessBuilder(ChildCommandBuilder.prepare(options, executables)).start();
+
+        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                .matches("SigBlk:\\s+0+\\s*");
+    }
+
     @Nested
     class TheEnvironment {
         private final GrantEnvironment mark = new GrantEnvironment("a", "1024", "s1");
