@@ -37,6 +37,7 @@ final class KeptHold implements AcquiredHold, HoldOrigin.Known {
     private final @Nullable CompletableFuture<Optional<Loss.Reason>> returned;
 
     private final Thread taker = Thread.currentThread();
+    private final CompletableFuture<Loss> lost = new CompletableFuture<>();
     private volatile long waitTimeNanos = Long.MAX_VALUE;
     private volatile boolean released;
     private volatile @Nullable LeakDetectingHold ordinary;
@@ -74,6 +75,7 @@ final class KeptHold implements AcquiredHold, HoldOrigin.Known {
     void becomeOrdinary() {
         LeakDetectingHold own = LeakDetectingHold.takeOver(grant, token(), takenAt, taker);
         ordinary = own;
+        CompletableFuture<?> unused = own.lost().thenAccept(lost::complete);
         if (subscriptions != null) {
             subscriptions.forEach(subscription -> subscription.accept(own));
         }
@@ -93,7 +95,7 @@ final class KeptHold implements AcquiredHold, HoldOrigin.Known {
         return own;
     }
 
-    /** A loss or a waiter makes the hold an ordinary one first, so a subscription can wait until then. */
+    /** A waiter makes the hold an ordinary one first, so a subscription can wait until then. */
     private void subscribe(Consumer<Hold> subscription) {
         boolean waits = lock.ifBorrowedBy(this, () -> {
             subscriptions = subscriptions != null ? subscriptions : new ArrayList<>();
@@ -174,13 +176,12 @@ final class KeptHold implements AcquiredHold, HoldOrigin.Known {
         requireOrdinary().extend(maxHold, holdAtLeast);
     }
 
+    /** Unlike a copy, the returned future is forgotten as soon as its owner completes or cancels it. */
     @Override
     public CompletableFuture<Loss> lost() {
-        CompletableFuture<Loss> lost = new CompletableFuture<>();
-        subscribe(own -> {
-            CompletableFuture<?> unused = own.lost().thenAccept(lost::complete);
-        });
-        return lost;
+        CompletableFuture<Loss> own = new CompletableFuture<>();
+        CompletableFuture<?> unused = lost.acceptEither(own, own::complete);
+        return own;
     }
 
     @Override

@@ -46,6 +46,13 @@ public final class InterruptOnLoss {
         }
     }
 
+    /** Exempts all work that this thread is now running from the interrupt. */
+    static void spareCurrentThread() {
+        for (InterruptOnLoss work = INNERMOST.get(Thread.currentThread()); work != null; work = work.enclosing) {
+            work.scope.close();
+        }
+    }
+
     private void interrupt() {
         lost = true;
         scope.interrupt();

@@ -226,6 +226,8 @@ public final class RunningCalls {
      */
     public void closeAfterLastCall(Runnable closeClient) {
         all().filter(Call::awaitsShutdown).forEach(call -> call.needsLock = false);
+        // A call that is itself stopping the application loses its hold here, and has yet to destroy the other beans.
+        InterruptOnLoss.spareCurrentThread();
         closer = closeClient;
         if (tryMarkAsClosed()) {
             closeClient.run();

@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
+import io.locker.LockerOptions;
+import io.locker.api.DistributedLock;
 import io.locker.api.DistributedLock.LockedAction;
 import io.locker.api.Hold;
 import io.locker.api.JobState;
 import io.locker.api.LockLostException;
+import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
@@ -130,6 +134,57 @@ class InterruptOnLossTest {
                 return watch.get() == null;
             });
         }
+    }
+
+    @Test
+    void aHoldOfAKeptLockForgetsAWatchThatHasEnded() throws Exception {
+        try (Locker keeper = Locker.open(address, LockerOptions.defaults().withKeptLocks(true));
+                Hold hold = borrowKeptGrant(keeper.lock("a"))) {
+            WeakReference<CompletableFuture<?>> watch = endedWatchOf(hold);
+
+            Await.until("the watch is collected", () -> {
+                System.gc();
+                return watch.get() == null;
+            });
+        }
+    }
+
+    @Test
+    void aLossInterruptsTheBodyOfAKeptLock() throws Exception {
+        try (Locker keeper = Locker.open(address, LockerOptions.defaults().withKeptLocks(true));
+                Hold hold = borrowKeptGrant(keeper.lock("a"))) {
+            assertThatThrownBy(() -> InterruptOnLoss.run(List.of(hold), () -> {
+                        operator.lock("a").breakHolds("a test");
+                        waitForInterrupt();
+                        return true;
+                    }))
+                    .isInstanceOf(InterruptedException.class);
+        }
+    }
+
+    @Test
+    void aCallThatStopsTheApplicationIsNotInterruptedWhenItsClientCloses() {
+        RunningCalls calls = new RunningCalls(TimeSource.system());
+
+        assertThatThrownBy(() -> locker.lock("a").run(hold -> {
+                    RunningCalls.Call call = calls.begin("a");
+                    calls.closeAfterLastCall(locker::close);
+                    Await.loss(hold);
+                    Thread.sleep(100); // the destroy method of another bean
+                    call.close();
+                }))
+                .isInstanceOf(LockLostException.class)
+                .hasNoCause();
+    }
+
+    private static Hold borrowKeptGrant(DistributedLock lock) throws InterruptedException {
+        Hold hold = lock.acquire();
+        for (int tries = 0; !hold.getClass().getSimpleName().equals("KeptHold"); tries++) {
+            assertThat(tries).as("acquires before the lock is kept").isLessThan(100_000);
+            hold.close();
+            hold = lock.acquire();
+        }
+        return hold;
     }
 
     private static WeakReference<CompletableFuture<?>> endedWatchOf(Hold hold) {
