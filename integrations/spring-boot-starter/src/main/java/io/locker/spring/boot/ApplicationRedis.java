@@ -24,7 +24,7 @@ final class ApplicationRedis {
         StringBuilder address = new StringBuilder(
                 RedisAddressResolver.of(settings, Objects.requireNonNullElse(properties.namespace(), "locker")));
         properties
-                .backendOptions("allowEviction", "waitTimeout", "passwordFile")
+                .backendOptions("allowEviction", "maxGrantPause", "waitTimeout", "passwordFile")
                 .forEach((name, value) -> address.append(RedisAddressResolver.parameter(name, value)));
         RedisOptions options = settings.options();
         return () -> {

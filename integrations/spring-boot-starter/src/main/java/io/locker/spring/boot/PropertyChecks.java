@@ -18,6 +18,7 @@ final class PropertyChecks {
             "locker.startup-timeout",
             "locker.shutdown-timeout",
             "locker.options.look-again",
+            "locker.options.max-grant-pause",
             "locker.options.wait-timeout");
 
     private PropertyChecks() {}

@@ -129,6 +129,16 @@ class LockerPropertiesTest {
     }
 
     @Test
+    void aPropertyLimitsThePauseOfGrants() {
+        try (TestServer redis = TestServers.own(RedisLaunchConfig.PLAIN)) {
+            on(redis).withPropertyValues("locker.options.max-grant-pause=0").run(LockerPropertiesTest::assertLocks);
+            on(redis)
+                    .withPropertyValues("locker.options.max-grant-pause=500")
+                    .run(context -> assertThat(context).getFailure().hasMessageContaining("max-grant-pause"));
+        }
+    }
+
+    @Test
     void theApplicationsCredentialProviderLogsIn() {
         RedisCredentialsProviderFactory credentials = new RedisCredentialsProviderFactory() {
             @Override
