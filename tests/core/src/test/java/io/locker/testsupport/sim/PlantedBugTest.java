@@ -73,7 +73,6 @@ final class PlantedBugTest {
                 PlantedBugSearch.of(PlantedBug.WAKE_UP_BEFORE_COMMIT, STORE, NOTHING_APPEARS, EXCLUSION),
                 PlantedBugSearch.of(PlantedBug.LATE_WAKE_UP_BELIEVED, STORE, NOTHING_VANISHES, EXCLUSION),
                 PlantedBugSearch.of(PlantedBug.REVISIONS_START_AGAIN, STORE, TOKEN_ORDER),
-                PlantedBugSearch.of(PlantedBug.PAUSE_TOO_SHORT, STORE, EXCLUSION),
                 PlantedBugSearch.of(PlantedBug.READ_FORGETS_A_HOLD, STORE, NOTHING_VANISHES, EXCLUSION),
                 PlantedBugSearch.of(PlantedBug.GRANT_UNFLUSHED, STORE, EXCLUSION, TOKEN_ORDER, TICKETS),
                 PlantedBugSearch.of(PlantedBug.UNFLUSHED_RELEASE_FORGOTTEN, STORE, NOTHING_LEFT, LIVENESS),

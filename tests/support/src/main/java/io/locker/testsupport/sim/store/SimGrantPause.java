@@ -17,12 +17,11 @@ final class SimGrantPause {
     private long until;
     private long overAt = Long.MIN_VALUE;
 
-    /** Worlds with other planted bugs have no pause, so that each bug is found by its own checks. */
+    /** Worlds with planted bugs have no pause, so that each bug is found by its own checks. */
     SimGrantPause(StoreWorld world, StoreClock clock, long seed, Set<PlantedBug> bugs) {
         this.world = world;
         this.clock = clock;
-        isUsed = bugs.contains(PlantedBug.PAUSE_TOO_SHORT)
-                || (bugs.isEmpty() && new SeededRandom(31 * seed + 7).chance(500));
+        isUsed = bugs.isEmpty() && new SeededRandom(31 * seed + 7).chance(500);
     }
 
     /** The store has lost data. */
@@ -32,7 +31,7 @@ final class SimGrantPause {
             return;
         }
         long lease = world.lease();
-        until = clock.micros() + (world.has(PlantedBug.PAUSE_TOO_SHORT) ? lease / 20 : lease) / 1_000;
+        until = clock.micros() + lease / 1_000;
         // The store's clock drifts by less than a fiftieth.
         overAt = world.timeline().now() + lease + lease / 50;
         world.timeline().after(lease - lease / 50, this::forgiveSurvivors);

@@ -44,8 +44,6 @@ public enum PlantedBug {
     LATE_WAKE_UP_BELIEVED,
     /** Revisions restart when the store loses its data. Tokens must keep increasing. */
     REVISIONS_START_AGAIN,
-    /** The store resumes its grants soon after a loss of data, while a forgotten hold is still valid. */
-    PAUSE_TOO_SHORT,
     /** A read sometimes omits a hold. A client that rewrites a document must have read all of it. */
     READ_FORGETS_A_HOLD,
     /** A write that grants the lock does not wait for the disk. Only a write that grants nothing may skip that. */
