@@ -296,11 +296,6 @@ public final class Locker implements AutoCloseable {
      * Returns a multi-lock, without acquiring it. Its methods acquire either all of the named locks or none of them. No
      * I/O.
      *
-     * <p>On {@code locker:}, on {@code rabbitmq:}, and on {@code kafka:} with one partition, a multi-lock has at most
-     * 64 names, and can deadlock with a caller that nests its locks. There, never nest a name that any multi-lock uses,
-     * or add {@code multiLocks=ordered} to the address of all clients, which also lifts that limit. {@link MultiLock}
-     * explains why.
-     *
      * @param names at least one name; a name given twice counts once
      * @return the multi-lock
      * @throws IllegalArgumentException if no name is given, or a name is not a valid {@link LockName}

@@ -124,7 +124,7 @@ class NullArgumentsTest {
         DistributedLock lock = locker.lock("a");
         LockName name = new LockName("a");
         FencingToken token = new FencingToken(1);
-        LockInfo info = new LockInfo(name, 0, List.of(), List.of(), Optional.empty(), false, false, false);
+        LockInfo info = new LockInfo(name, 0, List.of(), List.of(), Optional.empty(), false, false);
         LockInfo.GrantInfo grant = new LockInfo.GrantInfo(token, Optional.empty(), false, false);
         LockInfo.Share share = new LockInfo.Share(LockMode.SHARED, 0);
         MultiLock all = locker.all("b", "c");

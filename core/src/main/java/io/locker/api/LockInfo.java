@@ -14,8 +14,6 @@ import java.util.Optional;
  * @param waiters the waiters, in queue order
  * @param value the attached value, if any
  * @param isElection whether a holder or a waiter is a candidate of an {@link Election}
- * @param isReservedForMultiLock whether nobody holds the lock, and yet nobody can get it, because its first waiter is a
- *     {@link MultiLock} that waits for another of its locks
  * @param isTruncated whether the lists have only the first holders or waiters, because the lock server limits the size
  *     of its response
  */
@@ -26,7 +24,6 @@ public record LockInfo(
         List<Waiter> waiters,
         Optional<AttachedValue> value,
         boolean isElection,
-        boolean isReservedForMultiLock,
         boolean isTruncated) {
 
     /**
@@ -38,7 +35,6 @@ public record LockInfo(
      * @param waiters the waiters, in queue order
      * @param value the attached value, if any
      * @param isElection whether the lock is in use as an election
-     * @param isReservedForMultiLock whether callers must wait behind a multi-lock although the lock is free
      * @param isTruncated whether the lists have only the first holders or waiters
      */
     public LockInfo {

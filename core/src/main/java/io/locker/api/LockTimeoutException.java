@@ -6,11 +6,6 @@ import java.util.Objects;
 public final class LockTimeoutException extends LockException {
     private static final long serialVersionUID = 1L;
 
-    private static final String BEHIND_MULTI_LOCK = " hint=Nobody holds the lock, but a multi-lock is first in its"
-            + " queue and waits for another lock. If this caller holds that one, they are in a deadlock; add"
-            + " multiLocks=ordered to the address of all clients, or never nest a name that a"
-            + " multi-lock uses.";
-
     private final transient LockInfo seen;
 
     /**
@@ -32,8 +27,7 @@ public final class LockTimeoutException extends LockException {
         super(
                 "The lock was not granted in time. "
                         + Objects.requireNonNull(seen, "seen").explain()
-                        + (Objects.requireNonNull(more, "more").isEmpty() ? "" : " " + more)
-                        + (seen.isReservedForMultiLock() ? BEHIND_MULTI_LOCK : ""),
+                        + (Objects.requireNonNull(more, "more").isEmpty() ? "" : " " + more),
                 Effect.NOTHING_CHANGED,
                 null);
         this.seen = seen;

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The holds of several locks that were acquired together. Each has its own token if the locks were acquired one by one;
- * all share one token if they were acquired in one step. Threading is as described for {@link Hold}.
+ * The holds of several locks that were acquired together. Each has its own token. Threading is as described for
+ * {@link Hold}.
  */
 public interface MultiHold extends AutoCloseable {
 
@@ -48,7 +48,7 @@ public interface MultiHold extends AutoCloseable {
     CompletableFuture<Loss> lost();
 
     /**
-     * Releases all holds, in reverse order of acquisition.
+     * Releases all holds, in a few batches. Waits for the responses until none has come for one request timeout.
      *
      * @return {@link Release#RELEASED} if all holds were valid until now
      * @throws OutcomeUnknownException as for {@link Hold#release()}; the other holds are still released

@@ -4,26 +4,27 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A set of locks that are acquired together: either all of them or none.
  *
- * <p>Callers that acquire all their locks this way cannot deadlock with each other, provided that all clients use the
- * same one of these two methods:
+ * <p>A multi-lock may try many names at once, but it waits only for the smallest name that it lacks, and holds no
+ * greater name while it waits. So it cannot deadlock with another multi-lock, or with a caller that nests the same
+ * locks in the order of their names ({@link String#compareTo}). A try never queues, and never overtakes a waiter. A
+ * lock that was tried and given back may make another caller's {@code tryAcquire} fail at that moment.
  *
- * <ul>
- *   <li><b>In order.</b> A client without the capability {@code ATOMIC_MULTI} takes the locks one after the other in
- *       the order of their names, and holds the earlier ones while it waits for the next. Each lock has its own token.
- *       Other callers may nest the same locks, if they also take them in the order of their names.
- *   <li><b>In one step.</b> A client with that capability gets all the locks at once, with one token, and holds none
- *       while it waits. This is the default on {@code locker:}, on {@code rabbitmq:}, and on {@code kafka:} with one
- *       partition. Acquiring more than 64 names fails with a {@link LimitReachedException}.
- * </ul>
+ * <p>The maximum wait applies to all locks together. {@link AcquireOptions#maxHold(Duration) maxHold} and
+ * {@link AcquireOptions#holdAtLeast(Duration) holdAtLeast} count from the grant of the whole, and apply to each lock.
+ * If a lock is lost while the call waits for a later one, the call takes it again, or throws a
+ * {@link BackendUnavailableException} if it has no time left.
  *
- * <p>A multi-lock that waits to be granted in one step queues at each of its locks, even at the free ones. It therefore
- * deadlocks with a caller that holds one of them and asks for another, in whatever order. On those backends, either
- * never nest a name that any multi-lock uses, or add {@code multiLocks=ordered} to the address of all clients. A client
- * with that parameter takes its multi-locks in order, and lacks {@code ATOMIC_MULTI}.
+ * <p>A call that ends without the holds releases what it has taken, regardless of {@code holdAtLeast}. After a timeout
+ * or an interrupt, it waits at most half a second for those releases, and after a failure of the backend not at all;
+ * the client completes them in the background. If the names would exceed the client's limit on claims, the call throws
+ * a {@link LimitReachedException} before it takes anything.
+ *
+ * <p>The client never {@linkplain LockInfo.Holder#isKept() keeps} a lock of a multi-lock after its release.
  */
 public interface MultiLock {
 
@@ -51,9 +52,29 @@ public interface MultiLock {
      * @param options the maximum total wait, and the options for the holds
      * @return the holds
      * @throws InterruptedException if interrupted while waiting; nothing is held
+     * @throws LockTimeoutException if the wait has timed out; it names the lock that the call waited for
      * @throws LockException as for {@link DistributedLock#acquire(AcquireOptions)}; nothing is held
      */
     MultiHold acquire(AcquireOptions options) throws InterruptedException;
+
+    /**
+     * Acquires all locks asynchronously with the default options.
+     *
+     * @return a future of the holds, as for {@link #acquireAsync(AcquireOptions)}
+     */
+    default CompletableFuture<MultiHold> acquireAsync() {
+        return acquireAsync(AcquireOptions.defaults());
+    }
+
+    /**
+     * Acquires all locks asynchronously. Cancelling the future ends the wait, and releases the locks that were taken. A
+     * stage of the future must not block, as {@link DistributedLock#acquireAsync(AcquireOptions)} explains.
+     *
+     * @param options the maximum total wait, and the options for the holds
+     * @return a future of the holds; completes exceptionally with the exception that {@link #acquire(AcquireOptions)}
+     *     would throw. Its stages run on the client's callback thread
+     */
+    CompletableFuture<MultiHold> acquireAsync(AcquireOptions options);
 
     /**
      * Acquires all locks if all of them are free now.

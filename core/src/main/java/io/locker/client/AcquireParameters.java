@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * What an acquire asks for.
  *
  * @param waitMode how the claim waits; overridden by options that say to poll or not to wait
- * @param together the other locks of the same claim
  * @param keeping the link to the kept lock that asks for the grant; null for an ordinary grant
  * @param isCandidate whether the claim is marked as that of a candidate in an election
  * @param isOfJob whether a job claims the lock, for a run or for one of its records
@@ -38,7 +37,6 @@ record AcquireParameters(
         Demand demand,
         AcquireOptions options,
         WaitMode waitMode,
-        List<LockName> together,
         @Nullable Keeping keeping,
         boolean isCandidate,
         boolean isOfJob) {
@@ -53,7 +51,7 @@ record AcquireParameters(
     }
 
     AcquireParameters(LockName name, Demand demand, AcquireOptions options, WaitMode waitMode) {
-        this(name, demand, options, waitMode, List.of(), null, false, false);
+        this(name, demand, options, waitMode, null, false, false);
     }
 
     /** Returns the maximum wait in nanoseconds, or {@link #UNLIMITED}. */
@@ -91,7 +89,7 @@ record AcquireParameters(
 
     /** Returns a copy that asks for a grant that is kept between holds. */
     AcquireParameters keptBy(Keeping keeper) {
-        return new AcquireParameters(name, demand, options, waitMode, together, keeper, isCandidate, isOfJob);
+        return new AcquireParameters(name, demand, options, waitMode, keeper, isCandidate, isOfJob);
     }
 
     /** Returns the context for the hold that this acquire creates. */
@@ -101,12 +99,12 @@ record AcquireParameters(
 
     /** Returns a copy whose claim is marked as that of a candidate. */
     AcquireParameters asCandidate() {
-        return new AcquireParameters(name, demand, options, waitMode, together, keeping, true, isOfJob);
+        return new AcquireParameters(name, demand, options, waitMode, keeping, true, isOfJob);
     }
 
     /** Returns a copy that observers see as the claim of a job. */
     AcquireParameters ofJob() {
-        return new AcquireParameters(name, demand, options, waitMode, together, keeping, isCandidate, true);
+        return new AcquireParameters(name, demand, options, waitMode, keeping, isCandidate, true);
     }
 
     /** Describes this acquire to observers. */
@@ -121,7 +119,7 @@ record AcquireParameters(
     AcquireParameters once() {
         return waitMode == WaitMode.TICKET
                 ? queuingFor(Duration.ZERO)
-                : new AcquireParameters(name, demand, options, WaitMode.TRY, together, keeping, isCandidate, isOfJob);
+                : new AcquireParameters(name, demand, options, WaitMode.TRY, keeping, isCandidate, isOfJob);
     }
 
     /** Returns a copy that waits in the queue for at most the given time. */
@@ -131,7 +129,6 @@ record AcquireParameters(
                 demand,
                 options.waiting(Waiting.queue()).waitAtMost(longest),
                 waitMode == WaitMode.TICKET ? waitMode : WaitMode.QUEUE,
-                together,
                 keeping,
                 isCandidate,
                 isOfJob);
@@ -143,8 +140,7 @@ record AcquireParameters(
             return this;
         }
         Duration left = Duration.ofNanos(Math.max(1, longestWait() - nanos));
-        return new AcquireParameters(
-                name, demand, options.waitAtMost(left), waitMode, together, keeping, isCandidate, isOfJob);
+        return new AcquireParameters(name, demand, options.waitAtMost(left), waitMode, keeping, isCandidate, isOfJob);
     }
 
     /**
@@ -161,7 +157,7 @@ record AcquireParameters(
         boolean named = !actor.isEmpty() && client.capabilities().has(Capability.DEADLOCK_SEARCH);
         ClaimOrigin origin = new ClaimOrigin(client.holder(), options.purpose(), named ? actor : "");
         ClaimOrigin marked = keeping != null ? origin.kept(id) : isCandidate ? origin.candidate(id) : origin;
-        return new Claim(id, demand, marked, "", together);
+        return new Claim(id, demand, marked, "", List.of());
     }
 
     /** Describes this acquire to its state machine. */

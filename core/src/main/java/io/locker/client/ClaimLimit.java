@@ -2,6 +2,7 @@ package io.locker.client;
 
 import io.locker.api.LimitReachedException;
 import io.locker.api.LockName;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,16 @@ final class ClaimLimit {
                 slots.release();
             }
         };
+    }
+
+    /** Throws unless each of the locks could have a slot now. */
+    void requireRoomFor(List<LockName> names) {
+        int free = slots.availablePermits();
+        if (names.size() > free) {
+            throw new LimitReachedException("The multi-lock would give the client too many locks, so it took none; use"
+                    + " fewer names, release other locks, or raise LockerOptions.withMaxClaims. name="
+                    + names.get(0).value() + " names=" + names.size() + " inUse=" + (max - free) + " limit=" + max);
+        }
     }
 
     LimitReachedException refusal(LockName name) {

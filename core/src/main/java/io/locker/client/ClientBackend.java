@@ -1,10 +1,12 @@
 package io.locker.client;
 
 import io.locker.api.AcquireOptions;
+import io.locker.api.LimitReachedException;
 import io.locker.api.LockException;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
+import io.locker.driver.BackendAdapter;
 import io.locker.driver.ClaimHandle;
 import io.locker.driver.ClientContext;
 import io.locker.driver.PartitionRouter;
@@ -18,9 +20,13 @@ import io.locker.internal.failure.SlowStart;
 import io.locker.internal.store.ValueSwap;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
+import io.locker.statemachine.StateMachineLimits;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
@@ -88,6 +94,34 @@ final class ClientBackend {
             reached = true;
         }
         return session;
+    }
+
+    int maxTries() {
+        return router.any().maxTries();
+    }
+
+    /** Throws if a lock table would refuse that many more holds of a session with this lease. No I/O. */
+    void requireRoomInTables(List<LockName> names, Duration lease) {
+        if (!router.any().hasLockTable()) {
+            return;
+        }
+        Map<BackendAdapter, Integer> claims = new HashMap<>();
+        names.forEach(name -> claims.merge(router.of(name), 1, Integer::sum));
+        for (SessionDriver session : sessions.sessions()) {
+            if (session.lease().equals(lease)) {
+                claims.computeIfPresent(
+                        session.adapter(),
+                        (table, wanted) -> wanted + session.holds().size());
+            }
+        }
+        int needed = Collections.max(claims.values());
+        int limit = StateMachineLimits.defaults().session().claims();
+        if (needed > limit) {
+            throw new LimitReachedException("The multi-lock would give the client too many locks with one lease, so it"
+                    + " took none; use fewer names, or release other locks. name="
+                    + names.get(0).value() + " names="
+                    + names.size() + " needed=" + needed + " limit=" + limit);
+        }
     }
 
     /** Submits a break, with the listener for its result. */

@@ -25,7 +25,6 @@ import io.locker.election.LockElection;
 import io.locker.hold.ClaimWaits;
 import io.locker.hold.ClientHold;
 import io.locker.hold.HoldContext;
-import io.locker.hold.LeakDetectingHold;
 import io.locker.hold.LocalDeadlockDetector;
 import io.locker.hold.LockFailureTranslator;
 import io.locker.hold.UnicodeValidation;
@@ -40,7 +39,6 @@ import io.locker.spi.Capabilities;
 import io.locker.spi.PartitionedLog;
 import io.locker.spi.StoreBackend;
 import io.locker.views.JucLock;
-import io.locker.views.OrderedMultiLock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -173,10 +171,7 @@ public final class LockClient implements AutoCloseable {
                 .distinct()
                 .sorted(Comparator.comparing(LockName::value))
                 .toList();
-        return router.grantsAtomically(names)
-                ? new AtomicMultiLock(acquirer, names)
-                : new OrderedMultiLock(
-                        names, name -> lock(name, LockMode.EXCLUSIVE), LeakDetectingHold::waiveMinimum, context.time());
+        return new ClientMultiLock(context, acquirer, names);
     }
 
     /** Returns an election. No I/O. */

@@ -8,7 +8,6 @@ import io.locker.hold.LockFailureTranslator;
 import io.locker.protocol.KeptGrant;
 import io.locker.statemachine.ClaimOrigin;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -60,20 +59,7 @@ final class RecallingTryAcquire {
     }
 
     private Obstacle obstacle() {
-        List<LockName> names = new ArrayList<>(target.together());
-        names.add(target.name());
-        Obstacle found = Obstacle.NONE;
-        for (LockName name : names) {
-            Obstacle here = obstacle(name);
-            if (here == Obstacle.HOLD_OR_WAITER) {
-                return here;
-            }
-            found = here == Obstacle.NONE ? found : here;
-        }
-        return found;
-    }
-
-    private Obstacle obstacle(LockName name) {
+        LockName name = target.name();
         if (context.usesKeptGrant().test(name)) {
             return Obstacle.HOLD_OR_WAITER;
         }

@@ -13,6 +13,7 @@ import io.locker.protocol.LockOperation;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -43,6 +44,12 @@ public interface BackendAdapter {
     /** Submits a new claim, with the listener for its first updates. */
     ClaimHandle want(
             LockName name, SessionDriver session, LockOperation operation, BiConsumer<ClaimHandle, ClaimUpdate> turn);
+
+    /** Returns how many locks a caller may try at once, so that the backend answers all within a request timeout. */
+    int maxTries();
+
+    /** Sends the submitted operations of several claims together, as {@link ClaimDriver#drive} does for one. */
+    void driveAll(List<ClaimHandle> claims, BooleanSupplier satisfied, BooleanSupplier late);
 
     /** Submits a break. It opens the session only if this backend needs one to carry the operation. */
     default ClaimHandle breakHolds(
@@ -102,8 +109,8 @@ public interface BackendAdapter {
     }
 
     /**
-     * Returns whether the backend runs a lock table. A table grants several locks at once, limits claims, and detects
-     * dead holders. A store leaves the last two to the client, and reads in batches.
+     * Returns whether the backend runs a lock table. A table limits claims, and detects dead holders. A store leaves
+     * both to the client, and reads in batches.
      */
     default boolean hasLockTable() {
         return true;

@@ -32,7 +32,7 @@ public final class LockInfoFactory {
 
     /** Returns an empty snapshot for a lock whose state is unknown. */
     public static LockInfo unknown(LockName name) {
-        return new LockInfo(name, 0, List.of(), List.of(), Optional.empty(), false, false, false);
+        return new LockInfo(name, 0, List.of(), List.of(), Optional.empty(), false, false);
     }
 
     /** Omits holders whose release is in the inbox and grants nothing, because no client hurries to apply it. */
@@ -41,8 +41,7 @@ public final class LockInfoFactory {
         boolean handsOver = !holderIds(decoded.written()).containsAll(remaining);
         return of(
                 new Views(decoded.written(), decoded.coming(), decoded.record().now()),
-                grant -> handsOver || remaining.contains(grant.claim().id()),
-                false);
+                grant -> handsOver || remaining.contains(grant.claim().id()));
     }
 
     private static Set<ClaimId> holderIds(LockView lock) {
@@ -54,10 +53,7 @@ public final class LockInfoFactory {
 
     /** Takes the holders from one view of a table's lock and the waiters from another, at a time in microseconds. */
     public static LockInfo of(LockView written, LockView coming, long now) {
-        return of(
-                new Views(written, coming, now),
-                grant -> true,
-                reservingClaim(written).isPresent());
+        return of(new Views(written, coming, now), grant -> true);
     }
 
     /** Returns the lock in a service's response. */
@@ -79,7 +75,6 @@ public final class LockInfoFactory {
                 info.waiters(),
                 info.value(),
                 info.isElection(),
-                info.isReservedForMultiLock(),
                 inspected.isTruncated());
     }
 
@@ -88,25 +83,12 @@ public final class LockInfoFactory {
         long readAt = decoded.record().now();
         return of(
                 new Views(decoded.written(), decoded.coming(), readAt == 0 ? 0 : readAt + nanosAgo / 1_000),
-                grant -> !grant.claim().id().equals(own),
-                false);
+                grant -> !grant.claim().id().equals(own));
     }
 
     /** Returns the other claims, as {@link #of(LockView, LockView, long)} shows them. */
     static LockInfo without(ClaimId own, LockView lock, long now) {
-        boolean isReserved =
-                reservingClaim(lock).filter(first -> !first.equals(own)).isPresent();
-        return of(new Views(lock, lock, now), grant -> !grant.claim().id().equals(own), isReserved);
-    }
-
-    /**
-     * Returns the first waiter of a table's lock that has no grant. A table leaves only a multi-lock waiting there. The
-     * claim itself may not show that, because a server hides the other names from a user who may not inspect them.
-     */
-    private static Optional<ClaimId> reservingClaim(LockView lock) {
-        return lock.grants().isEmpty() && lock.lingering().isEmpty()
-                ? lock.queue().stream().findFirst().map(Claim::id)
-                : Optional.empty();
+        return of(new Views(lock, lock, now), grant -> !grant.claim().id().equals(own));
     }
 
     /** Returns a snapshot with the given claim as the only holder, based on a snapshot that omits that claim. */
@@ -119,13 +101,12 @@ public final class LockInfoFactory {
                 others.waiters(),
                 others.value(),
                 others.isElection(),
-                false,
                 others.isTruncated());
     }
 
     private record Views(LockView written, LockView coming, long now) {}
 
-    private static LockInfo of(Views views, Predicate<Grant> shown, boolean isReserved) {
+    private static LockInfo of(Views views, Predicate<Grant> shown) {
         LockView written = views.written;
         LockView coming = views.coming;
         long now = views.now;
@@ -156,7 +137,6 @@ public final class LockInfoFactory {
                 waiters,
                 attached(written.attached().orElse(null), now),
                 hasCandidate(written) || hasCandidate(coming),
-                isReserved,
                 false);
     }
 

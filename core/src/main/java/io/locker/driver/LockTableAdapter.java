@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * to the state machine, dispatches its updates, and runs its timer.
  */
 abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
+    /** Claims share a log entry or a write to the connection, so only the work that a failure wastes sets a limit. */
+    private static final int MAX_TRIES = 1_024;
+
     private final ClientContext client;
     private final TimeSource time;
     private final CombiningMutex guard = new CombiningMutex(this::dispatchResults);
@@ -86,6 +90,16 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
         } finally {
             waitingHeartbeats.decrementAndGet();
         }
+    }
+
+    @Override
+    public final int maxTries() {
+        return MAX_TRIES;
+    }
+
+    @Override
+    public final void driveAll(List<ClaimHandle> claims, BooleanSupplier satisfied, BooleanSupplier late) {
+        drive(satisfied, late);
     }
 
     @Override

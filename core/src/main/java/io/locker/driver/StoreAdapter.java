@@ -8,6 +8,7 @@ import io.locker.api.LockName;
 import io.locker.api.LockStatus;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.store.BatchingStore;
 import io.locker.internal.store.MeasuredClock;
 import io.locker.internal.store.ValueSwap;
 import io.locker.protocol.BackendRequest;
@@ -30,6 +31,7 @@ import io.locker.statemachine.StateMachineLimits;
 import io.locker.statemachine.UnreadableDataException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -65,6 +68,8 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
     private final LingerDeadlines lingering = new LingerDeadlines();
     private final TokenFloor tokenFloor;
     private final BatchPoller poller;
+    private final StoreBatchSender batches;
+    private final RecentDeaths deaths = new RecentDeaths();
     private final IdleDrivers idleDrivers;
     private final IdleStoreSuspender suspender;
     private final OutageLogger outages;
@@ -85,6 +90,7 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
         tokenFloor = new TokenFloor(store.hasGlobalRevisions());
         outages = new OutageLogger(client);
         poller = new BatchPoller(client, store);
+        batches = new StoreBatchSender(this, store);
         closeProgressAt = client.time().nanos();
         sweep = new DeadSessionCleanup(this, store);
         lockSettings = settingsFor(store);
@@ -117,6 +123,10 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
 
     BatchPoller poller() {
         return poller;
+    }
+
+    RecentDeaths deaths() {
+        return deaths;
     }
 
     IdleDrivers idleDrivers() {
@@ -181,12 +191,43 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
         suspender.markUsed();
         try {
             return answer(request, listener);
-        } catch (BackendUnavailableException | OutcomeUnknownException | NotPermittedException e) {
-            return new BackendResponse.Failed(e);
         } catch (RuntimeException | Error e) {
-            return new BackendResponse.Failed(
-                    client.bugs().unknownOutcome(request.getClass().getSimpleName(), e));
+            return new BackendResponse.Failed(failureOf(request.getClass().getSimpleName(), e));
         }
+    }
+
+    /** Sends a batch, and turns its failure into that of each write. */
+    List<BatchingStore.Outcome> writeAll(BatchingStore batching, List<BatchingStore.Write> writes) {
+        suspender.markUsed();
+        try {
+            List<BatchingStore.Outcome> outcomes = batching.writeAll(writes);
+            outcomes.stream()
+                    .map(BatchingStore.Outcome::result)
+                    .filter(Objects::nonNull)
+                    .forEach(result -> outages.received(result.record()));
+            return outcomes;
+        } catch (RuntimeException | Error e) {
+            return Collections.nCopies(writes.size(), BatchingStore.Outcome.failed(failureOf("Write", e)));
+        }
+    }
+
+    private LockException failureOf(String request, Throwable thrown) {
+        return thrown instanceof BackendUnavailableException
+                        || thrown instanceof OutcomeUnknownException
+                        || thrown instanceof NotPermittedException
+                ? (LockException) thrown
+                : client.bugs().unknownOutcome(request, thrown);
+    }
+
+    @Override
+    public int maxTries() {
+        return batches.maxTries();
+    }
+
+    @Override
+    public void driveAll(List<ClaimHandle> claims, BooleanSupplier satisfied, BooleanSupplier late) {
+        batches.drive(
+                claims.stream().map(claim -> (StoreLockDriver) claim.driver()).toList(), late);
     }
 
     private BackendResponse answer(BackendRequest request, WakeListener listener) {
@@ -206,8 +247,9 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
             return new BackendResponse.Written(result);
         }
         if (request instanceof BackendRequest.FindDeadSessions bury) {
-            return new BackendResponse.DeadSessions(
-                    Objects.requireNonNull(store.sessions().bury(bury.suspects())));
+            Set<String> dead = Objects.requireNonNull(store.sessions().bury(bury.suspects()));
+            deaths.onAnswer(bury.suspects(), dead);
+            return new BackendResponse.DeadSessions(dead);
         }
         if (request instanceof BackendRequest.Heartbeat beat) {
             return new BackendResponse.Alive(store.sessions().beat(beat.session(), beat.timeout()));

@@ -272,6 +272,11 @@ final class StoreLockDriver implements ClaimDriver {
         }
     }
 
+    /** Prepares for a request in a batch, and returns false if the store has failed. */
+    boolean measureStoreTimeIfNeeded() {
+        return !needsStoreTime || measureStoreTime() == null;
+    }
+
     private void boundStoreTime(long now) {
         lockClient.boundStoreTime(adapter.lockSettings().profile().latestTime().orElse(0), now);
     }
@@ -306,7 +311,9 @@ final class StoreLockDriver implements ClaimDriver {
         return mutex.with(() -> !requestInFlight && !dropped && scheduleNext(time.nanos(), false));
     }
 
-    private @Nullable BackendRequest nextRequest() {
+    /** Returns the request that the caller must now send, and whose response it must pass to {@link #onResponse}. */
+    @Nullable
+    BackendRequest nextRequest() {
         return mutex.with(() -> {
             if (requestInFlight || dropped || adapter.isAbandoned()) {
                 return null;
@@ -356,7 +363,7 @@ final class StoreLockDriver implements ClaimDriver {
     }
 
     /** Passes a response to the protocol, and returns whether the next write would grant a claim. */
-    private boolean onResponse(BackendResponse response) {
+    boolean onResponse(BackendResponse response) {
         return mutex.with(() -> {
             long now = time.nanos();
             requestInFlight = false;
@@ -375,6 +382,7 @@ final class StoreLockDriver implements ClaimDriver {
             if (response instanceof BackendResponse.CurrentRecord || response instanceof BackendResponse.Written) {
                 recordReadAt = now;
                 boundStoreTime(now);
+                lockClient.checkHoldersIfAmong(adapter.deaths().sessions());
             }
             return lockClient.decoded().coming().hasOpenGrant();
         });

@@ -21,7 +21,6 @@ import io.locker.internal.holding.HoldOrigin;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.HoldLifecycle;
 import io.locker.protocol.HoldLifecycle.Phase;
-import io.locker.protocol.LockOperation;
 import io.locker.service.ServiceMessage.LockDetails;
 import io.locker.spi.TimeSource;
 import io.locker.statemachine.Claim;
@@ -87,13 +86,11 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         outcome = new CompletableFuture<>();
         grantEnded = new CompletableFuture<>();
         log = new HoldLogger(this, client.threads());
-        Duration maxHold = options.maxHold().orElse(null);
-        long longest = maxHold == null ? HoldLifecycle.UNLIMITED : maxHold.toNanos();
         state = new AtomicReference<>(HoldLifecycle.granted(
                 handle.name(),
                 grant.token(),
                 time.nanos(),
-                options.renewal() ? longest : Math.min(longest, session.lease().toNanos()),
+                longest(options),
                 options.holdAtLeast().toNanos()));
         heldGrant = new HeldGrant(this);
         context.deadlocks().held(actor, this); // before anything can end it
@@ -121,6 +118,19 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         context.deadlocks().held(actor, this);
         heldGrant.passTo(this);
         startMaxHoldTimer();
+    }
+
+    private long longest(AcquireOptions options) {
+        long longest = options.maxHold().map(Duration::toNanos).orElse(HoldLifecycle.UNLIMITED);
+        return options.renewal() ? longest : Math.min(longest, session.lease().toNanos());
+    }
+
+    /** Gives a part of a multi-lock, which has had no hold times, those of the options. */
+    public void countTimesFrom(long grantedAt, AcquireOptions options) {
+        if (apply(hold ->
+                hold.restart(grantedAt, longest(options), options.holdAtLeast().toNanos()))) {
+            startMaxHoldTimer();
+        }
     }
 
     private void startMaxHoldTimer() {
@@ -476,28 +486,26 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
     @Override
     public Release release() {
         beginRelease();
-        if (phase() == Phase.LOST) {
-            return Release.ALREADY_LOST;
+        if (awaitsReleaseResponse()) {
+            ClaimDriver driver = handle.driver();
+            ClaimWaits.awaitUpdate(client.deadline(), driver.endOrOutage(handle), driver);
         }
-        if (continuesInSuccessor()) {
-            return Release.RELEASED;
-        }
-        ClaimDriver driver = handle.driver();
-        ClaimWaits.awaitUpdate(client.deadline(), driver.endOrOutage(handle), driver);
         return releaseOutcome();
     }
 
     @Override
     public CompletableFuture<Release> releaseAsync() {
         endBy(client.threads()::requestOrRun);
-        if (phase() == Phase.LOST) {
-            return CompletableFuture.completedFuture(Release.ALREADY_LOST);
-        }
-        if (continuesInSuccessor()) {
-            return CompletableFuture.completedFuture(Release.RELEASED);
+        if (!awaitsReleaseResponse()) {
+            return CompletableFuture.completedFuture(releaseOutcome());
         }
         return client.threads()
                 .promise(ClaimWaits.within(client, handle.driver().endOrOutage(handle)), unused -> releaseOutcome());
+    }
+
+    /** Returns whether the caller who has ended the hold has a response to wait for. */
+    boolean awaitsReleaseResponse() {
+        return phase() != Phase.LOST && !continuesInSuccessor();
     }
 
     /** Returns whether the grant lives on in another mode, so that this hold has no response to wait for. */
@@ -520,6 +528,16 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
     /** Does the same, and also ensures that the release is queued if another thread is just ending the hold. */
     public void endBeforeNextClaim(Executor sender) {
         endBy(sender);
+        ensureReleaseIsQueued();
+    }
+
+    /** Ends a hold that the program has never received, without its minimum hold time, and queues the release. */
+    void beginGivingBack() {
+        beginRelease(hold -> hold.giveBack(session.deadline(), time.nanos()));
+        ensureReleaseIsQueued();
+    }
+
+    private void ensureReleaseIsQueued() {
         if (phase() == Phase.RELEASED) {
             context.deadlocks().ended(actor, this);
             handle.release(lingerMicros()); // the handle admits only the first release
@@ -527,8 +545,12 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
     }
 
     /** Ends the hold and queues the release; returns false if the hold was not valid. */
-    private boolean beginRelease() {
-        if (apply(hold -> hold.release(session.deadline(), time.nanos()))) {
+    boolean beginRelease() {
+        return beginRelease(hold -> hold.release(session.deadline(), time.nanos()));
+    }
+
+    private boolean beginRelease(UnaryOperator<HoldLifecycle> release) {
+        if (apply(release)) {
             cleanUp();
             queueRelease();
             grantEnded.complete(true);
@@ -554,7 +576,10 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
     }
 
     /** Interprets the response to a release, once the caller has stopped waiting for it. */
-    private Release releaseOutcome() {
+    Release releaseOutcome() {
+        if (continuesInSuccessor()) {
+            return Release.RELEASED;
+        }
         ClaimUpdate update = handle.end().getNow(null);
         if (update != null && apply(hold -> hold.onReleaseResponse(update, session.isOver()))) {
             reportLoss();
@@ -571,19 +596,6 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
             throw new OutcomeUnknownException(ClaimWaits.unconfirmed("the release", rest, cause), cause);
         }
         return Release.RELEASED;
-    }
-
-    /** Releases one of several locks that are held together; the others stay held. Repeating the call has no effect. */
-    Release releaseOne(LockName one) {
-        if (!isValid()) {
-            return release(); // the hold has ended for all its locks
-        }
-        try {
-            changes().answerTo(new LockOperation.ReleaseOne(handle.id(), one));
-            return Release.RELEASED;
-        } catch (LockLostException | IllegalStateException over) {
-            return release();
-        }
     }
 
     /** Runs a release on a thread of the client. */
@@ -641,6 +653,15 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         return new BackendUnavailableException(
                 "The session ended before the lock was granted; acquire again. name=" + name().value() + " session="
                         + session.id(),
+                null);
+    }
+
+    /** Returns the exception for a part of a multi-lock that was lost before the program could receive the whole. */
+    public BackendUnavailableException lostBeforeDelivery() {
+        Loss loss = loss();
+        return new BackendUnavailableException(
+                "A lock of the multi-lock was lost before the call could return, so the others were released; acquire"
+                        + " again. name=" + name().value() + " reason=" + loss.reason() + " detail=" + loss.detail(),
                 null);
     }
 

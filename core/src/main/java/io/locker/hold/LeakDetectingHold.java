@@ -4,7 +4,6 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
-import io.locker.api.LockName;
 import io.locker.api.Loss;
 import io.locker.api.Release;
 import io.locker.internal.holding.ForwardingHold;
@@ -13,7 +12,6 @@ import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /**
  * A hold that detects when the application discards it without releasing it. The client keeps no reference to it, so it
@@ -48,13 +46,6 @@ public final class LeakDetectingHold implements AcquiredHold, ForwardingHold {
         return of(hold, taker);
     }
 
-    /** Lets the release of a hold that the program never received free the lock at once. Kept holds always do. */
-    public static void waiveMinimum(Hold undelivered) {
-        if (undelivered instanceof LeakDetectingHold owned) {
-            owned.hold.apply(state -> state.withoutMinimum());
-        }
-    }
-
     @Override
     public Hold delegate() {
         return hold;
@@ -68,20 +59,6 @@ public final class LeakDetectingHold implements AcquiredHold, ForwardingHold {
     @Override
     public boolean wasReleased() {
         return hold.lifecycle().isReleased();
-    }
-
-    /** Releases one of the locks that are held together. */
-    public Release releaseOne(LockName one) {
-        try {
-            return hold.releaseOne(one);
-        } finally {
-            Reference.reachabilityFence(this);
-        }
-    }
-
-    /** Runs a release on a thread of the client. */
-    public CompletableFuture<Release> later(Supplier<Release> release) {
-        return hold.later(release);
     }
 
     @Override

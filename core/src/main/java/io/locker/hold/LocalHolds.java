@@ -36,10 +36,7 @@ final class LocalHolds {
     private static Map<LockName, ClientHold> index(SessionDriver session, @Nullable ClientHold except) {
         Map<LockName, ClientHold> index = new HashMap<>();
         Stream<ClientHold> holds = ClientHold.of(session).limit(MAX_SEARCHED).filter(hold -> hold != except);
-        holds.forEach(hold -> {
-            index.putIfAbsent(hold.name(), hold);
-            hold.claim().together().forEach(other -> index.putIfAbsent(other, hold));
-        });
+        holds.forEach(hold -> index.putIfAbsent(hold.name(), hold));
         INDEXES.put(session, new WeakReference<>(index));
         return index;
     }

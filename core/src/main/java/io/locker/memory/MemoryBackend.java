@@ -3,6 +3,7 @@ package io.locker.memory;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
 import io.locker.internal.holding.InMemory;
+import io.locker.internal.store.BatchingStore;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
 import io.locker.spi.LockRecord;
@@ -18,11 +19,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** One client's connection to a store in this process's memory. */
-final class MemoryBackend implements StoreBackend {
+final class MemoryBackend implements StoreBackend, BatchingStore {
     private static final Capabilities CAPABILITIES = new Capabilities(
             Set.of(Capability.FENCED, Capability.FIFO, Capability.SHARED, Capability.PUSH, Capability.STORE_TIME),
             Duration.ofSeconds(1),
             16 << 20);
+
+    private static final int MAX_BATCH = 1_024;
 
     private final MemoryStore store;
     private final TimeSource time;
@@ -60,6 +63,19 @@ final class MemoryBackend implements StoreBackend {
     @Override
     public SwapResult compareAndSet(Swap swap) {
         return store.compareAndSet(swap, micros());
+    }
+
+    @Override
+    public int maxBatch() {
+        return MAX_BATCH;
+    }
+
+    @Override
+    public List<Outcome> writeAll(List<Write> writes) {
+        long now = micros();
+        return writes.stream()
+                .map(write -> Outcome.of(store.compareAndSet(write.swap(), now)))
+                .toList();
     }
 
     @Override

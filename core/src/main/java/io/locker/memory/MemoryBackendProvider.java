@@ -1,6 +1,5 @@
 package io.locker.memory;
 
-import io.locker.internal.provider.MultiLockSetting;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
 import java.util.Map;
@@ -10,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Opens stores in memory, for tests and single processes: {@code memory:} is a private store, {@code memory:NAME} is
  * shared by all clients in this process that use the name, for as long as the process lives. {@code memory-log:NAME} is
- * the equivalent log backend, which accepts the parameter {@code multiLocks=ordered}.
+ * the equivalent log backend.
  */
 public final class MemoryBackendProvider implements BackendProvider {
     private static final Map<String, MemoryStore> SHARED = new ConcurrentHashMap<>();
@@ -27,15 +26,13 @@ public final class MemoryBackendProvider implements BackendProvider {
     @Override
     public Backend open(OpenRequest request) {
         String name = request.uri().rest();
+        request.uri().allowOnly(Set.of());
         if (request.uri().scheme().equals("memory-log")) {
-            request.uri().allowOnly(Set.of(MultiLockSetting.PARAMETER));
-            MultiLockSetting multiLocks = MultiLockSetting.of(request.uri());
             MemoryLog log = name.isEmpty()
                     ? new MemoryLog(request.time())
                     : LOGS.computeIfAbsent(name, absent -> new MemoryLog(request.time()));
-            return log.open(multiLocks);
+            return log.open();
         }
-        request.uri().allowOnly(Set.of());
         MemoryStore store =
                 name.isEmpty() ? new MemoryStore() : SHARED.computeIfAbsent(name, absent -> new MemoryStore());
         return new MemoryBackend(store, request.time());

@@ -3,7 +3,6 @@ package io.locker.memory;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.holding.InMemory;
-import io.locker.internal.provider.MultiLockSetting;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
 import io.locker.spi.LogBackend;
@@ -64,22 +63,12 @@ public final class MemoryLog {
 
     /** Opens the log for one more client. Closing the result ends only that client's subscriptions. */
     public LogBackend open() {
-        return open(MultiLockSetting.DEFAULT);
-    }
-
-    /** Opens the log for a client whose address has the given setting. */
-    public LogBackend open(MultiLockSetting multiLocks) {
-        return new Client(multiLocks.applyTo(capabilities));
+        return new Client();
     }
 
     /** One client's view of the log. */
     private final class Client implements LogBackend, InMemory {
-        private final Capabilities declared;
         private boolean closed;
-
-        Client(Capabilities declared) {
-            this.declared = declared;
-        }
 
         @Override
         public String id() {
@@ -88,7 +77,7 @@ public final class MemoryLog {
 
         @Override
         public Capabilities capabilities() {
-            return declared;
+            return capabilities;
         }
 
         @GuardedBy("guard")

@@ -346,7 +346,7 @@ final class ClaimLoop {
     }
 
     private LockInfo emptyLock() {
-        return new LockInfo(queue.name(), 0, List.of(), List.of(), Optional.empty(), false, false, false);
+        return new LockInfo(queue.name(), 0, List.of(), List.of(), Optional.empty(), false, false);
     }
 
     boolean isWorking() {

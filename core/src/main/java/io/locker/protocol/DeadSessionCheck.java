@@ -41,6 +41,11 @@ final class DeadSessionCheck {
         due = sweeping || timedOutUnchecked || (isTime && blockers.anyWaits());
     }
 
+    /** Makes the check due, because the record that was just received has a holder that is probably dead. */
+    void onSuspectSeen() {
+        due = true;
+    }
+
     boolean isDue() {
         return due;
     }

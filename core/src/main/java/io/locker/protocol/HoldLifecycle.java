@@ -82,9 +82,16 @@ public record HoldLifecycle(
         return Math.max(0, (least - (now - grantedAt)) / 1_000);
     }
 
-    /** Returns this hold without a minimum hold time. */
-    public HoldLifecycle withoutMinimum() {
-        return new HoldLifecycle(name, token, grantedAt, longest, 0, phase, loss);
+    /** Starts new hold times, as if the hold were granted at the given time. Has no effect on a hold that has ended. */
+    public HoldLifecycle restart(long at, long maxHold, long holdAtLeast) {
+        return phase == Phase.HELD ? new HoldLifecycle(name, token, at, maxHold, holdAtLeast, phase, null) : this;
+    }
+
+    /** Releases like {@link #release}, and drops the minimum hold time. */
+    public HoldLifecycle giveBack(long sessionDeadline, long now) {
+        return isValid(sessionDeadline, now)
+                ? new HoldLifecycle(name, token, grantedAt, longest, 0, Phase.RELEASED, null)
+                : this;
     }
 
     /** Counts new hold times from now. Has no effect on a hold that is not valid, whose lock may have passed on. */

@@ -158,6 +158,18 @@ public final class StoreLockClient {
         claims.sessionEnded(session, name -> why);
     }
 
+    /**
+     * Lets a waiter ask for dead sessions without waiting for its poll, if one of the given sessions holds the lock.
+     * Must follow a response that has brought the record (rule 5).
+     */
+    public void checkHoldersIfAmong(Set<String> suspects) {
+        if (!suspects.isEmpty()
+                && claims.blockerWatch.anyWaits()
+                && claims.blockerWatch.holders(decoded()).stream().anyMatch(suspects::contains)) {
+            deadCheck.onSuspectSeen();
+        }
+    }
+
     /** Takes a time in microseconds that the store's clock has not passed yet, or 0 if none is known. */
     public void boundStoreTime(long micros, long now) {
         known.boundStoreTime(micros, now);

@@ -16,12 +16,7 @@ import java.util.Set;
  */
 public record Capabilities(Set<Capability> can, Duration lookAgain, int maxDocument) {
     private static final Set<Capability> OF_THE_MACHINE = EnumSet.of(
-            Capability.FENCED,
-            Capability.FIFO,
-            Capability.SHARED,
-            Capability.ATOMIC_MULTI,
-            Capability.DEADLOCK_SEARCH,
-            Capability.PUSH);
+            Capability.FENCED, Capability.FIFO, Capability.SHARED, Capability.DEADLOCK_SEARCH, Capability.PUSH);
 
     /** A client that is notified of every change never polls. */
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);

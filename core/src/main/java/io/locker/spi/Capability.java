@@ -8,12 +8,6 @@ public enum Capability {
     FIFO,
     /** The backend supports shared mode, update mode and semaphore permits. */
     SHARED,
-    /**
-     * A claim over several names is granted in one step, all or nothing. Without this capability, the client takes the
-     * locks of a {@link io.locker.api.MultiLock} in the order of their names. The address parameter
-     * {@code multiLocks=ordered} removes it.
-     */
-    ATOMIC_MULTI,
     /** A claim that would complete a cycle of waiting actors is refused, and the refusal lists the cycle. */
     DEADLOCK_SEARCH,
     /** The backend notifies the affected client of a change. Without this capability, waiters poll. */

@@ -29,9 +29,7 @@ public non-sealed interface PartitionedLog extends Backend {
     @Override
     default Capabilities capabilities() {
         Capabilities each = partitions().get(0).capabilities();
-        return partitions().size() == 1
-                ? each
-                : each.without(Capability.ATOMIC_MULTI).without(Capability.DEADLOCK_SEARCH);
+        return partitions().size() == 1 ? each : each.without(Capability.DEADLOCK_SEARCH);
     }
 
     /** Suspends all logs. */

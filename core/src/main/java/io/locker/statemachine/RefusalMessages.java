@@ -43,9 +43,6 @@ public final class RefusalMessages {
             case "A hold over several locks cannot become more than that" ->
                 "A hold on several locks cannot be upgraded";
             case "A semaphore has no modes" -> "A semaphore's permits cannot be upgraded or downgraded";
-            case "The claim names too many locks" ->
-                "The multi-lock has too many names to be granted in one step; add multiLocks=ordered to the address"
-                        + " of all clients, so that they take the locks one by one";
             case "A text is too long" -> "A field exceeds its maximum length";
             default -> stored;
         };

@@ -1,4 +1,4 @@
-/** Features that need only the public API of locks: the {@code Lock} view, and several locks taken in order. */
+/** Views that need only the public API of locks: the {@code Lock} view, and a hold that Locker manages. */
 @NullMarked
 @org.jetbrains.annotations.ApiStatus.Internal
 package io.locker.views;

@@ -140,7 +140,7 @@ final class FakeLock {
         @Override
         public LockInfo seen() {
             inspectors.add(Thread.currentThread());
-            return new LockInfo(NAME, 0, List.of(), List.of(), Optional.empty(), false, false, false);
+            return new LockInfo(NAME, 0, List.of(), List.of(), Optional.empty(), false, false);
         }
 
         @Override

@@ -38,7 +38,7 @@ final class PartitionedLogTest {
     void severalPartitionsLackCapabilitiesThatNeedOneOrder() {
         assertThat(PartitionedLog.of(List.of(LOG)).capabilities()).isEqualTo(LOG.capabilities());
         assertThat(PartitionedLog.of(List.of(LOG, LOG)).capabilities().can())
-                .doesNotContain(Capability.ATOMIC_MULTI, Capability.DEADLOCK_SEARCH)
+                .doesNotContain(Capability.DEADLOCK_SEARCH)
                 .contains(Capability.FENCED, Capability.FIFO);
     }
 

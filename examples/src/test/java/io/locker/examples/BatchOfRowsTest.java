@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** The guide's batch, on a backend that would otherwise accept only 64 names. */
+/** The guide's batch. */
 final class BatchOfRowsTest {
 
     @Test
     void fiveHundredRowsAreLockedDuringTheUpdateAndFreeAfterwards() throws InterruptedException {
         List<Long> ids = LongStream.range(0, 500).boxed().toList();
         List<LockName> locked = new ArrayList<>();
-        try (Locker locker = Locker.open("memory-log:?multiLocks=ordered")) {
+        try (Locker locker = Locker.open("memory:")) {
             BatchOfRows.update(locker, ids, rows -> locked.addAll(locker.names("orders/", "", 1_000)));
 
             assertThat(locked).hasSameSizeAs(ids);

@@ -2,7 +2,6 @@ package io.locker.kafka;
 
 import io.locker.internal.credentials.Authority;
 import io.locker.internal.credentials.PasswordSource;
-import io.locker.internal.provider.MultiLockSetting;
 import io.locker.internal.text.UserFile;
 import io.locker.internal.tls.UnenforcedTls;
 import io.locker.spi.BackendUri;
@@ -29,22 +28,13 @@ import org.jspecify.annotations.Nullable;
  * @param topic the topic whose partitions are the logs
  * @param access the settings of Kafka's own clients for connecting to the brokers
  */
-record KafkaAddress(
-        String servers, String topic, TopicRequirements shape, ClientSettings access, MultiLockSetting multiLocks) {
+record KafkaAddress(String servers, String topic, TopicRequirements shape, ClientSettings access) {
     private static final String PORT = ":9092";
     private static final String SNAPSHOTS = "-snapshots";
     private static final String UNREADABLE = "The Kafka client configuration file cannot be read. config=";
     private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9._-]{1,230}");
-    private static final Set<String> OWN = Set.of(
-            "partitions",
-            "replication",
-            "keep",
-            "config",
-            "ca",
-            "cert",
-            "key",
-            PasswordSource.PARAMETER,
-            MultiLockSetting.PARAMETER);
+    private static final Set<String> OWN =
+            Set.of("partitions", "replication", "keep", "config", "ca", "cert", "key", PasswordSource.PARAMETER);
     private static final List<String> PASSED_ON = List.of("security.", "ssl.", "sasl.", "client.", "socket.");
     private static final int PARTITIONS = 8;
     private static final int COPIES = 3;
@@ -142,12 +132,7 @@ record KafkaAddress(
                 uri.duration("keep", TimeUnit.SECONDS, Duration.ZERO, MAX_KEEP).orElse(KEEP));
         KafkaSecurity security =
                 new KafkaSecurity(uri, authority.userAndPassword(password).orElse(null));
-        return new KafkaAddress(
-                servers(authority.rawHosts()),
-                topic,
-                shape,
-                new ClientSettings(uri, security),
-                MultiLockSetting.of(uri));
+        return new KafkaAddress(servers(authority.rawHosts()), topic, shape, new ClientSettings(uri, security));
     }
 
     private static boolean isKafkas(String parameter) {

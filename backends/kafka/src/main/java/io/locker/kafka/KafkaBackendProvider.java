@@ -16,9 +16,7 @@ import java.util.Set;
  * <p>Parameters: {@code partitions}, the number of logs of a new topic (8); {@code replication}, the required number of
  * replicas (3); {@code keep}, how long entries are retained after a snapshot covers them ({@code 1h}); {@code config},
  * a file with Kafka client settings. Settings that begin with {@code security.}, {@code ssl.}, {@code sasl.},
- * {@code client.} or {@code socket.} may also be parameters of the address. With {@code multiLocks=ordered}, the client
- * takes {@linkplain io.locker.api.MultiLock multi-locks} in the order of their names even if there is only one
- * partition.
+ * {@code client.} or {@code socket.} may also be parameters of the address.
  *
  * <p>{@code user:password@} or {@code user@} with {@code passwordFile} is a SASL login, and needs
  * {@code sasl.mechanism}. {@code ca}, {@code cert} and {@code key} name PEM files for TLS.

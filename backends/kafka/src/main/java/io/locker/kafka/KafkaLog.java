@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 final class KafkaLog implements LogBackend {
     private static final int TRIES = 5;
 
-    private final Capabilities capabilities;
     private final KafkaClientFactory clients;
     private final KafkaAppender appender;
     private final KafkaTopics topics;
@@ -55,7 +54,6 @@ final class KafkaLog implements LogBackend {
 
     /** Creates the log of a partition, without I/O. It calls {@code atClose} once, when it is closed. */
     KafkaLog(KafkaSharedClients shared, ExistingTopics found, int partition, Runnable atClose) {
-        capabilities = shared.address().multiLocks().applyTo(KafkaBackend.CAPABILITIES);
         clients = shared.clients();
         appender = shared.appender();
         topics = shared.topics();
@@ -67,7 +65,7 @@ final class KafkaLog implements LogBackend {
 
     @Override
     public Capabilities capabilities() {
-        return capabilities;
+        return KafkaBackend.CAPABILITIES;
     }
 
     private void check() {

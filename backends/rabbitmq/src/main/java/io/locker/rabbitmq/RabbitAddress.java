@@ -3,7 +3,6 @@ package io.locker.rabbitmq;
 import io.locker.internal.credentials.Authority;
 import io.locker.internal.credentials.Credentials;
 import io.locker.internal.credentials.PasswordSource;
-import io.locker.internal.provider.MultiLockSetting;
 import io.locker.internal.tls.TlsOptions;
 import io.locker.internal.tls.UnenforcedTls;
 import io.locker.spi.BackendUri;
@@ -26,8 +25,7 @@ record RabbitAddress(
         String vhost,
         String stream,
         long maxBytes,
-        @Nullable TlsOptions tls,
-        MultiLockSetting multiLocks) {
+        @Nullable TlsOptions tls) {
     /** The minimum retention of a stream: more than a typical snapshot plus the entries until the next one. */
     static final long LEAST_BYTES = 100_000_000L;
 
@@ -35,7 +33,7 @@ record RabbitAddress(
     private static final int PORT = 5672;
     private static final int TLS_PORT = 5671;
     private static final Set<String> PARAMETERS =
-            Set.of("stream", "maxBytes", "ca", "cert", "key", PasswordSource.PARAMETER, MultiLockSetting.PARAMETER);
+            Set.of("stream", "maxBytes", "ca", "cert", "key", PasswordSource.PARAMETER);
 
     /** Reads an address whose password comes from the given source, unless that is null. */
     static RabbitAddress of(BackendUri uri, @Nullable PasswordSource password) {
@@ -50,8 +48,7 @@ record RabbitAddress(
                 vhost.isEmpty() ? "/" : vhost,
                 stream(parameters.getOrDefault("stream", "locker")),
                 maxBytes(parameters.get("maxBytes")),
-                TlsOptions.of(uri, tls, "rabbitmqs"),
-                MultiLockSetting.of(uri));
+                TlsOptions.of(uri, tls, "rabbitmqs"));
         if (!tls) {
             UnenforcedTls.check(uri, parameters, "rabbitmqs://");
         }

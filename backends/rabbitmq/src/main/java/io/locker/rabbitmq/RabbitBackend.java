@@ -41,7 +41,6 @@ final class RabbitBackend implements LogBackend {
 
     private static final Capabilities CAPABILITIES = Capabilities.ofMachine(Set.of(Capability.DURABLE));
 
-    private final Capabilities capabilities;
     private final RabbitConnector network;
     private final TimeSource time;
     private final long timeout;
@@ -64,7 +63,6 @@ final class RabbitBackend implements LogBackend {
     private @Nullable LockException lastFailure;
 
     private RabbitBackend(RabbitAddress location, Duration requestTimeout, TimeSource time, boolean mayCreate) {
-        capabilities = location.multiLocks().applyTo(CAPABILITIES);
         network = new RabbitConnector(location, requestTimeout, time, mayCreate);
         this.time = time;
         timeout = requestTimeout.toNanos();
@@ -136,7 +134,7 @@ final class RabbitBackend implements LogBackend {
 
     @Override
     public Capabilities capabilities() {
-        return capabilities;
+        return CAPABILITIES;
     }
 
     @Override

@@ -1,12 +1,12 @@
 package io.locker.rabbitmq;
 
 import io.locker.testkit.contract.LockSubject;
-import io.locker.testsupport.programs.AtomicMultiLockProgramsContract;
+import io.locker.testsupport.programs.GeneratedProgramsContract;
 import org.junit.jupiter.api.Tag;
 
 /** Generated programs on RabbitMQ. */
 @Tag("slow")
-final class RabbitGeneratedProgramsTest extends AtomicMultiLockProgramsContract {
+final class RabbitGeneratedProgramsTest extends GeneratedProgramsContract {
 
     @Override
     protected LockSubject newSubject() {

@@ -1,6 +1,5 @@
 package io.locker.remote;
 
-import io.locker.internal.provider.MultiLockSetting;
 import io.locker.internal.tls.TlsOptions;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
@@ -10,11 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A parsed {@code locker:} address. Its TLS options are null for plaintext. */
 record RemoteAddress(
-        List<HostPort> nodes, AccessToken token, @Nullable TlsOptions security, MultiLockSetting multiLocks) {
+        List<HostPort> nodes, AccessToken token, @Nullable TlsOptions security) {
     static final int PORT = 7420;
 
-    private static final Set<String> PARAMETERS =
-            Set.of("token", "tokenFile", "ca", "cert", "key", MultiLockSetting.PARAMETER);
+    private static final Set<String> PARAMETERS = Set.of("token", "tokenFile", "ca", "cert", "key");
 
     /** Reads an address. */
     static RemoteAddress of(BackendUri uri) {
@@ -28,9 +26,6 @@ record RemoteAddress(
         String hosts = rest.endsWith("/") ? rest.substring(2, rest.length() - 1) : rest.substring(2);
         List<HostPort> nodes = uri.hosts(hosts, PORT, "locker://one:" + PORT + ",two:" + PORT);
         return new RemoteAddress(
-                nodes,
-                AccessToken.of(uri),
-                TlsOptions.of(uri, uri.scheme().equals("lockers"), "lockers"),
-                MultiLockSetting.of(uri));
+                nodes, AccessToken.of(uri), TlsOptions.of(uri, uri.scheme().equals("lockers"), "lockers"));
     }
 }

@@ -11,8 +11,7 @@ import java.util.Set;
  * <p>{@code locker://one,two:7420} names any nodes of one cluster, in any order; the default port is 7420. Each node
  * directs the client to the leader. {@code lockers:} uses TLS. Parameters: {@code token} or {@code tokenFile}, the
  * client's access token; {@code ca}, a PEM file of the certificates to trust; {@code cert} and {@code key}, PEM files
- * of the client's own certificate; {@code multiLocks=ordered}, to take {@linkplain io.locker.api.MultiLock multi-locks}
- * in the order of their names.
+ * of the client's own certificate.
  */
 public final class RemoteBackendProvider implements BackendProvider {
 

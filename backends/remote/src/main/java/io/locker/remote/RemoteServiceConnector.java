@@ -16,7 +16,6 @@ final class RemoteServiceConnector implements ServiceConnector {
     private static final Capabilities CAPABILITIES =
             Capabilities.ofMachine(Set.of(Capability.STORE_TIME, Capability.DURABLE));
 
-    private final Capabilities capabilities;
     private final Duration timeout;
     private final RemoteChannelFactory network;
     private final LeaderFinder finder;
@@ -27,7 +26,6 @@ final class RemoteServiceConnector implements ServiceConnector {
     private volatile boolean closed;
 
     private RemoteServiceConnector(RemoteAddress location, Duration timeout, TimeSource time) {
-        capabilities = location.multiLocks().applyTo(CAPABILITIES);
         this.timeout = timeout;
         network = new RemoteChannelFactory(location.security());
         finder = new LeaderFinder(
@@ -74,7 +72,7 @@ final class RemoteServiceConnector implements ServiceConnector {
 
     @Override
     public Capabilities capabilities() {
-        return capabilities;
+        return CAPABILITIES;
     }
 
     /** The client closes the connection that it uses, so only the spare one can be left. */

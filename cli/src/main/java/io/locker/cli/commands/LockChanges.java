@@ -17,8 +17,7 @@ final class LockChanges {
 
     /** Returns the status of a lock without holders, waiters or a value. */
     static LockStatus unused(LockName name) {
-        return new LockStatus(
-                new LockInfo(name, 0, List.of(), List.of(), Optional.empty(), false, false, false), Map.of());
+        return new LockStatus(new LockInfo(name, 0, List.of(), List.of(), Optional.empty(), false, false), Map.of());
     }
 
     /**

@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 final class LockChangesTest {
 
     private static LockStatus lock(Optional<AttachedValue> value) {
-        return new LockStatus(
-                new LockInfo(new LockName("a"), 0, List.of(), List.of(), value, false, false, false), Map.of());
+        return new LockStatus(new LockInfo(new LockName("a"), 0, List.of(), List.of(), value, false, false), Map.of());
     }
 
     @Test

@@ -36,7 +36,6 @@ final class LockOutputTest {
             List.of(new Waiter("web-3:7", "s2", "", ALL), new Waiter("billing", "s3", "nightly", ALL)),
             Optional.of(new AttachedValue("a \"b\"\u001b[2J\n\ud800\u2028", Duration.ofMillis(1500))),
             false,
-            false,
             false);
 
     private static final LockInfo PERMITS = new LockInfo(
@@ -46,11 +45,10 @@ final class LockOutputTest {
             List.of(new Waiter("b:2", "s2", "", new Share(LockMode.SHARED, 1))),
             Optional.empty(),
             false,
-            false,
             false);
 
     private static final LockInfo FREE =
-            new LockInfo(new LockName("ö"), 0, List.of(), List.of(), Optional.empty(), false, false, false);
+            new LockInfo(new LockName("ö"), 0, List.of(), List.of(), Optional.empty(), false, false);
 
     private static LockStatus alive(LockInfo info) {
         return new LockStatus(info, Map.of("s1", Liveness.ALIVE, "s2", Liveness.ALIVE, "s3", Liveness.ALIVE));
@@ -73,7 +71,7 @@ final class LockOutputTest {
         List<Holder> readers = List.of(
                 new Holder("a", "s1", "", shared, grant(Duration.ZERO, false)),
                 new Holder("b", "s2", "", shared, grant(Duration.ZERO, false)));
-        LockInfo info = new LockInfo(HELD.name(), 0, readers, List.of(), Optional.empty(), false, false, false);
+        LockInfo info = new LockInfo(HELD.name(), 0, readers, List.of(), Optional.empty(), false, false);
 
         assertThat(LockText.line(new LockStatus(info, Map.of("s1", Liveness.ALIVE, "s2", Liveness.DEAD))))
                 .endsWith(", 1 of 2 dead");
@@ -88,7 +86,6 @@ final class LockOutputTest {
                 List.of(new Holder(text, "s1", text, ALL, grant(Duration.ZERO, false))),
                 List.of(new Waiter(text, "s2", text, ALL)),
                 Optional.of(new AttachedValue(text, Duration.ZERO)),
-                false,
                 false,
                 false));
 
@@ -126,8 +123,8 @@ final class LockOutputTest {
         void saysNullForATimeThatIsNotKnown() {
             GrantInfo grant = new GrantInfo(GREAT, Optional.empty(), false, false);
             Holder holder = new Holder("a", "s", "", ALL, grant);
-            LockInfo info = new LockInfo(
-                    new LockName("a"), 0, List.of(holder), List.of(), Optional.empty(), false, false, false);
+            LockInfo info =
+                    new LockInfo(new LockName("a"), 0, List.of(holder), List.of(), Optional.empty(), false, false);
             assertThat(LockJson.of(alive(info))).contains("\"heldForMillis\":null");
         }
     }
@@ -172,7 +169,7 @@ final class LockOutputTest {
         private static String pageWithValue(String text) {
             AttachedValue value = new AttachedValue(text, Duration.ofSeconds(2));
             return LockText.page(alive(new LockInfo(
-                    new LockName("billing"), 0, HELD.holders(), List.of(), Optional.of(value), false, false, false)));
+                    new LockName("billing"), 0, HELD.holders(), List.of(), Optional.of(value), false, false)));
         }
     }
 
@@ -201,8 +198,8 @@ final class LockOutputTest {
             assertThat(changes.since(List.of(alive(PERMITS)))).hasSize(1);
             Holder later =
                     new Holder("a:1", "s1", "", new Share(LockMode.SHARED, 2), grant(Duration.ofSeconds(9), true));
-            LockInfo aged = new LockInfo(
-                    PERMITS.name(), 4, List.of(later), PERMITS.waiters(), Optional.empty(), false, false, false);
+            LockInfo aged =
+                    new LockInfo(PERMITS.name(), 4, List.of(later), PERMITS.waiters(), Optional.empty(), false, false);
             assertThat(changes.since(List.of(alive(aged)))).isEmpty();
         }
     }

@@ -67,7 +67,6 @@ final class TopFrameTest {
                         .toList(),
                 Optional.empty(),
                 false,
-                false,
                 false);
     }
 

@@ -102,7 +102,7 @@ final class JobReaderTest {
 
     private static LockInfo historyLock(String lines) {
         LockInfo.AttachedValue value = new LockInfo.AttachedValue("locker runs/1 job\n" + lines, Duration.ZERO);
-        return new LockInfo(RUNS, 0, List.of(), List.of(), Optional.of(value), false, false, false);
+        return new LockInfo(RUNS, 0, List.of(), List.of(), Optional.of(value), false, false);
     }
 
     private static LockStatus jobLock(int token, Liveness liveness) {
@@ -112,6 +112,6 @@ final class JobReaderTest {
             holders.add(new LockInfo.Holder("a", "s", "", new LockInfo.Share(LockMode.EXCLUSIVE, 0), grant));
         }
         return new LockStatus(
-                new LockInfo(JOB, 0, holders, List.of(), Optional.empty(), false, false, false), Map.of("s", liveness));
+                new LockInfo(JOB, 0, holders, List.of(), Optional.empty(), false, false), Map.of("s", liveness));
     }
 }

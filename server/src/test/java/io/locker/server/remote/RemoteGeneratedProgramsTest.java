@@ -1,7 +1,7 @@
 package io.locker.server.remote;
 
 import io.locker.testkit.contract.LockSubject;
-import io.locker.testsupport.programs.AtomicMultiLockProgramsContract;
+import io.locker.testsupport.programs.GeneratedProgramsContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Generated programs on the lock server. */
 @Tag("slow")
-final class RemoteGeneratedProgramsTest extends AtomicMultiLockProgramsContract {
+final class RemoteGeneratedProgramsTest extends GeneratedProgramsContract {
     private TestCluster cluster;
 
     @BeforeEach

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.AcquireOptions;
 import io.locker.api.DeadlockException;
+import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.api.LockLostException;
 import io.locker.api.LockTimeoutException;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Several locks together, all or none. */
@@ -116,20 +118,50 @@ abstract class MultiLockContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"U20", "U23"})
-    void anAtomicClaimHoldsNothingWhileItWaits() throws Exception {
-        fixture().requires(Capability.ATOMIC_MULTI);
+    void aWaitingMultiLockLeavesItsGreaterNamesToNestingCallers() throws Exception {
+        fixture().requires(Capability.FIFO);
+        String c = fixture().name() + "/c";
         Client client = fixture().client("x");
-        Hold taken = take(client.lock(b()));
+        Hold outer = take(client.lock(b()));
         Client other = fixture().client("y");
-        CompletableFuture<MultiHold> waiting = fixture().start(() -> take(both(other)));
+        CompletableFuture<MultiHold> waiting =
+                fixture().start(() -> take(other.locker().all(a(), b(), c)));
         Await.until(
                 "the claim waits for b",
                 () -> !client.lock(b()).inspect().waiters().isEmpty());
 
-        assertThat(client.lock(a()).inspect().isFree()).isTrue();
+        assertThat(isFree(client, c)).isTrue();
+        take(client.lock(c)).release();
+        outer.release();
 
-        taken.release();
         assertThat(Await.get(waiting).release()).isEqualTo(Release.RELEASED);
+    }
+
+    @Test
+    @RunsOnEveryBackend
+    void manyNamesAreTakenAroundBusyOnesAndAllAreReleased() throws Exception {
+        fixture().requiresManyWrites();
+        String prefix = fixture().name() + "/";
+        String[] rows =
+                IntStream.range(1_000, 1_150).mapToObj(row -> prefix + row).toArray(String[]::new);
+        Client client = fixture().client("x");
+        Client other = fixture().client("y");
+        MultiHold busy = take(client.locker().all(rows[70], rows[71], rows[72], rows[140]));
+        assertThat(other.locker().all(rows).tryAcquire()).isEmpty();
+        assertThat(client.locker().names(prefix, "", rows.length)).hasSize(4);
+
+        CompletableFuture<MultiHold> waiting = other.locker().all(rows).acquireAsync(within(Await.EVENTUALLY));
+        Await.until(
+                "a lesser name is taken", () -> !client.lock(rows[69]).inspect().isFree());
+        FencingToken earlier = busy.token(rows[140]);
+        assertThat(busy.release()).isEqualTo(Release.RELEASED);
+
+        MultiHold hold = Await.get(waiting);
+        assertThat(hold.holds()).hasSize(rows.length).allMatch(Hold::isValid);
+        assertThat(hold.token(rows[140])).isGreaterThan(earlier);
+        assertThat(client.lock(rows[149]).tryAcquire()).isEmpty();
+        assertThat(hold.release()).isEqualTo(Release.RELEASED);
+        assertThat(client.locker().all(rows).tryAcquire()).get().satisfies(MultiHold::close);
     }
 
     @Test

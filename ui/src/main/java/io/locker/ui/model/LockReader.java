@@ -134,7 +134,7 @@ final class LockReader {
     private void markUnused(LockName name) {
         ObservedLock last = locks.remove(name);
         if (last != null) {
-            LockInfo empty = new LockInfo(name, 0, List.of(), List.of(), Optional.empty(), false, false, false);
+            LockInfo empty = new LockInfo(name, 0, List.of(), List.of(), Optional.empty(), false, false);
             ObservedLock lock = new LockTracker(time.nanos(), Map.of()).observe(new LockStatus(empty, Map.of()), last);
             watched.remove(name);
             timeline.addChanges(last, lock);

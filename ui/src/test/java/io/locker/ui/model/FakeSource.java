@@ -55,8 +55,7 @@ public final class FakeSource implements LockSource {
         List<LockInfo.Waiter> queue = Stream.of(waiters)
                 .map(one -> new LockInfo.Waiter(client(one), session(one), purpose(one), EXCLUSIVE))
                 .toList();
-        LockInfo info =
-                new LockInfo(new LockName(name), 0, List.of(held), queue, Optional.empty(), false, false, false);
+        LockInfo info = new LockInfo(new LockName(name), 0, List.of(held), queue, Optional.empty(), false, false);
         locks.put(name, new LockStatus(info, sessions));
         return this;
     }
@@ -68,8 +67,7 @@ public final class FakeSource implements LockSource {
                 .toList();
         List<LockInfo.Waiter> queue =
                 set(name, holders.get(0), waiters).info(name).waiters();
-        LockInfo info =
-                new LockInfo(new LockName(name), held.size(), held, queue, Optional.empty(), false, false, false);
+        LockInfo info = new LockInfo(new LockName(name), held.size(), held, queue, Optional.empty(), false, false);
         locks.put(name, new LockStatus(info, Map.of()));
         return this;
     }
@@ -89,7 +87,7 @@ public final class FakeSource implements LockSource {
         List<LockInfo.Waiter> queue = Stream.of(candidates)
                 .map(one -> new LockInfo.Waiter(client(one), session(one), one, update))
                 .toList();
-        LockInfo info = new LockInfo(new LockName(name), 0, List.of(held), queue, Optional.empty(), true, false, false);
+        LockInfo info = new LockInfo(new LockName(name), 0, List.of(held), queue, Optional.empty(), true, false);
         locks.put(name, new LockStatus(info, plain.sessions()));
         return this;
     }
@@ -101,8 +99,7 @@ public final class FakeSource implements LockSource {
         locks.put(
                 name.value(),
                 new LockStatus(
-                        new LockInfo(name, 0, List.of(), List.of(), Optional.of(value), false, false, false),
-                        Map.of()));
+                        new LockInfo(name, 0, List.of(), List.of(), Optional.of(value), false, false), Map.of()));
     }
 
     private LockInfo info(String name) {
@@ -169,8 +166,7 @@ public final class FakeSource implements LockSource {
     }
 
     private static LockStatus free(LockName name) {
-        return new LockStatus(
-                new LockInfo(name, 0, List.of(), List.of(), Optional.empty(), false, false, false), Map.of());
+        return new LockStatus(new LockInfo(name, 0, List.of(), List.of(), Optional.empty(), false, false), Map.of());
     }
 
     @Override

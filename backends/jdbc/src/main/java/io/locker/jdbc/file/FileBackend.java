@@ -32,8 +32,7 @@ final class FileBackend implements StoreBackend {
      */
 
     /** The capabilities that need a total order over all locks. */
-    private static final Set<Capability> NEED_TOTAL_ORDER =
-            EnumSet.of(Capability.ATOMIC_MULTI, Capability.DEADLOCK_SEARCH);
+    private static final Set<Capability> NEED_TOTAL_ORDER = EnumSet.of(Capability.DEADLOCK_SEARCH);
 
     /** More than the document of a lock with the maximum number of claims and waiters. */
     private static final int MAX_DOCUMENT = 64 << 20;

@@ -34,7 +34,7 @@ final class PostgresBackend implements StoreBackend, UpgradableSchema {
 
     /** The capabilities that need a total order over all locks, or a server that notices when a process dies. */
     private static final Set<Capability> UNSUPPORTED =
-            EnumSet.of(Capability.ATOMIC_MULTI, Capability.DEADLOCK_SEARCH, Capability.CRASH_DETECTION);
+            EnumSet.of(Capability.DEADLOCK_SEARCH, Capability.CRASH_DETECTION);
 
     /** More than the document of a lock with the maximum number of claims and waiters. */
     private static final int MAX_DOCUMENT = 64 << 20;

@@ -15,7 +15,8 @@ class FileCapabilitiesTest {
     @Test
     void capabilitiesThatNeedATotalOrderAreRefused(@TempDir Path directory) {
         try (Locker locker = Locker.open("file:" + directory)) {
-            assertThatThrownBy(() -> locker.require(Capability.ATOMIC_MULTI)).isInstanceOf(NotPermittedException.class);
+            assertThatThrownBy(() -> locker.require(Capability.DEADLOCK_SEARCH))
+                    .isInstanceOf(NotPermittedException.class);
             assertThatThrownBy(() -> locker.require(Capability.DEADLOCK_SEARCH))
                     .isInstanceOf(NotPermittedException.class);
             assertThat(locker.require(Capability.FENCED, Capability.DURABLE, Capability.CRASH_DETECTION))

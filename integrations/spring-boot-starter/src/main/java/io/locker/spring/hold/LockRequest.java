@@ -49,7 +49,7 @@ public record LockRequest(Locker locker, LockName name, Locked locked, AcquireOp
     /** Returns the failure of a call that has waited in vain for its turn at a hold. */
     public LockTimeoutException missedTurn() {
         return new LockTimeoutException(
-                new LockInfo(name, locked.limit(), List.of(), List.of(), Optional.empty(), false, false, false),
+                new LockInfo(name, locked.limit(), List.of(), List.of(), Optional.empty(), false, false),
                 "why=A parallel call of the same subscription or transaction is using the hold.");
     }
 

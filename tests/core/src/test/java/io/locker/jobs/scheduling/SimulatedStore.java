@@ -106,7 +106,7 @@ final class SimulatedStore {
                         new LockInfo.Share(LockMode.EXCLUSIVE, 1),
                         new LockInfo.GrantInfo(grant.token, Optional.empty(), false, false)))
                 .toList();
-        return new LockInfo(name, 1, holders, List.of(), valueOf(name), false, false, false);
+        return new LockInfo(name, 1, holders, List.of(), valueOf(name), false, false);
     }
 
     private final class Grant implements Calls {

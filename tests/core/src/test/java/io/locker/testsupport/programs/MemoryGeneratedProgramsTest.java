@@ -71,7 +71,7 @@ final class MemoryGeneratedProgramsTest {
     }
 
     @Nested
-    final class Log extends AtomicMultiLockProgramsContract {
+    final class Log extends GeneratedProgramsContract {
         @Override
         protected LockSubject newSubject() {
             String address = "memory-log:" + UUID.randomUUID();

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 /** The generated programs are correct and varied, and stay correct when they are shrunk. */
 final class ProgramGeneratorTest {
 
-    private static List<Program> programs(boolean nestsMultiLockNames) {
-        Repertoire repertoire = new Repertoire(EnumSet.allOf(Feature.class), nestsMultiLockNames, 8);
+    private static List<Program> programs() {
+        Repertoire repertoire = new Repertoire(EnumSet.allOf(Feature.class), 8);
         return LongStream.range(0, 100)
                 .mapToObj(seed -> ProgramGenerator.generate(seed, repertoire))
                 .toList();
@@ -25,10 +25,6 @@ final class ProgramGeneratorTest {
 
     private static Stream<Step> steps(Program program) {
         return program.chains().stream().flatMap(chain -> chain.steps().stream());
-    }
-
-    private static boolean nests(Program program) {
-        return program.chains().stream().anyMatch(chain -> chain.steps().size() > 1);
     }
 
     private static boolean nestsANameOfAMultiLock(Program program) {
@@ -44,29 +40,26 @@ final class ProgramGeneratorTest {
 
     @Test
     void aSeedFixesTheProgram() {
-        assertThat(programs(true)).isEqualTo(programs(true));
+        assertThat(programs()).isEqualTo(programs());
     }
 
     @Test
     void aThreadWaitsWithoutALimitOnlyForHigherNames() {
-        assertThat(programs(true)).flatMap(Program::chains).allMatch(Chain::isInOrder);
+        assertThat(programs()).flatMap(Program::chains).allMatch(Chain::isInOrder);
         assertThat(Chain.of(Step.of(Kind.ALL, "0lock", "2lock"), Step.of(Kind.LOCK, "1lock"))
                         .isInOrder())
                 .isFalse();
     }
 
     @Test
-    void theNamesOfMultiLocksAreNestedOnlyWhereThatIsAllowed() {
-        assertThat(programs(true)).anyMatch(ProgramGeneratorTest::nestsANameOfAMultiLock);
-        assertThat(programs(false))
-                .noneMatch(ProgramGeneratorTest::nestsANameOfAMultiLock)
-                .anyMatch(program -> nests(program) && steps(program).anyMatch(step -> step.kind() == Kind.ALL));
+    void theNamesOfMultiLocksAreAlsoNested() {
+        assertThat(programs()).anyMatch(ProgramGeneratorTest::nestsANameOfAMultiLock);
     }
 
     @Test
     void aHundredProgramsUseEveryKindOfStep() {
         List<Step> steps =
-                programs(false).stream().flatMap(ProgramGeneratorTest::steps).toList();
+                programs().stream().flatMap(ProgramGeneratorTest::steps).toList();
 
         assertThat(steps).map(Step::kind).containsOnly(Kind.values());
         assertThat(steps).map(Step::waiting).containsOnly(Wait.values());
@@ -77,7 +70,7 @@ final class ProgramGeneratorTest {
     void shrinkingLeavesOnlyWhatTheFailureNeeds() throws InterruptedException {
         Shrinker.Trial failsOutOfOrder = program -> Optional.of(new Failure(program, Symptom.HANG, "", null))
                 .filter(failure -> program.chains().stream().anyMatch(ProgramGeneratorTest::goesBackward));
-        Program large = programs(true).stream()
+        Program large = programs().stream()
                 .filter(program -> program.chains().stream().anyMatch(ProgramGeneratorTest::goesBackward))
                 .findFirst()
                 .orElseThrow();

@@ -63,12 +63,11 @@ final class ProgramGenerator {
 
     private void chooseNames() {
         boolean hasMultiLocks = features.contains(Feature.ALL);
-        boolean separates = features.contains(Feature.NEST) && !repertoire.nestsMultiLockNames();
         int count = 1 + random.nextInt(MAX_NAMES) + (hasMultiLocks ? 2 : 0);
         for (int i = 0; i < count; i++) {
             String name = i + use();
             names.add(name);
-            if (hasMultiLocks && isLock(name) && (!separates || random.nextBoolean())) {
+            if (hasMultiLocks && isLock(name)) {
                 multiLockNames.add(name);
             }
         }
@@ -110,27 +109,23 @@ final class ProgramGenerator {
 
     private Chain chain() {
         Step first = step(pick(names));
-        if (!features.contains(Feature.NEST) || !mayNest(first.name())) {
+        if (!features.contains(Feature.NEST)) {
             return Chain.of(first);
         }
         List<Step> steps = new ArrayList<>(List.of(first));
         for (String name : names) {
             boolean isAbove = name.compareTo(steps.get(steps.size() - 1).lastName()) > 0;
-            if (isAbove && mayNest(name) && random.nextBoolean()) {
+            if (isAbove && random.nextBoolean()) {
                 steps.add(step(name));
             }
         }
         String any = pick(names);
         boolean isHeld = steps.stream().anyMatch(step -> step.names().contains(any));
-        if (may(Feature.BACKWARD, 4) && isLock(any) && mayNest(any) && !isHeld) {
+        if (may(Feature.BACKWARD, 4) && isLock(any) && !isHeld) {
             Wait limited = random.nextBoolean() ? Wait.TRY : Wait.TIMEOUT;
             steps.add(new Step(Kind.LOCK, List.of(any), mode(Kind.LOCK), 0, limited, micros(), Set.of()));
         }
         return new Chain(steps);
-    }
-
-    private boolean mayNest(String name) {
-        return repertoire.nestsMultiLockNames() || !multiLockNames.contains(name);
     }
 
     private Step step(String name) {

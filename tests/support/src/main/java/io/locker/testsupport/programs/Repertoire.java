@@ -12,11 +12,9 @@ import java.util.Set;
  * What a correct program may do on a backend.
  *
  * @param features the features that the backend supports
- * @param nestsMultiLockNames whether a name of a multi-lock may also be in a chain of several steps. A multi-lock that
- *     is granted in one step queues at its free locks too, so it would deadlock with such a chain.
  * @param chains the number of chains in each thread
  */
-record Repertoire(Set<Feature> features, boolean nestsMultiLockNames, int chains) {
+record Repertoire(Set<Feature> features, int chains) {
     /** A backend adds the uncertainty of its clock to each minimum hold time, so more would make the runs idle. */
     private static final Duration FINE_CLOCK = Duration.ofMillis(100);
 
@@ -34,6 +32,6 @@ record Repertoire(Set<Feature> features, boolean nestsMultiLockNames, int chains
         if (!subject.supportsManyWrites()) {
             features.removeAll(List.of(Feature.KEPT, Feature.REPEAT));
         }
-        return new Repertoire(features, !declared.has(Capability.ATOMIC_MULTI), subject.supportsManyWrites() ? 8 : 2);
+        return new Repertoire(features, subject.supportsManyWrites() ? 8 : 2);
     }
 }

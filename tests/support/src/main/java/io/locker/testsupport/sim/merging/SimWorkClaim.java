@@ -154,6 +154,6 @@ final class SimWorkClaim implements WorkClaim {
 
     @Override
     public LockInfo seen() {
-        return new LockInfo(name, 0, List.of(), List.of(), Optional.empty(), false, false, false);
+        return new LockInfo(name, 0, List.of(), List.of(), Optional.empty(), false, false);
     }
 }

@@ -1,0 +1,101 @@
+package io.locker.client;
+
+import io.locker.api.AcquireOptions;
+import io.locker.api.LockMode;
+import io.locker.api.LockName;
+import io.locker.api.MultiHold;
+import io.locker.api.MultiLock;
+import io.locker.driver.ClientContext;
+import io.locker.driver.ClientThreads;
+import io.locker.hold.AcquireOptionValidation;
+import io.locker.hold.BatchRelease;
+import io.locker.hold.ClaimWaits;
+import io.locker.hold.ClientHold;
+import io.locker.hold.ClientMultiHold;
+import io.locker.internal.concurrent.CallerTrace;
+import io.locker.protocol.LockOperation.WaitMode;
+import io.locker.statemachine.Demand;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Several locks, which a {@link MultiAcquire} takes in the same way on every backend. */
+final class ClientMultiLock implements MultiLock {
+    private final ClientContext client;
+    private final Acquirer acquirer;
+    private final List<LockName> names;
+
+    /** The names must be distinct and sorted. */
+    ClientMultiLock(ClientContext client, Acquirer acquirer, List<LockName> names) {
+        this.client = client;
+        this.acquirer = acquirer;
+        this.names = names;
+    }
+
+    @Override
+    public List<LockName> names() {
+        return names;
+    }
+
+    private MultiAcquire acquiring(AcquireOptions options, WaitMode waitMode) {
+        AcquireParameters first = new AcquireParameters(
+                names.get(0),
+                Demand.of(LockMode.EXCLUSIVE),
+                AcquireOptionValidation.check(options, waitMode),
+                waitMode);
+        return new MultiAcquire(client, acquirer, first, names);
+    }
+
+    @Override
+    public MultiHold acquire(AcquireOptions options) throws InterruptedException {
+        ClaimWaits.throwIfInterrupted();
+        MultiAcquire acquire = acquiring(options, WaitMode.QUEUE);
+        return acquire.await().map(this::ownedByThisThread).orElseThrow(acquire::timeout);
+    }
+
+    @Override
+    public Optional<MultiHold> tryAcquire() {
+        return acquiring(AcquireOptions.defaults(), WaitMode.TRY).join().map(this::ownedByThisThread);
+    }
+
+    private MultiHold ownedByThisThread(List<ClientHold> holds) {
+        return new ClientMultiHold(client, holds, Thread.currentThread());
+    }
+
+    @Override
+    public CompletableFuture<MultiHold> acquireAsync(AcquireOptions options) {
+        MultiAcquire acquire = acquiring(options, WaitMode.QUEUE);
+        CompletableFuture<MultiHold> promise = new CompletableFuture<>();
+        CompletableFuture<?> unusedCancel = promise.whenComplete((hold, failure) -> {
+            if (failure != null) {
+                acquire.cancel();
+            }
+        });
+        Thread asking = Thread.currentThread();
+        ClientThreads threads = client.threads();
+        CompletableFuture<?> unused = acquire.startInBackground()
+                .whenCompleteAsync(
+                        (holds, failure) -> {
+                            if (failure != null) {
+                                promise.completeExceptionally(failure);
+                            } else if (holds.isEmpty()) {
+                                threads.timeOut(promise, acquire::timeout);
+                            } else {
+                                deliver(promise, holds.get(), asking);
+                            }
+                        },
+                        CallerTrace.on(threads.callbacks()));
+        return promise;
+    }
+
+    private void deliver(CompletableFuture<MultiHold> promise, List<ClientHold> holds, Thread asking) {
+        if (!promise.complete(new ClientMultiHold(client, holds, asking))) {
+            CompletableFuture<?> unused = BatchRelease.giveBack(client, holds, true);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "MultiLock[first=" + names.get(0).value() + " names=" + names.size() + "]";
+    }
+}

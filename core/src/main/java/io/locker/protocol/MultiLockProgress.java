@@ -1,0 +1,76 @@
+package io.locker.protocol;
+
+/**
+ * The rule by which a multi-lock takes its sorted names, as a state machine without threads, clocks or I/O.
+ *
+ * <p><b>A multi-lock may try many names at once, but it waits only for the smallest name that it lacks, and holds no
+ * greater name while it waits.</b> So it cannot deadlock with another multi-lock, or with a caller that nests locks in
+ * the order of their names. Between two steps, it holds exactly the first {@link #held} names.
+ *
+ * <p>It waits for the first name without trying the others, because callers with equal names would all try in vain.
+ * Then it tries all the rest. Once it has met a busy name, it tries at most twice as many names as its last step has
+ * gained, so the tries that it gives back are linear in the number of names.
+ *
+ * <p>This class is not thread-safe.
+ *
+ * @see <a href="https://doi.org/10.1145/356586.356588">Coffman, Elphick and Shoshani, System Deadlocks, 1971</a>
+ */
+public final class MultiLockProgress {
+    private final int names;
+    private final int maxTries;
+    private int held;
+    private int window;
+    private boolean mustWait = true;
+
+    /** Creates the progress of a multi-lock that holds nothing, and may try {@code maxTries} names in one step. */
+    public MultiLockProgress(int names, int maxTries) {
+        this.names = names;
+        this.maxTries = maxTries;
+        window = maxTries;
+    }
+
+    /** Returns how many names the multi-lock holds, which is also the index of the smallest name that it lacks. */
+    public int held() {
+        return held;
+    }
+
+    public boolean isComplete() {
+        return held == names;
+    }
+
+    /**
+     * Returns how many names the next step tries, from the smallest that is lacking; 0 if it waits for that name. A
+     * single name is never tried, because a wait gets a free lock just as soon.
+     */
+    public int tries() {
+        int tries = Math.min(window, names - held);
+        return mustWait || tries < 2 ? 0 : tries;
+    }
+
+    /** Handles the grant of the name for which the multi-lock has waited. */
+    public void onGranted() {
+        held++;
+        mustWait = false;
+    }
+
+    /**
+     * Handles the results of the tries. The driver must give back the grants that follow the first refusal.
+     *
+     * @param granted how many names were granted before the first that was not
+     */
+    public void onTried(int granted) {
+        if (granted == tries()) {
+            held += granted;
+            window = Math.min(maxTries, 2 * window);
+        } else {
+            onLacking(held + granted);
+        }
+    }
+
+    /** Handles a name that is busy, or whose hold was lost. The driver must give back all greater names. */
+    public void onLacking(int index) {
+        held = index;
+        window = Math.min(maxTries, 2);
+        mustWait = true;
+    }
+}

@@ -1,0 +1,56 @@
+package io.locker.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.function.IntPredicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How many steps a multi-lock takes, and how many tries it wastes. */
+final class MultiLockProgressTest {
+
+    private record Cost(int steps, int wastedTries) {}
+
+    /** A busy name refuses each try, and is granted to a wait. */
+    private static Cost costOf(int names, IntPredicate isBusy) {
+        MultiLockProgress progress = new MultiLockProgress(names, 1_024);
+        int steps = 0;
+        int wasted = 0;
+        for (; !progress.isComplete(); steps++) {
+            int tries = progress.tries();
+            int granted = 0;
+            while (granted < tries && !isBusy.test(progress.held() + granted)) {
+                granted++;
+            }
+            wasted += tries - granted;
+            if (tries == 0) {
+                progress.onGranted();
+            } else {
+                progress.onTried(granted);
+            }
+        }
+        return new Cost(steps, wasted);
+    }
+
+    @Test
+    void fiveHundredFreeNamesTakeTwoSteps() {
+        assertThat(costOf(500, name -> false)).isEqualTo(new Cost(2, 0));
+    }
+
+    @Test
+    void twoNamesAreNeverTried() {
+        assertThat(costOf(2, name -> true)).isEqualTo(new Cost(2, 0));
+    }
+
+    @Test
+    void theStepsGrowAgainAfterABusyName() {
+        assertThat(costOf(1_000, name -> name == 1).steps()).isLessThan(15);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 8, 17, 64, 500})
+    void theWastedTriesAreLinearInTheNames(int busyEvery) {
+        assertThat(costOf(10_000, name -> name % busyEvery == 0).wastedTries()).isLessThan(3 * 10_000);
+    }
+}
