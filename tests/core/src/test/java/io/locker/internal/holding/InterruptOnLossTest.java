@@ -163,7 +163,7 @@ class InterruptOnLossTest {
     }
 
     @Test
-    void aCallThatStopsTheApplicationIsNotInterruptedWhenItsClientCloses() {
+    void aCallThatStopsTheApplicationIsNotInterrupted() {
         RunningCalls calls = new RunningCalls(TimeSource.system());
 
         assertThatThrownBy(() -> locker.lock("a").run(hold -> {
