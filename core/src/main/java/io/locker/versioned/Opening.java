@@ -2,13 +2,12 @@ package io.locker.versioned;
 
 import io.locker.api.LockException;
 import io.locker.internal.failure.Backoff;
+import io.locker.internal.failure.Causes;
 import io.locker.internal.failure.RetryPolicy;
 import io.locker.spi.TimeSource;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
-import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Runs the steps of opening a store, which are safe to repeat whatever their outcome. */
 final class Opening {
@@ -16,8 +15,6 @@ final class Opening {
 
     /** Ends the retries even on a clock that stands still. */
     private static final int MAX_ATTEMPTS = 20;
-
-    private static final int MAX_CAUSES = 20;
 
     private Opening() {}
 
@@ -46,8 +43,7 @@ final class Opening {
     /** A wrong address fails at once. */
     private static boolean isWorthRepeating(LockException failure) {
         return RetryPolicy.mayPass(failure)
-                && Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-                        .limit(MAX_CAUSES)
+                && Causes.of(failure)
                         .noneMatch(cause -> cause instanceof ConnectException || cause instanceof UnknownHostException);
     }
 }

@@ -9,6 +9,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.failure.Causes;
 import java.io.IOException;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
@@ -115,10 +116,7 @@ final class RabbitErrors {
         if (reason instanceof AMQP.Connection.Close close) {
             return close.getReplyText();
         }
-        Throwable innermost = failure;
-        while (innermost.getCause() != null) {
-            innermost = innermost.getCause();
-        }
+        Throwable innermost = Causes.root(failure);
         if (innermost instanceof TimeoutException) {
             return "no response in time";
         }

@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.failure.Causes;
 import io.locker.spi.HostPort;
 import io.locker.wire.GrpcMetadataKeys;
 import java.net.ConnectException;
@@ -92,10 +93,7 @@ final class RemoteErrors {
 
     /** Returns the message of the innermost cause, because gRPC's wrappers add nothing useful. */
     private static String detail(Throwable why) {
-        Throwable inner = why;
-        for (Throwable next = inner.getCause(); next != null; next = next.getCause()) {
-            inner = next;
-        }
+        Throwable inner = Causes.root(why);
         if (inner instanceof ConnectException) {
             return "Connection refused";
         }

@@ -2,6 +2,7 @@ package io.locker.cli.doctor;
 
 import io.locker.api.LockException;
 import io.locker.cli.support.FailureReporter;
+import io.locker.internal.failure.Causes;
 import io.locker.internal.failure.RetryPolicy;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
@@ -10,12 +11,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /** Chooses the fix for a failure that ends a run of {@code locker doctor}. */
 final class Remedy {
-    private static final int DEEPEST_CAUSE = 20;
 
     /** Finds what a message tells its reader to do: a clause after a semicolon that has no subject, or a hint. */
     private static final Pattern ADVICE = Pattern.compile(
@@ -25,9 +24,7 @@ final class Remedy {
 
     /** Returns the most specific fix: by the network's error, the message, the kind of failure, or other findings. */
     static String of(LockException failure, boolean hasOtherObstacles) {
-        List<Throwable> causes = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(DEEPEST_CAUSE)
-                .toList();
+        List<Throwable> causes = Causes.of(failure).toList();
         if (causes.stream().anyMatch(CertificateException.class::isInstance)) {
             return "Trust the authority of the server's certificate with ca, use a host name that the certificate"
                     + " lists, and renew it if it has expired.";

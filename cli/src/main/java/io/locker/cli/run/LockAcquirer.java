@@ -16,12 +16,12 @@ import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.WaitAndRetryPolicy;
 import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.failure.Causes;
 import io.locker.ui.jobs.RunPurpose;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -175,8 +175,8 @@ final class LockAcquirer {
     /** Handles events until the lock is granted or the command's deadline passes. */
     private Hold awaitTurn() throws InterruptedException {
         CompletableFuture<Hold> turn = target.acquireAsync(how());
-        CompletableFuture<Hold> unused = turn.whenComplete(
-                (hold, failure) -> events.add(failure == null ? new Granted(hold) : new NotGranted(unwrap(failure))));
+        CompletableFuture<Hold> unused = turn.whenComplete((hold, failure) ->
+                events.add(failure == null ? new Granted(hold) : new NotGranted(Causes.unwrap(failure))));
         while (true) {
             Long end = retryDeadline.end();
             RunEvent next = end == null
@@ -289,10 +289,5 @@ final class LockAcquirer {
                 ? "The lock is not free. " + busy.seen().explain()
                 : String.valueOf(busy.getMessage());
         return new CommandException(care.conflictExitCode(), care.quiet() ? "" : sentence);
-    }
-
-    private static Throwable unwrap(Throwable failure) {
-        Throwable cause = failure.getCause();
-        return failure instanceof CompletionException && cause != null ? cause : failure;
     }
 }

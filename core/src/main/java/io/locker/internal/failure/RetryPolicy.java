@@ -6,15 +6,11 @@ import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import java.time.Duration;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 /** Distinguishes outages from refusals, which a retry would only repeat. */
 public final class RetryPolicy {
     /** How long a background task waits after a refusal. It does not give up, because an operator may fix the cause. */
     public static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(10);
-
-    private static final int MAX_CAUSES = 10;
 
     private RetryPolicy() {}
 
@@ -28,9 +24,7 @@ public final class RetryPolicy {
 
     /** Returns whether a library failed the request of an interrupted thread, which says nothing of the backend. */
     public static boolean isInterrupt(RuntimeException failure) {
-        return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
-                .anyMatch(InterruptedException.class::isInstance);
+        return Causes.include(failure, InterruptedException.class);
     }
 
     /** Returns whether a failure is an outage, which may end by itself. */

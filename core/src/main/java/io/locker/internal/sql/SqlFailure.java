@@ -1,5 +1,6 @@
 package io.locker.internal.sql;
 
+import io.locker.internal.failure.Causes;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
@@ -8,7 +9,6 @@ import java.sql.SQLTimeoutException;
 import java.sql.SQLTransientConnectionException;
 import java.util.Arrays;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /**
  * The kinds of error that drivers report. Released jars of the guards and the SQL backends call these methods only once
@@ -45,8 +45,6 @@ public enum SqlFailure {
     public static final String READ_ONLY_STATE = "25006";
     public static final String ROLLED_BACK_STATE = "40001";
 
-    private static final int MAX_CAUSES = 20;
-
     public static SqlFailure of(SQLException e) {
         String message = String.valueOf(e.getMessage());
         // Druid reports neither a state nor a code.
@@ -58,9 +56,7 @@ public enum SqlFailure {
             return CONFLICT;
         }
         SqlFailure kind = Code.kindOf(e);
-        boolean broken = Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
-                        .limit(MAX_CAUSES)
-                        .anyMatch(IOException.class::isInstance)
+        boolean broken = Causes.include(e, IOException.class)
                 || e instanceof SQLNonTransientConnectionException
                 || e instanceof SQLRecoverableException;
         return kind == OTHER && broken ? BROKEN : kind;

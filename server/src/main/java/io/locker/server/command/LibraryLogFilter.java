@@ -1,6 +1,7 @@
 package io.locker.server.command;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.locker.internal.failure.Causes;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.nio.channels.ClosedChannelException;
@@ -25,7 +26,6 @@ final class LibraryLogFilter implements Filter {
     static final Duration REPEAT_AFTER = Duration.ofMinutes(10);
 
     private static final int MAX_KINDS = 1_000;
-    private static final int MAX_CAUSES = 20;
     private static final String TRANSPORT = "com.alipay.sofa.common.log";
 
     /** What SOFAJRaft logs when the node keeps it from handling {@code SIGUSR2}. */
@@ -66,7 +66,7 @@ final class LibraryLogFilter implements Filter {
             return true;
         }
         String message = String.valueOf(entry.getMessage());
-        Throwable cause = rootCause(entry.getThrown());
+        Throwable cause = entry.getThrown() == null ? null : Causes.root(entry.getThrown());
         boolean transport = logger.equals(TRANSPORT);
         if ((transport && isPeerDown(cause)) || message.equals(SIGNAL_VETOED)) {
             return false;
@@ -92,14 +92,6 @@ final class LibraryLogFilter implements Filter {
         return cause instanceof ConnectException
                 || cause instanceof NoRouteToHostException
                 || cause instanceof ClosedChannelException;
-    }
-
-    private static @Nullable Throwable rootCause(@Nullable Throwable failure) {
-        Throwable cause = failure;
-        for (int depth = 0; cause != null && cause.getCause() != null && depth < MAX_CAUSES; depth++) {
-            cause = cause.getCause();
-        }
-        return cause;
     }
 
     /** Returns how many messages of this kind were suppressed before this one; empty if this one is suppressed too. */

@@ -6,6 +6,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.locker.api.NotPermittedException;
+import io.locker.internal.failure.Causes;
 import io.locker.server.access.Administrator;
 import io.locker.server.access.ClientAuthenticator;
 import io.locker.server.access.NotAuthenticatedException;
@@ -20,7 +21,6 @@ import io.locker.wire.proto.ClusterGrpc;
 import io.locker.wire.proto.Proto;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -146,7 +146,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
                             if (why == null) {
                                 stream.begin(backup);
                             } else {
-                                stream.fail(refusal(inner(why)));
+                                stream.fail(refusal(Causes.unwrap(why)));
                             }
                             return null;
                         },
@@ -157,10 +157,6 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         return why instanceof NotServingException elsewhere
                 ? endpoint.elsewhere(String.valueOf(why.getMessage()), elsewhere.leader())
                 : GrpcErrors.broken();
-    }
-
-    private static Throwable inner(Throwable why) {
-        return why instanceof CompletionException && why.getCause() != null ? why.getCause() : why;
     }
 
     /** Returns the administrator, or null after sending an error to a client that is not one. */
@@ -211,7 +207,8 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
                         Administrator.Outcome outcome = failureIsCertain.getAsBoolean()
                                 ? Administrator.Outcome.FAILED
                                 : Administrator.Outcome.UNKNOWN;
-                        user.record(what, outcome, String.valueOf(inner(why).getMessage()));
+                        user.record(
+                                what, outcome, String.valueOf(Causes.unwrap(why).getMessage()));
                     }
                 },
                 endpoint::aside);
@@ -225,7 +222,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
                         client.onCompleted();
                     } else {
                         client.onError(Status.FAILED_PRECONDITION
-                                .withDescription(inner(why).getMessage())
+                                .withDescription(Causes.unwrap(why).getMessage())
                                 .asRuntimeException());
                     }
                 },

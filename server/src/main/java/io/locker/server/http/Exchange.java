@@ -2,6 +2,7 @@ package io.locker.server.http;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
+import io.locker.internal.failure.Causes;
 import io.locker.server.access.NotAuthenticatedException;
 import io.locker.server.http.request.Problem;
 import io.locker.server.http.request.Problem.Refused;
@@ -14,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -136,8 +136,7 @@ final class Exchange {
 
     /** Responds with the error for a failure. */
     void fail(Throwable failure) {
-        Throwable why =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable why = Causes.unwrap(failure);
         if (why instanceof Refused refused) {
             fail(refused.problem());
         } else if (why instanceof EngineUnavailableException moved) {

@@ -5,6 +5,7 @@ import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.credentials.CredentialsDelayed;
+import io.locker.internal.failure.Causes;
 import io.locker.versioned.Attempt;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -13,7 +14,6 @@ import java.nio.file.FileSystemException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.AbortedException;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
@@ -34,7 +34,6 @@ public final class DynamoDbErrors {
     private static final String PROCESS_FAILED = "Command returned non-zero exit value";
 
     private static final int MAX_DETAIL = 1_000;
-    private static final int MAX_CAUSES = 20;
 
     private DynamoDbErrors() {}
 
@@ -111,7 +110,7 @@ public final class DynamoDbErrors {
 
     /** Translates the failure of a source of credentials; {@code mayRecover} decides unless the cause is known. */
     public static LockException noCredentials(RuntimeException failure, String source, boolean mayRecover) {
-        String ofProcess = causes(failure)
+        String ofProcess = Causes.of(failure)
                 .map(cause -> String.valueOf(cause.getMessage()))
                 .filter(said -> said.startsWith(PROCESS_FAILED))
                 .map(said -> " "
@@ -145,10 +144,6 @@ public final class DynamoDbErrors {
     }
 
     private static boolean hasCause(Throwable failure, Predicate<Throwable> test) {
-        return causes(failure).anyMatch(test);
-    }
-
-    private static Stream<Throwable> causes(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+        return Causes.of(failure).anyMatch(test);
     }
 }

@@ -1,5 +1,6 @@
 package io.locker.jdbc.connection;
 
+import io.locker.internal.failure.Causes;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.sql.Connection;
@@ -9,11 +10,9 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Utility methods for JDBC connections and their errors. */
 public final class Connections {
-    private static final int MAX_CAUSES = 20;
 
     private Connections() {}
 
@@ -49,18 +48,12 @@ public final class Connections {
 
     /** Returns whether the server did not respond in time. */
     public static boolean isSilence(SQLException e) {
-        return hasCause(e, SocketTimeoutException.class);
+        return Causes.include(e, SocketTimeoutException.class);
     }
 
     /** Returns whether the driver reports a failure of the connection, rather than an error of a statement. */
     public static boolean isBroken(SQLException e) {
-        return String.valueOf(e.getSQLState()).startsWith("08") || hasCause(e, IOException.class);
-    }
-
-    public static boolean hasCause(Throwable e, Class<? extends Throwable> type) {
-        return Stream.iterate(e, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
-                .anyMatch(type::isInstance);
+        return String.valueOf(e.getSQLState()).startsWith("08") || Causes.include(e, IOException.class);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.locker.jdbc.mysql;
 
+import io.locker.internal.failure.Causes;
 import io.locker.internal.hosts.AddressRotation;
 import io.locker.internal.hosts.HostAddress;
 import io.locker.internal.hosts.HostRotation.Failure;
@@ -143,7 +144,7 @@ final class MysqlConnector implements ConnectionOpener {
                 withoutTls.add(host);
                 return logInByTrial(host, properties, deadline);
             }
-            if (Connections.hasCause(e, ConnectException.class)) {
+            if (Causes.include(e, ConnectException.class)) {
                 withoutTls.remove(host);
             }
             throw e;

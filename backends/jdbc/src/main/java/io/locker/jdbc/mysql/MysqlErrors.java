@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.failure.Causes;
 import io.locker.jdbc.connection.Connections;
 import io.locker.jdbc.connection.RequestRunner;
 import io.locker.jdbc.connection.RequestRunner.Fault;
@@ -150,7 +151,7 @@ final class MysqlErrors implements RequestRunner.Errors {
         }
         boolean lasting = LASTING.contains(code)
                 || isUnsupported(e)
-                || Connections.hasCause(e, CertificateException.class)
+                || Causes.include(e, CertificateException.class)
                 || MISCONFIGURED.matcher(String.valueOf(e.getMessage())).find();
         return lasting
                 ? BackendUnavailableException.lasting(sentence(e) + fields, e)
@@ -168,10 +169,10 @@ final class MysqlErrors implements RequestRunner.Errors {
         if (isUnsupported(e)) {
             return REJECTED;
         }
-        if (Connections.hasCause(e, UnknownHostException.class)) {
+        if (Causes.include(e, UnknownHostException.class)) {
             return "The host name of the MySQL server cannot be resolved.";
         }
-        if (Connections.hasCause(e, ConnectException.class)) {
+        if (Causes.include(e, ConnectException.class)) {
             return "Could not connect to the MySQL server; check the host and port, and that the server is running.";
         }
         if (Connections.isSilence(e)) {

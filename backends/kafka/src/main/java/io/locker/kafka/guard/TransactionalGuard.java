@@ -7,6 +7,7 @@ import io.locker.api.LockLostException;
 import io.locker.guards.ClaimLostException;
 import io.locker.guards.ClaimThenVerify;
 import io.locker.guards.StaleTokenException;
+import io.locker.internal.failure.Causes;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
@@ -221,23 +222,14 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
     private boolean timedOut(Exception failure, Duration took) {
         return took.compareTo(timeout) >= 0
                 && (isFenced(failure)
-                        || isCausedBy(failure, InvalidTxnStateException.class)
+                        || Causes.include(failure, InvalidTxnStateException.class)
                         || failure instanceof SentRecords.NotAcknowledgedException);
     }
 
     /** Returns whether the producer was fenced, which it may report only as the cause of a later failure. */
     private static boolean isFenced(Throwable failure) {
-        return isCausedBy(failure, ProducerFencedException.class)
-                || isCausedBy(failure, InvalidProducerEpochException.class);
-    }
-
-    private static boolean isCausedBy(Throwable failure, Class<?> kind) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (kind.isInstance(cause)) {
-                return true;
-            }
-        }
-        return false;
+        return Causes.include(failure, ProducerFencedException.class)
+                || Causes.include(failure, InvalidProducerEpochException.class);
     }
 
     private static void abort(Producer<?, ?> producer, Throwable why) {

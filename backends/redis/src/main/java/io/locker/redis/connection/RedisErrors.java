@@ -1,6 +1,7 @@
 package io.locker.redis.connection;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.failure.Causes;
 import io.locker.redis.resp.RedisErrorReplyException;
 import io.locker.redis.transport.TlsTransport.NotTlsException;
 import java.util.LinkedHashMap;
@@ -144,7 +145,7 @@ public final class RedisErrors {
 
     /** Throws if a failure is a programming error, which must not be retried as an outage. */
     static void rethrowBug(Throwable failure) {
-        Throwable root = root(failure);
+        Throwable root = Causes.root(failure);
         if (root instanceof NullPointerException
                 || root instanceof ClassCastException
                 || root instanceof IndexOutOfBoundsException
@@ -169,7 +170,7 @@ public final class RedisErrors {
 
     /** Returns the server's error reply, if that caused the failure. */
     static @Nullable RedisErrorReplyException refusal(Throwable failure) {
-        return root(failure) instanceof RedisErrorReplyException refusal ? refusal : null;
+        return Causes.root(failure) instanceof RedisErrorReplyException refusal ? refusal : null;
     }
 
     public static BackendUnavailableException refused(RedisErrorReplyException refusal, Object address) {
@@ -188,7 +189,7 @@ public final class RedisErrors {
      * @param wasSilent whether the server accepted the connection and sent nothing
      */
     static BackendUnavailableException notConnected(Throwable why, Object address, boolean tls, boolean wasSilent) {
-        Throwable root = root(why);
+        Throwable root = Causes.root(why);
         if (root instanceof NotTlsException) {
             return unreachable(
                     "Redis cannot be reached: the server responded without TLS; try redis:// or the server's TLS port.",
@@ -226,18 +227,10 @@ public final class RedisErrors {
     }
 
     private static BackendUnavailableException unreachable(String sentence, Throwable why, Object address) {
-        Throwable root = root(why);
+        Throwable root = Causes.root(why);
         return new BackendUnavailableException(
                 sentence + " address=" + address + " detail=" + root.getClass().getSimpleName() + ": "
                         + root.getMessage(),
                 why);
-    }
-
-    private static Throwable root(Throwable failure) {
-        Throwable root = failure;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
-        return root;
     }
 }

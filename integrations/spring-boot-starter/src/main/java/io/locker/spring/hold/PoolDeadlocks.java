@@ -1,16 +1,15 @@
 package io.locker.spring.hold;
 
 import io.locker.api.LockName;
+import io.locker.internal.failure.Causes;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 
 /**
  * Ends the deadlock in which a holder waits for a database connection while the waiters for its lock occupy the pool.
@@ -33,9 +32,6 @@ public final class PoolDeadlocks {
             "CannotGetJdbcConnectionException",
             "PoolExhaustedException");
 
-    /** A chain of causes may be circular. */
-    private static final int MAX_CAUSES = 20;
-
     private final Executor executor;
     private final Map<LockName, Waiters> waiters = new ConcurrentHashMap<>();
     private final Set<ConnectingHolder> holders = ConcurrentHashMap.newKeySet();
@@ -49,8 +45,7 @@ public final class PoolDeadlocks {
     }
 
     public static boolean isLackOfConnection(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
+        return Causes.of(failure)
                 .anyMatch(cause -> NO_CONNECTION.contains(cause.getClass().getSimpleName()));
     }
 
