@@ -14,6 +14,7 @@ import io.locker.service.ServiceConnector.ServiceListener;
 import io.locker.service.ServiceMessage;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
+import io.locker.wire.FrameQueue;
 import io.locker.wire.GrpcMetadataKeys;
 import io.locker.wire.ServiceCallCodec;
 import io.locker.wire.ServiceMessageCodec;
@@ -34,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * the lock of the send queue is held.
  */
 final class RemoteConnection implements ServiceConnection, ClientResponseObserver<Proto.Calls, Proto.Words> {
+    /** Far more than a client queues at once while it is connected. */
+    private static final long MOST_BYTES = 64L << 20;
+
     /** The allowance for a frame's overhead around a single call. */
     private static final int FRAME_SLACK = 64;
 
@@ -44,7 +48,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     private final ReentrantLock mutex = new ReentrantLock();
 
     @GuardedBy("mutex")
-    private final OutgoingCallQueue outgoing = new OutgoingCallQueue();
+    private final FrameQueue<Proto.Call, Proto.Calls> outgoing = FrameQueue.ofClient();
 
     private final ReentrantLock listenerMutex = new ReentrantLock();
     private volatile @Nullable ServiceListener listener;
@@ -153,14 +157,13 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
             outgoing.add(written);
             first = !flushScheduled;
             flushScheduled = true;
-            tooMuch = outgoing.isTooMuch();
+            tooMuch = outgoing.bytes() > MOST_BYTES;
         } finally {
             mutex.unlock();
         }
         if (tooMuch) {
             end(new BackendUnavailableException(
-                    "The Locker server is not reading this client's requests. address=" + node + " limit="
-                            + OutgoingCallQueue.MOST_BYTES,
+                    "The Locker server is not reading this client's requests. address=" + node + " limit=" + MOST_BYTES,
                     null));
         } else if (first) {
             context.network().later(this::flush);
@@ -341,7 +344,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
             dead = silence >= context.keepAlive().limit() && askedAt - heardAt > 0;
             if (!dead && silence >= context.keepAlive().askAfter() && askedAt - heardAt <= 0) {
                 askedAt = now;
-                outgoing.ping(now == 0 ? 1 : now);
+                outgoing.probe(now == 0 ? 1 : now);
                 flushGuarded();
             }
             scheduleCheck();

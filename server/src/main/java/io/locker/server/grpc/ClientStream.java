@@ -14,6 +14,7 @@ import io.locker.server.engine.MessageSink;
 import io.locker.server.engine.NotServingException;
 import io.locker.service.ServiceCall;
 import io.locker.service.ServiceMessage;
+import io.locker.wire.FrameQueue;
 import io.locker.wire.ServiceCallCodec;
 import io.locker.wire.ServiceMessageCodec;
 import io.locker.wire.proto.Proto;
@@ -47,7 +48,7 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
     private final ReentrantLock mutex = new ReentrantLock();
 
     @GuardedBy("mutex")
-    private final SendBuffer unsent = new SendBuffer();
+    private final FrameQueue<Proto.Word, Proto.Words> unsent = FrameQueue.ofServer();
 
     @GuardedBy("mutex")
     private @Nullable ClientConnection clientConnection;
@@ -161,7 +162,7 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
             told = ended ? null : clientConnection;
             unsent.add(refused);
             if (frame.getPing() != 0) {
-                unsent.pong(frame.getPing());
+                unsent.probe(frame.getPing());
             }
             unanswered += calls.size();
             more = unanswered < limits.calls();
