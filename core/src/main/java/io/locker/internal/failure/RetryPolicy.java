@@ -5,7 +5,10 @@ import io.locker.api.LimitReachedException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.concurrent.Uninterruptibly;
+import io.locker.spi.TimeSource;
 import java.time.Duration;
+import java.util.function.Supplier;
 
 /** Distinguishes outages from refusals, which a retry would only repeat. */
 public final class RetryPolicy {
@@ -35,5 +38,22 @@ public final class RetryPolicy {
         }
         return reason instanceof OutcomeUnknownException
                 || (reason instanceof BackendUnavailableException unavailable && unavailable.mayPass());
+    }
+
+    /** Repeats an attempt to open a backend during an outage, because the backend may be starting too. */
+    public static <T> T retrying(Supplier<T> attempt, Duration timeout, Duration pause, TimeSource time) {
+        long deadline = time.nanos() + timeout.toNanos();
+        while (true) {
+            try {
+                return attempt.get();
+            } catch (BackendUnavailableException e) {
+                if (!e.mayPass()
+                        || time.nanos() - deadline >= 0
+                        || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                Uninterruptibly.pause(time, pause.toNanos());
+            }
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.locker.quarkus;
 
 import io.locker.api.Hold;
 import io.locker.api.LockName;
+import io.locker.internal.holding.HoldsByOwner;
 import io.locker.internal.holding.RunningCalls;
 import io.locker.spi.TimeSource;
 import jakarta.inject.Singleton;
@@ -14,7 +15,7 @@ import java.util.Optional;
  */
 @Singleton
 public final class CurrentHolds {
-    private final HoldsByOwner holds = new HoldsByOwner();
+    private final HoldsByOwner<CountedHold> holds = new HoldsByOwner<>();
     private final RunningCalls runningCalls = new RunningCalls(TimeSource.system());
 
     CurrentHolds() {}
@@ -49,11 +50,11 @@ public final class CurrentHolds {
     }
 
     Optional<CountedHold> find(LockName name) {
-        return holds.find(Thread.currentThread(), name);
+        return all().stream().filter(hold -> hold.name().equals(name)).findFirst();
     }
 
     void add(CountedHold hold) {
-        holds.add(Thread.currentThread(), hold);
+        holds.addFirst(Thread.currentThread(), hold);
     }
 
     void remove(CountedHold hold) {

@@ -4,6 +4,7 @@ import io.locker.Locker;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
+import io.locker.internal.framework.LockedRules;
 import io.locker.internal.holding.InterruptOnLoss;
 import io.locker.internal.holding.LossCheck;
 import jakarta.annotation.Priority;
@@ -158,7 +159,7 @@ final class LockedInterceptor {
     }
 
     private static void checkMode(CountedHold held, LockMode wanted) {
-        if (held.mode() != wanted && held.mode() != LockMode.EXCLUSIVE && wanted != LockMode.SHARED) {
+        if (LockedRules.isWeaker(held.mode(), wanted)) {
             throw new IllegalStateException(
                     "The caller already holds the lock in a weaker mode, so waiting would deadlock. name=" + held.name()
                             + " held=" + held.mode() + " wanted=" + wanted);

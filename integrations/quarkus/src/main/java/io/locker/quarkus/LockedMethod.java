@@ -1,10 +1,13 @@
 package io.locker.quarkus;
 
+import static io.locker.internal.framework.LockedRules.require;
+
 import io.locker.Locker;
 import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
+import io.locker.internal.framework.LockedRules;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
@@ -50,7 +53,7 @@ final class LockedMethod {
                 !Modifier.isAbstract(method.getModifiers()) && !Modifier.isPrivate(method.getModifiers()),
                 "@Locked has no effect on an abstract or private method; annotate a method that the bean exposes.");
         require(
-                locked.onBusy() != OnBusy.SKIP || result == void.class || result == Optional.class,
+                locked.onBusy() != OnBusy.SKIP || LockedRules.canSkip(result),
                 "OnBusy.SKIP requires a method that returns void or an Optional.");
     }
 
@@ -60,22 +63,10 @@ final class LockedMethod {
                 .map(AcquireOptions::within)
                 .orElse(AcquireOptions.defaults())
                 .nameTemplate(locked.value());
-        options = Settings.parseDuration("maxHold", locked.maxHold())
-                .map(options::maxHold)
-                .orElse(options);
-        options = Settings.parseDuration("holdAtLeast", locked.holdAtLeast())
-                .map(options::holdAtLeast)
-                .orElse(options);
-        require(
-                options.maxHold().orElse(options.holdAtLeast()).compareTo(options.holdAtLeast()) >= 0,
-                "maxHold must not be shorter than holdAtLeast.");
-        return options;
-    }
-
-    private static void require(boolean condition, String message) {
-        if (!condition) {
-            throw new IllegalArgumentException(message);
-        }
+        return LockedRules.withHoldTimes(
+                options,
+                Settings.parseDuration("maxHold", locked.maxHold()),
+                Settings.parseDuration("holdAtLeast", locked.holdAtLeast()));
     }
 
     Locked annotation() {
@@ -119,7 +110,7 @@ final class LockedMethod {
     /** Returns the result of a call that is skipped. */
     @Nullable
     Object emptyResult() {
-        return method.getReturnType() == Optional.class ? Optional.empty() : null;
+        return LockedRules.skipped(method.getReturnType());
     }
 
     /** Refuses an asynchronous result that the declared type has hidden. */

@@ -3,8 +3,7 @@ package io.locker.quarkus;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.concurrent.Uninterruptibly;
-import io.locker.spi.TimeSource;
+import io.locker.internal.failure.RetryPolicy;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.Instance;
@@ -14,7 +13,6 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -52,9 +50,10 @@ final class LockerFactory {
     Locker open() {
         LockerOptions options = settings.clientOptions();
         Optional<String> address = settings.address();
-        Locker locker = retrying(
+        Locker locker = RetryPolicy.retrying(
                 () -> address.isPresent() ? Locker.open(address.get(), options) : openDataSource(options),
                 settings.startupTimeout(),
+                RETRY_PAUSE,
                 options.time());
         opened = locker;
         return locker;
@@ -69,23 +68,6 @@ final class LockerFactory {
                     "locker.use=data-source requires io.locker:locker-jdbc and the database's driver. missing="
                             + e.getMessage(),
                     e);
-        }
-    }
-
-    /** Repeats an attempt during an outage, because the backend may be starting too. */
-    static <T> T retrying(Supplier<T> attempt, Duration timeout, TimeSource time) {
-        long deadline = time.nanos() + timeout.toNanos();
-        while (true) {
-            try {
-                return attempt.get();
-            } catch (BackendUnavailableException e) {
-                if (!e.mayPass()
-                        || time.nanos() - deadline >= 0
-                        || Thread.currentThread().isInterrupted()) {
-                    throw e;
-                }
-                Uninterruptibly.pause(time, RETRY_PAUSE.toNanos());
-            }
         }
     }
 

@@ -1,6 +1,7 @@
 package io.locker.quarkus;
 
 import io.locker.api.LockName;
+import io.locker.internal.holding.HoldsByOwner;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Instance;
@@ -28,7 +29,7 @@ final class TransactionHolds {
     private static final Logger LOG = System.getLogger(Locked.class.getName());
 
     private final Set<String> warnedMethods = ConcurrentHashMap.newKeySet();
-    private final HoldsByOwner holds = new HoldsByOwner();
+    private final HoldsByOwner<CountedHold> holds = new HoldsByOwner<>();
     private final CurrentHolds current;
 
     /** Null if the application has no transaction manager. */
@@ -70,7 +71,9 @@ final class TransactionHolds {
     Optional<CountedHold> find(LockName name) {
         return Optional.ofNullable(registry)
                 .map(TransactionSynchronizationRegistry::getTransactionKey)
-                .flatMap(transaction -> holds.find(transaction, name));
+                .flatMap(transaction -> holds.of(transaction).stream()
+                        .filter(hold -> hold.name().equals(name))
+                        .findFirst());
     }
 
     /** Lets the thread's transaction keep a hold, if there is one that can still commit. */
@@ -82,7 +85,7 @@ final class TransactionHolds {
         if (holds.of(transaction).contains(hold) || !hold.enter()) {
             return;
         }
-        holds.add(transaction, hold);
+        holds.addFirst(transaction, hold);
         Synchronization completion = new Completion(transaction, hold);
         try {
             registry.registerInterposedSynchronization(completion);

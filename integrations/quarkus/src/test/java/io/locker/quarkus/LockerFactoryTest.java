@@ -7,6 +7,7 @@ import io.locker.Locker;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.api.Loss;
+import io.locker.internal.failure.RetryPolicy;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.smallrye.config.PropertiesConfigSource;
@@ -118,7 +119,7 @@ final class LockerFactoryTest {
     void theStartOutlastsAnOutage() {
         AtomicInteger attempts = new AtomicInteger();
 
-        int last = LockerFactory.retrying(
+        int last = RetryPolicy.retrying(
                 () -> {
                     if (attempts.incrementAndGet() == 1) {
                         throw new BackendUnavailableException("Down.", null);
@@ -126,6 +127,7 @@ final class LockerFactoryTest {
                     return attempts.get();
                 },
                 Duration.ofHours(1),
+                Duration.ofMillis(1),
                 TimeSource.system());
 
         assertThat(last).isEqualTo(2);
@@ -139,12 +141,13 @@ final class LockerFactoryTest {
                 : new BackendUnavailableException("Down.", null);
         AtomicInteger attempts = new AtomicInteger();
 
-        assertThatThrownBy(() -> LockerFactory.retrying(
+        assertThatThrownBy(() -> RetryPolicy.retrying(
                         () -> {
                             assertThat(attempts.incrementAndGet()).isOne();
                             throw failure;
                         },
                         timeout,
+                        Duration.ofMillis(1),
                         TimeSource.system()))
                 .isSameAs(failure);
     }

@@ -2,8 +2,7 @@ package io.locker.spring.boot;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
-import io.locker.api.BackendUnavailableException;
-import io.locker.internal.concurrent.Uninterruptibly;
+import io.locker.internal.failure.RetryPolicy;
 import io.locker.internal.framework.MemoryOverride;
 import io.locker.internal.provider.BackendProviderLookup;
 import io.locker.jdbc.mysql.MysqlBackendProvider;
@@ -14,7 +13,6 @@ import io.locker.redis.RedisBackendProvider;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
-import io.locker.spi.TimeSource;
 import io.locker.spring.LockedPostProcessor;
 import io.locker.start.Startup;
 import java.lang.System.Logger;
@@ -111,7 +109,7 @@ record LockerFactory(
             return openStore(opener(lazyProviderOf(uri), uri));
         }
         Supplier<Locker> plain =
-                () -> retrying(() -> Locker.open(address, options), properties.startupTimeout(), options.time());
+                () -> RetryPolicy.retrying(() -> Locker.open(address, options), properties.startupTimeout(), PAUSE, options.time());
         try {
             return reopenableProviderOf(uri)
                     .map(provider -> openStore(opener(provider, uri)))
@@ -123,26 +121,9 @@ record LockerFactory(
 
     private Locker openStore(Supplier<StoreBackend> opener) {
         StoreBackend first = properties.failFast()
-                ? retrying(opener, properties.startupTimeout(), options.time())
+                ? RetryPolicy.retrying(opener, properties.startupTimeout(), PAUSE, options.time())
                 : LazyStore.openUnlessDown(opener);
         return Locker.using(new LazyStore(first, opener, options, contextStopped), options);
-    }
-
-    /** Repeats an attempt during an outage, because the backend may be starting too. */
-    static <T> T retrying(Supplier<T> attempt, Duration timeout, TimeSource time) {
-        long giveUpAt = time.nanos() + timeout.toNanos();
-        while (true) {
-            try {
-                return attempt.get();
-            } catch (BackendUnavailableException e) {
-                if (!e.mayPass()
-                        || time.nanos() - giveUpAt >= 0
-                        || Thread.currentThread().isInterrupted()) {
-                    throw e;
-                }
-                Uninterruptibly.pause(time, PAUSE.toNanos());
-            }
-        }
     }
 
     private static IllegalStateException driverMissing(NoClassDefFoundError missing) {

@@ -3,6 +3,7 @@ package io.locker.spring.hold;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
+import io.locker.internal.framework.LockedRules;
 import io.locker.internal.holding.RunningCalls;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,7 @@ public final class ReentrantHold {
     public ReentrantHold(Hold hold, int permits, RunningCalls.Call call, Consumer<ReentrantHold> whenThreadLeaves) {
         this.call = call;
         this.permits = permits;
-        this.hold = new FixedModeHold(hold);
+        this.hold = new MethodHold(hold);
         this.whenThreadLeaves = whenThreadLeaves;
     }
 
@@ -69,7 +70,7 @@ public final class ReentrantHold {
                     "A nested call must use the same semaphore, with no more permits than the thread holds. name="
                             + hold.name() + " held=" + permits + " wanted=" + wantedPermits);
         }
-        if (!isSemaphore() && isWeakerThan(mode)) {
+        if (!isSemaphore() && LockedRules.isWeaker(hold.mode(), mode)) {
             throw new IllegalStateException(
                     "The thread already holds the lock in a weaker mode, so waiting would deadlock. name=" + hold.name()
                             + " held=" + hold.mode() + " wanted=" + mode);
@@ -117,17 +118,14 @@ public final class ReentrantHold {
     /** Takes a hold of subscriptions from its transactions if it is too weak; says whether the caller must release. */
     synchronized boolean giveWayTo(LockRequest request) {
         LockMode wanted = request.locked().mode();
-        boolean isTooWeak = request.permits() > permits || (!isSemaphore() && isWeakerThan(wanted));
+        boolean isTooWeak =
+                request.permits() > permits || (!isSemaphore() && LockedRules.isWeaker(hold.mode(), wanted));
         if (!isTooWeak || !ofSubscriptions || entries == 0 || isInCall()) {
             return false;
         }
         transactions = 0;
         entries = 1;
         return countDown();
-    }
-
-    private boolean isWeakerThan(LockMode mode) {
-        return hold.mode() != mode && hold.mode() != LockMode.EXCLUSIVE && mode != LockMode.SHARED;
     }
 
     /** Throws if the hold is lost, unless it has given way. */

@@ -2,24 +2,22 @@ package io.locker.spring.hold;
 
 import io.locker.api.Hold;
 import io.locker.api.LockName;
+import io.locker.internal.holding.HoldsByOwner;
 import io.locker.internal.holding.RunningCalls;
 import io.locker.spi.TimeSource;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The holds that each thread has acquired through an annotation, and the calls that a shutdown must await. */
 public final class ThreadHolds {
     /** Not a {@link ThreadLocal}: the thread that ends a transaction or a deadlock removes the hold of another. */
-    private final Map<Thread, List<ReentrantHold>> holds = new ConcurrentHashMap<>();
+    private final HoldsByOwner<ReentrantHold> holds = new HoldsByOwner<>();
 
     private final RunningCalls runningCalls = new RunningCalls(TimeSource.system());
 
     public List<ReentrantHold> of(Thread thread) {
-        return holds.getOrDefault(thread, List.of());
+        return holds.of(thread);
     }
 
     public @Nullable ReentrantHold find(Thread thread, LockName name) {
@@ -72,29 +70,17 @@ public final class ThreadHolds {
         try {
             return body.run();
         } finally {
-            remove(Thread.currentThread(), held);
+            holds.remove(Thread.currentThread(), held);
             held.call().close();
         }
     }
 
     /** Makes a hold that of a thread, as if a call of that thread had acquired it. */
     public ReentrantHold add(Thread thread, Hold hold, int permits) {
-        ReentrantHold held =
-                new ReentrantHold(hold, permits, runningCalls.begin(hold.name().value()), left -> remove(thread, left));
-        holds.merge(
-                thread,
-                List.of(held),
-                (earlier, added) ->
-                        Stream.concat(earlier.stream(), added.stream()).toList());
+        ReentrantHold held = new ReentrantHold(
+                hold, permits, runningCalls.begin(hold.name().value()), left -> holds.remove(thread, left));
+        holds.addLast(thread, held);
         return held;
-    }
-
-    private void remove(Thread thread, ReentrantHold left) {
-        holds.computeIfPresent(
-                thread,
-                (same, all) -> all.size() == 1
-                        ? null
-                        : all.stream().filter(held -> held != left).toList());
     }
 
     public RunningCalls runningCalls() {

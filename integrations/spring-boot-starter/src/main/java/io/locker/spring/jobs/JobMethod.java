@@ -4,6 +4,7 @@ import io.locker.Locker;
 import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
+import io.locker.internal.framework.LockedRules;
 import io.locker.jobs.LockJob;
 import io.locker.jobs.scheduling.JobHost;
 import io.locker.jobs.scheduling.RunOffer;
@@ -65,8 +66,8 @@ public final class JobMethod {
         method = locked.method();
         annotation = locked.annotation();
         Class<?> beanClass = locked.beanClass();
-        LockedMethod.require(!method.isAnnotationPresent(Locked.class), "A job must not also be @Locked.");
-        LockedMethod.require(
+        LockedRules.require(!method.isAnnotationPresent(Locked.class), "A job must not also be @Locked.");
+        LockedRules.require(
                 locked.returnKind() != ReturnKind.FUTURE && !ReturnKind.isAsync(method, beanClass),
                 "A job must not be @Async or return a future, because the lock ends with the call; do the work in the"
                         + " method, or return a Mono.");
@@ -80,7 +81,7 @@ public final class JobMethod {
         catchUp = time("catchUp", job.catchUp()).orElse(Duration.ZERO);
         JobTimetable.refuseRandomValues(method, environment);
         JobTimetable timetable = newTimetable();
-        LockedMethod.require(
+        LockedRules.require(
                 catchUp.isZero() || timetable.awaitsCron() || !timetable.awaitsInterval(),
                 "catchUp needs a cron schedule; a fixed rate or delay runs at the start if it is due.");
         taskNames.add(ClassUtils.getQualifiedMethodName(method));
@@ -136,7 +137,7 @@ public final class JobMethod {
         }
         try {
             BeanJob job = newJob(name.of(bean));
-            LockedMethod.require(job.name().equals(name.of(bean)), "The name of a job must not change.");
+            LockedRules.require(job.name().equals(name.of(bean)), "The name of a job must not change.");
             jobs.put(job.name(), job);
             return job;
         } catch (RuntimeException e) {

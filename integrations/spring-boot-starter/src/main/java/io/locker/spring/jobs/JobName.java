@@ -1,8 +1,8 @@
 package io.locker.spring.jobs;
 
 import io.locker.api.LockName;
+import io.locker.internal.framework.LockedRules;
 import io.locker.internal.framework.NamePart;
-import io.locker.spring.method.LockedMethod;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -34,7 +34,7 @@ final class JobName {
         Expression template = new SpelExpressionParser().parseExpression(text, ParserContext.TEMPLATE_EXPRESSION);
         parts = template instanceof CompositeStringExpression many ? List.of(many.getExpressions()) : List.of(template);
         for (Expression part : parts) {
-            LockedMethod.require(
+            LockedRules.require(
                     !(part instanceof SpelExpression expression) || readsProperty(expression.getAST()),
                     "An expression in the name of a job must read a property of the bean, as in report/#{tenant}.");
         }

@@ -1,8 +1,8 @@
 package io.locker.spring.jobs;
 
+import io.locker.internal.framework.LockedRules;
 import io.locker.jobs.history.Timetable;
 import io.locker.spring.LockedJob;
-import io.locker.spring.method.LockedMethod;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
@@ -46,7 +46,7 @@ final class JobTimetable implements Timetable {
     JobTimetable(Method method, StringValueResolver values, Optional<Duration> overdueAfter) {
         this.overdueAfter = overdueAfter;
         Set<Scheduled> schedules = schedulesOf(method);
-        LockedMethod.require(
+        LockedRules.require(
                 !schedules.isEmpty(),
                 "A job must be @Scheduled. For a method that other code calls, use @Locked(onBusy = SKIP),"
                         + " with holdAtLeast for lockAtLeastFor; for another scheduler, use Locker.job.");
@@ -58,7 +58,7 @@ final class JobTimetable implements Timetable {
                         || each.fixedDelay() >= 0
                         || !resolve(each.fixedRateString(), values).isEmpty()
                         || !resolve(each.fixedDelayString(), values).isEmpty();
-                LockedMethod.require(repeats, "A one-time task has no tick; set cron, fixedRate or fixedDelay.");
+                LockedRules.require(repeats, "A one-time task has no tick; set cron, fixedRate or fixedDelay.");
                 intervals++;
             } else if (!cron.equals(Scheduled.CRON_DISABLED)) {
                 String zone = resolve(each.zone(), values);
@@ -68,7 +68,7 @@ final class JobTimetable implements Timetable {
                                 : new CronTrigger(cron, StringUtils.parseTimeZoneString(zone)));
             }
         }
-        LockedMethod.require(intervals <= 1, "A job can keep only one fixedRate or fixedDelay; use cron for others.");
+        LockedRules.require(intervals <= 1, "A job can keep only one fixedRate or fixedDelay; use cron for others.");
         hasInterval = intervals > 0;
     }
 

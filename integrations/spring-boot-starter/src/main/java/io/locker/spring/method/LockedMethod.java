@@ -1,5 +1,7 @@
 package io.locker.spring.method;
 
+import static io.locker.internal.framework.LockedRules.require;
+
 import io.locker.Locker;
 import io.locker.api.AcquireOptions;
 import io.locker.api.FencingToken;
@@ -7,6 +9,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
+import io.locker.internal.framework.LockedRules;
 import io.locker.spring.Locked;
 import io.locker.spring.LockedJob;
 import io.locker.spring.OnBusy;
@@ -21,7 +24,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -147,7 +149,7 @@ public final class LockedMethod {
         Class<?> type = result.getParameterType();
         boolean skips = locked.onBusy() == OnBusy.SKIP;
         require(
-                !skips || returnKind != ReturnKind.VALUE || type == void.class || type == Optional.class,
+                !skips || returnKind != ReturnKind.VALUE || LockedRules.canSkip(type),
                 "A skipped call has no result; return void or an Optional, or name a fallback.");
         require(
                 !skips || !suspending || returnKind == ReturnKind.FLUX || type == void.class || result.isOptional(),
@@ -166,16 +168,10 @@ public final class LockedMethod {
         read = Durations.resolve("lease", locked.lease(), environment)
                 .map(read::lease)
                 .orElse(read);
-        read = Durations.resolve("maxHold", locked.maxHold(), environment)
-                .map(read::maxHold)
-                .orElse(read);
-        read = Durations.resolve("holdAtLeast", locked.holdAtLeast(), environment)
-                .map(read::holdAtLeast)
-                .orElse(read);
-        require(
-                read.maxHold().orElse(read.holdAtLeast()).compareTo(read.holdAtLeast()) >= 0,
-                "maxHold must not be shorter than holdAtLeast.");
-        return read;
+        return LockedRules.withHoldTimes(
+                read,
+                Durations.resolve("maxHold", locked.maxHold(), environment),
+                Durations.resolve("holdAtLeast", locked.holdAtLeast(), environment));
     }
 
     private static @Nullable Method findFallback(Method method, Class<?> beanClass, Locked locked) {
@@ -193,12 +189,6 @@ public final class LockedMethod {
                 "The fallback must have the same parameters and return type, and must not be @Locked. fallback="
                         + locked.fallback());
         return found;
-    }
-
-    public static void require(boolean condition, String otherwise) {
-        if (!condition) {
-            throw new IllegalArgumentException(otherwise);
-        }
     }
 
     public ReturnKind returnKind() {
@@ -332,7 +322,7 @@ public final class LockedMethod {
         if (locked.onBusy() == OnBusy.THROW) {
             throw busy;
         }
-        return new MethodParameter(method, -1).getParameterType() == Optional.class ? Optional.empty() : null;
+        return LockedRules.skipped(new MethodParameter(method, -1).getParameterType());
     }
 
     /** Calls the fallback through the proxy if the proxy can intercept it, so that its own advice applies. */

@@ -1,5 +1,6 @@
 package io.locker.spring.method;
 
+import io.locker.internal.framework.LockedRules;
 import io.locker.spring.Locked;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -95,7 +96,7 @@ public enum ReturnKind {
 
     /** Without these libraries, Spring does not show its advice when a coroutine ends. */
     private static void requireKotlinSupport() {
-        LockedMethod.require(
+        LockedRules.require(
                 KotlinDetector.isKotlinReflectPresent()
                         && ClassUtils.isPresent("kotlinx.coroutines.reactor.MonoKt", ReturnKind.class.getClassLoader()),
                 "A suspending function or a Flow needs the libraries kotlinx-coroutines-reactor and kotlin-reflect.");

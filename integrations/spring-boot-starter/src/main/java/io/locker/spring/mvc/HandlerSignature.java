@@ -1,5 +1,6 @@
 package io.locker.spring.mvc;
 
+import io.locker.internal.framework.LockedRules;
 import io.locker.spring.LockTiming;
 import io.locker.spring.Locked;
 import io.locker.spring.method.LockedMethod;
@@ -56,7 +57,7 @@ public final class HandlerSignature {
                 && !locked.returnKind().isReactive()
                 && !ReturnKind.isAsync(method, beanClass)
                 && locked.nameParameters().stream().map(parameters::get).allMatch(HandlerSignature::isRequestValue);
-        LockedMethod.require(
+        LockedRules.require(
                 canLockBeforeBinding || !handler || timing() != LockTiming.BEFORE_BINDING,
                 "timing = BEFORE_BINDING needs a handler that is neither @Async nor reactive, and a name that needs"
                         + " no entity, form object or body.");

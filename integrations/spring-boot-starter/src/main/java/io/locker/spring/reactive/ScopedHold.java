@@ -2,8 +2,8 @@ package io.locker.spring.reactive;
 
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
-import io.locker.spring.hold.FixedModeHold;
 import io.locker.spring.hold.LockRequest;
+import io.locker.spring.hold.MethodHold;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import reactor.core.publisher.Mono;
@@ -21,7 +21,7 @@ record ScopedHold(Hold hold, LockMode mode, int permits, Mono<Void> lost) {
     static ScopedHold of(Hold hold, int permits, Executor stages) {
         Sinks.Empty<Void> lost = Sinks.empty();
         CompletableFuture<?> unused = hold.lost().thenRunAsync(lost::tryEmitEmpty, stages);
-        return new ScopedHold(new FixedModeHold(hold), hold.mode(), permits, lost.asMono());
+        return new ScopedHold(new MethodHold(hold), hold.mode(), permits, lost.asMono());
     }
 
     ScopedHold narrowedTo(LockRequest request) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.failure.RetryPolicy;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,7 +23,7 @@ class LockerFactoryTest {
             }
             return attempts.get();
         };
-        return LockerFactory.retrying(attempt, timeout, TimeSource.system());
+        return RetryPolicy.retrying(attempt, timeout, Duration.ofMillis(1), TimeSource.system());
     }
 
     @Test

@@ -1,0 +1,45 @@
+package io.locker.internal.framework;
+
+import io.locker.api.AcquireOptions;
+import io.locker.api.LockMode;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What the attributes of {@code @Locked} mean in any framework. */
+public final class LockedRules {
+    private LockedRules() {}
+
+    /** Refuses an annotation or a setting with an {@link IllegalArgumentException} unless the condition holds. */
+    public static void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+
+    /** Adds those hold times that are set, and refuses them if they contradict each other. */
+    public static AcquireOptions withHoldTimes(
+            AcquireOptions options, Optional<Duration> maxHold, Optional<Duration> holdAtLeast) {
+        AcquireOptions limited = maxHold.map(options::maxHold).orElse(options);
+        AcquireOptions both = holdAtLeast.map(limited::holdAtLeast).orElse(limited);
+        require(
+                both.maxHold().orElse(both.holdAtLeast()).compareTo(both.holdAtLeast()) >= 0,
+                "maxHold must not be shorter than holdAtLeast.");
+        return both;
+    }
+
+    /** Returns whether a nested call cannot enter the hold of its caller, and would wait for it for ever. */
+    public static boolean isWeaker(LockMode held, LockMode wanted) {
+        return held != wanted && held != LockMode.EXCLUSIVE && wanted != LockMode.SHARED;
+    }
+
+    /** Returns whether a blocking method with this return type has a result for a skipped call. */
+    public static boolean canSkip(Class<?> type) {
+        return type == void.class || type == Optional.class;
+    }
+
+    /** Returns the result of a skipped call. */
+    public static @Nullable Object skipped(Class<?> type) {
+        return type == Optional.class ? Optional.empty() : null;
+    }
+}
