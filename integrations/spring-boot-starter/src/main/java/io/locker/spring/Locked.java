@@ -5,6 +5,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockLostException;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
+import io.locker.spring.reflect.LockedReflectiveProcessor;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -28,8 +29,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  *       cancellation, the lock is held until their transactions, threads and coroutines have ended. It also covers the
  *       body of a functional {@code ServerResponse}.
  *   <li>If the hold is lost, the call ends with a {@link LockLostException}. A blocking method is
- *       {@linkplain #interruptOnLoss() interrupted}, and a future, a subscription or a coroutine is cancelled. Long work
- *       that does not respond to an interrupt should call {@link Hold#check()}.
+ *       {@linkplain #interruptOnLoss() interrupted}, and a future, a subscription or a coroutine is cancelled. Long
+ *       work that does not respond to an interrupt should call {@link Hold#check()}.
  *   <li>A parameter of type {@link Hold} or {@link FencingToken} receives this call's hold or token, whatever the
  *       caller passes.
  *   <li>A thread that holds the lock through this annotation re-enters under the same hold. So do the nested calls of a

@@ -9,10 +9,12 @@ import io.locker.Locker;
 import io.locker.api.Hold;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spring.boot.LockerAutoConfiguration;
+import io.locker.spring.wiring.LockedPostProcessor;
 import io.locker.testkit.Await;
 import jakarta.annotation.PreDestroy;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -102,7 +104,8 @@ class DefaultShutdownTest {
     @Test
     void aCallThatItsExecutorInterruptsAfterTheLimitFreesItsLock() throws Exception {
         try (Program program = new Program("an executor bean", "nothing else", "nothing")) {
-            CompletableFuture<Boolean> endedFirst = program.mailer.closed.thenApply(closed -> program.finished.isDone());
+            CompletableFuture<Boolean> endedFirst =
+                    program.mailer.closed.thenApply(closed -> program.finished.isDone());
             program.shortenDefaultLimit(Duration.ZERO);
             program.call.run();
             Await.get(program.started);
@@ -202,8 +205,8 @@ class DefaultShutdownTest {
     /** An application whose one call goes on until it is told to end. */
     static class Program implements AutoCloseable {
         /** The stack of a thread that waits for locked calls, or for the tasks of one of Spring's pools. */
-        private static final Pattern WAITING =
-                Pattern.compile("Unsafe.park .*(RunningCalls.awaitUntil |CountDownLatch.await \\S*LifecycleGroup.stop )");
+        private static final Pattern WAITING = Pattern.compile(
+                "Unsafe.park .*(RunningCalls.awaitUntil |CountDownLatch.await \\S*LifecycleGroup.stop )");
 
         private final String address = "memory:" + UUID.randomUUID();
         private final Locker other = Locker.open(address);
@@ -439,8 +442,8 @@ class DefaultShutdownTest {
         }
 
         void shortenDefaultLimit(Duration limit) {
-            ReflectionTestUtils.setField(
-                    context.getBean(LockedPostProcessor.class).shutdown(), "limit", limit);
+            Object shutdown = ReflectionTestUtils.getField(context.getBean(LockedPostProcessor.class), "shutdown");
+            ReflectionTestUtils.setField(Objects.requireNonNull(shutdown), "limit", limit);
         }
 
         /** Leaves it to the application to stop the call, and returns whether that finishes and frees its lock. */

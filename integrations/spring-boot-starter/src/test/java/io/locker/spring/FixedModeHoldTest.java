@@ -10,6 +10,7 @@ import io.locker.api.LockMode;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.holding.RunningCalls;
 import io.locker.spring.hold.ReentrantHold;
+import io.locker.spring.hold.ThreadHolds;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,7 @@ class FixedModeHoldTest {
     @Test
     void aChangeOfModeIsRefusedAndTheLockIsStillReleased() throws Exception {
         try (Locker locker = Locker.open("memory:", LockerOptions.defaults().withLease(Duration.ofMinutes(5)))) {
-            RunningCalls.Call call = new CurrentHolds().threads().runningCalls().begin("job");
+            RunningCalls.Call call = new ThreadHolds().runningCalls().begin("job");
             ReentrantHold entered = new ReentrantHold(locker.lock("job").acquire(), 0, call, left -> {});
             Hold hold = entered.hold();
 

@@ -3,6 +3,7 @@ package io.locker.spring;
 import io.locker.api.JobInfo;
 import io.locker.jobs.LockJob;
 import io.locker.jobs.history.JobBacklog;
+import io.locker.spring.wiring.LockedPostProcessor;
 import io.locker.test.TestLocker;
 import io.locker.testkit.Await;
 import java.time.DayOfWeek;

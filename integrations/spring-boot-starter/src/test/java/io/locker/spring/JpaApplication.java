@@ -2,6 +2,7 @@ package io.locker.spring;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.locker.spring.boot.LockerAutoConfiguration;
+import io.locker.spring.wiring.LockedPostProcessor;
 import io.locker.test.TestLockerConfiguration;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;

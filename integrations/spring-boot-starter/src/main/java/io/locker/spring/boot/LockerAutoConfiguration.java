@@ -5,7 +5,7 @@ import io.locker.LockerOptions;
 import io.locker.api.LockObserver;
 import io.locker.spring.CurrentHolds;
 import io.locker.spring.Locked;
-import io.locker.spring.LockedPostProcessor;
+import io.locker.spring.wiring.LockedPostProcessor;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.springframework.beans.factory.ObjectProvider;

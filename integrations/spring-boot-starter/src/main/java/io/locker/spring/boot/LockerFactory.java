@@ -13,7 +13,7 @@ import io.locker.redis.RedisBackendProvider;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
-import io.locker.spring.LockedPostProcessor;
+import io.locker.spring.wiring.LockedPostProcessor;
 import io.locker.start.Startup;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -108,8 +108,8 @@ record LockerFactory(
         if (!properties.failFast()) {
             return openStore(opener(lazyProviderOf(uri), uri));
         }
-        Supplier<Locker> plain =
-                () -> RetryPolicy.retrying(() -> Locker.open(address, options), properties.startupTimeout(), PAUSE, options.time());
+        Supplier<Locker> plain = () -> RetryPolicy.retrying(
+                () -> Locker.open(address, options), properties.startupTimeout(), PAUSE, options.time());
         try {
             return reopenableProviderOf(uri)
                     .map(provider -> openStore(opener(provider, uri)))

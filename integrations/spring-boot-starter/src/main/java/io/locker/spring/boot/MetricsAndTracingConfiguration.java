@@ -5,7 +5,7 @@ import io.locker.api.LockObserver;
 import io.locker.micrometer.JobMetrics;
 import io.locker.micrometer.LockMetrics;
 import io.locker.micrometer.LockObservations;
-import io.locker.spring.LockedPostProcessor;
+import io.locker.spring.wiring.LockedPostProcessor;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.locker.spring.boot;
 
-import io.locker.spring.LockedPostProcessor;
-import io.locker.spring.LockingHandlerAdapter;
+import io.locker.spring.wiring.LockedPostProcessor;
+import io.locker.spring.wiring.LockingHandlerAdapter;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.ApplicationContext;

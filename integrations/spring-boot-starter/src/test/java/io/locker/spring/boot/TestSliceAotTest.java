@@ -29,6 +29,6 @@ class TestSliceAotTest {
         new TestContextAotGenerator(files).processAheadOfTime(Stream.of(Slice.class));
 
         assertThat(files.getGeneratedFiles(Kind.SOURCE).keySet())
-                .anyMatch(name -> name.startsWith("io/locker/spring/LockedPostProcessor__"));
+                .anyMatch(name -> name.startsWith("io/locker/spring/wiring/LockedPostProcessor__"));
     }
 }

@@ -1,4 +1,4 @@
-package io.locker.spring;
+package io.locker.spring.wiring;
 
 import io.locker.Locker;
 import io.locker.internal.framework.LockedRules;
@@ -11,10 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
@@ -34,6 +36,7 @@ import org.springframework.util.ObjectUtils;
 final class GracefulShutdown implements DestructionAwareBeanPostProcessor, MergedBeanDefinitionPostProcessor {
 
     private final ConfigurableListableBeanFactory beans;
+    private final Function<BeanFactory, Optional<GracefulShutdown>> shutdownOf;
     private final Duration limit;
     private final Set<String> lockedBeans = ConcurrentHashMap.newKeySet();
 
@@ -43,7 +46,11 @@ final class GracefulShutdown implements DestructionAwareBeanPostProcessor, Merge
     private volatile @Nullable RunningCalls calls;
     private volatile @Nullable Locker used;
 
-    GracefulShutdown(ConfigurableListableBeanFactory beans, Environment environment) {
+    GracefulShutdown(
+            ConfigurableListableBeanFactory beans,
+            Environment environment,
+            Function<BeanFactory, Optional<GracefulShutdown>> shutdownOf) {
+        this.shutdownOf = shutdownOf;
         this.beans = beans;
         limit = Durations.resolve("locker.shutdown-timeout", "${locker.shutdown-timeout:}", environment)
                 .orElse(RunningCalls.DEFAULT_TIMEOUT);
@@ -66,8 +73,7 @@ final class GracefulShutdown implements DestructionAwareBeanPostProcessor, Merge
     private Optional<GracefulShutdown> parent() {
         return Optional.ofNullable(beans.getParentBeanFactory())
                 .filter(parent -> beans.getBeanNamesForType(Locker.class, false, false).length == 0)
-                .map(parent -> parent.getBeanProvider(LockedPostProcessor.class).getIfUnique())
-                .map(LockedPostProcessor::shutdown);
+                .flatMap(shutdownOf);
     }
 
     void start(RunningCalls running) {

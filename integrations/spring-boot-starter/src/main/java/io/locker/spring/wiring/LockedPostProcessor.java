@@ -1,7 +1,10 @@
-package io.locker.spring;
+package io.locker.spring.wiring;
 
 import io.locker.Locker;
 import io.locker.api.DistributedJob;
+import io.locker.spring.CurrentHolds;
+import io.locker.spring.Locked;
+import io.locker.spring.LockedJob;
 import io.locker.spring.call.CallContext;
 import io.locker.spring.call.CallHolds;
 import io.locker.spring.call.CallStyle;
@@ -41,6 +44,7 @@ import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvis
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -59,7 +63,6 @@ import org.springframework.util.ReflectionUtils;
  * outside a transaction.
  */
 @SuppressWarnings("serial") // serializable only by inheritance
-@org.jetbrains.annotations.ApiStatus.Internal
 public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
         implements SmartInitializingSingleton {
     /** The name of a bean that only the contexts of Spring's test framework have. */
@@ -105,11 +108,11 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     public LockedPostProcessor(ConfigurableListableBeanFactory beans, Environment environment) {
         this.beans = beans;
         this.environment = environment;
-        shutdown = new GracefulShutdown(beans, environment);
+        shutdown = new GracefulShutdown(beans, environment, LockedPostProcessor::shutdownOf);
         beans.addBeanPostProcessor(shutdown);
         calls = new CallContext(
                 () -> shutdown.protect(beans.getBean(Locker.class)),
-                () -> beans.getBean(CurrentHolds.class).threads());
+                () -> HoldLookup.threadsOf(beans.getBean(CurrentHolds.class)));
         if (beans instanceof DefaultSingletonBeanRegistry registry) {
             // Destroyed after all that is registered later, and so after the beans with locked methods.
             registry.registerDisposableBean(
@@ -174,7 +177,8 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     @Override
     public void afterSingletonsInstantiated() {
         beans.getBeanProvider(CurrentHolds.class)
-                .ifUnique(current -> shutdown.start(current.threads().runningCalls()));
+                .ifUnique(
+                        current -> shutdown.start(HoldLookup.threadsOf(current).runningCalls()));
         if (!methods.isEmpty()) {
             EntityRules.trackWrites(beans);
         }
@@ -319,7 +323,9 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         return calls;
     }
 
-    GracefulShutdown shutdown() {
-        return shutdown;
+    private static Optional<GracefulShutdown> shutdownOf(BeanFactory context) {
+        return Optional.ofNullable(
+                        context.getBeanProvider(LockedPostProcessor.class).getIfUnique())
+                .map(processor -> processor.shutdown);
     }
 }

@@ -1,5 +1,6 @@
-package io.locker.spring;
+package io.locker.spring.wiring;
 
+import io.locker.spring.Locked;
 import io.locker.spring.mvc.HandlerLocking;
 import io.locker.spring.mvc.HandlerSignature;
 import jakarta.servlet.http.HttpServletRequest;
@@ -29,7 +30,6 @@ import org.springframework.web.servlet.support.RequestContextUtils;
  * and releases it as for any other call. The starter registers this adapter, which leaves all other work to the
  * application's own.
  */
-@org.jetbrains.annotations.ApiStatus.Internal
 public final class LockingHandlerAdapter implements HandlerAdapter, Ordered, SmartInitializingSingleton {
     private final LockedPostProcessor advice;
     private final ApplicationContext ownContext;
