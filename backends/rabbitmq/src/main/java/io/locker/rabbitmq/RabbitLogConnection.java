@@ -9,6 +9,7 @@ import com.rabbitmq.client.ShutdownSignalException;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.concurrent.Uninterruptibly;
 import io.locker.internal.hosts.HostAddress;
 import io.locker.internal.hosts.HostRotation;
 import io.locker.internal.hosts.HostRotation.Failure;
@@ -441,26 +442,13 @@ final class RabbitLogConnection {
 
     /** Takes the next message from a reader. */
     static Arrival take(RabbitStreamReader reading, RabbitLogConnection link, long deadline) {
-        boolean interrupted = false;
-        try {
-            while (true) {
-                try {
-                    Arrival arrival = reading.next(Math.max(0, deadline - link.time.nanos()));
-                    if (arrival == null) {
-                        throw new BackendUnavailableException(
-                                "RabbitMQ did not deliver the next message in time. "
-                                        + link.location().shown(),
-                                null);
-                    }
-                    return arrival;
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+        Arrival arrival = Uninterruptibly.<@Nullable Arrival>until(link.time, deadline, reading::next);
+        if (arrival == null) {
+            throw new BackendUnavailableException(
+                    "RabbitMQ did not deliver the next message in time. "
+                            + link.location().shown(),
+                    null);
         }
+        return arrival;
     }
 }
