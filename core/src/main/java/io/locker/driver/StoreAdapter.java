@@ -60,6 +60,9 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
 
     private static final int LOCKS_PER_READ = 250;
 
+    /** A batch that fails within a quarter of the request timeout leaves time for single writes. */
+    private static final int EARLY_FRACTION = 4;
+
     private final ClientContext client;
     private final StoreBackend store;
     private final AtomicBoolean sweeping = new AtomicBoolean();
@@ -196,19 +199,34 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
         }
     }
 
-    /** Sends a batch, and turns its failure into that of each write. */
+    /**
+     * Sends a batch, and turns its failure into that of each write. If it was refused early, the writes are left out
+     * instead, because one blocked or forbidden lock must not fail the others.
+     */
     List<BatchingStore.Outcome> writeAll(BatchingStore batching, List<BatchingStore.Write> writes) {
         suspender.markUsed();
+        long earlyUntil = client.time().nanos() + client.requestTimeout().toNanos() / EARLY_FRACTION;
         try {
             List<BatchingStore.Outcome> outcomes = batching.writeAll(writes);
             outcomes.stream()
                     .map(BatchingStore.Outcome::result)
                     .filter(Objects::nonNull)
-                    .forEach(result -> outages.received(result.record()));
+                    .forEach(this::onWritten);
             return outcomes;
         } catch (RuntimeException | Error e) {
-            return Collections.nCopies(writes.size(), BatchingStore.Outcome.failed(failureOf("Write", e)));
+            LockException failure = failureOf("Write", e);
+            boolean resend = failure.effect() == LockException.Effect.NOTHING_CHANGED
+                    && client.time().nanos() - earlyUntil < 0;
+            return Collections.nCopies(
+                    writes.size(), resend ? BatchingStore.Outcome.LEFT_OUT : BatchingStore.Outcome.failed(failure));
         }
+    }
+
+    private void onWritten(SwapResult result) {
+        if (result.applied() && client.isClosed()) {
+            closeProgressAt = client.time().nanos();
+        }
+        outages.received(result.record());
     }
 
     private LockException failureOf(String request, Throwable thrown) {
@@ -240,10 +258,7 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
         if (request instanceof BackendRequest.Write write) {
             UncontendedRelease release = write.release();
             SwapResult result = release == null ? store.compareAndSet(write.swap()) : store.release(release);
-            if (result.applied() && client.isClosed()) {
-                closeProgressAt = client.time().nanos();
-            }
-            outages.received(result.record());
+            onWritten(result);
             return new BackendResponse.Written(result);
         }
         if (request instanceof BackendRequest.FindDeadSessions bury) {

@@ -72,6 +72,14 @@ public abstract class StoreContract {
     }
 
     @Nested
+    class Batches extends StoreBatchTests {
+        @Override
+        StoreSubject newSubject() throws Exception {
+            return StoreContract.this.newSubject();
+        }
+    }
+
+    @Nested
     class Shortcuts extends StoreShortcutTests {
         @Override
         StoreSubject newSubject() throws Exception {

@@ -6,6 +6,8 @@ import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
 import io.locker.spi.UncontendedRelease;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,11 +22,12 @@ public interface BatchingStore {
     /**
      * Performs writes of different locks, each as {@link StoreBackend#compareAndSet} or {@link StoreBackend#release}
      * would. The batch need not be atomic. The call blocks for at most the request timeout, and may overlap with
-     * others.
+     * others. A refused write may take a further request to read its record.
      *
      * @param writes from 2 to {@link #maxBatch} writes
      * @return the outcome of each write, in the same order
-     * @throws LockException if the failure of a single write would describe all of them
+     * @throws LockException if the failure of a single write would describe all of them. If it comes early and nothing
+     *     has changed, the client sends each write alone, because one lock may have caused it
      */
     List<Outcome> writeAll(List<Write> writes);
 
@@ -46,6 +49,13 @@ public interface BatchingStore {
 
         public static Outcome failed(LockException failure) {
             return new Outcome(null, failure);
+        }
+
+        /** Returns the outcomes of a batch from the results by position. A write without a result was left out. */
+        public static List<Outcome> byPosition(Map<Integer, SwapResult> results, int writes) {
+            return IntStream.range(0, writes)
+                    .mapToObj(position -> new Outcome(results.get(position), null))
+                    .toList();
         }
     }
 }

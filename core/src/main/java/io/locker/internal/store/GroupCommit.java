@@ -7,6 +7,7 @@ import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,6 +140,39 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
         return own.result != null ? own.result : sender.sendAlone(write);
     }
 
+    /**
+     * Sends many writes of one caller at once, as a batch of their own, or throws what the sender threw. The caller
+     * limits their number. A write is left out unless it is eligible, and its size and keys fit beside the earlier
+     * ones.
+     *
+     * @return the results by position in the list; a write without a result has changed nothing
+     */
+    public Map<Integer, R> sendTogether(List<W> writes, Predicate<W> eligible) {
+        List<Integer> positions = new ArrayList<>();
+        Set<Object> keys = new HashSet<>();
+        long size = 0;
+        for (int i = 0; i < writes.size(); i++) {
+            W write = writes.get(i);
+            if (eligible.test(write) && fits(write, size, keys)) {
+                positions.add(i);
+                keys.addAll(write.keys());
+                size += write.size();
+            }
+        }
+        Map<Integer, R> results = new HashMap<>();
+        if (!positions.isEmpty()) {
+            List<W> batch = positions.stream().map(writes::get).toList();
+            shield.call(() -> sender.sendBatch(batch))
+                    .forEach((place, result) -> results.put(positions.get(place), result));
+        }
+        return results;
+    }
+
+    /** Returns whether a write may join a batch that has the given size and keys. */
+    private boolean fits(W write, long size, Set<Object> keys) {
+        return size + write.size() <= limits.size() && Collections.disjoint(keys, write.keys());
+    }
+
     /** Returns null if the write may be sent at once, and counts it as in flight. */
     private @Nullable Caller enqueueUnlessRoom(Lane lane, W write) {
         mutex.lock();
@@ -258,9 +293,7 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
         Iterator<Caller> queue = lane.queue.iterator();
         for (int seen = 0; seen < 2 * limits.writes() && queue.hasNext() && batch.size() < limits.writes(); seen++) {
             Caller next = queue.next();
-            if (size + next.write.size() <= limits.size()
-                    && next.acceptsDeadlineOf(own, now)
-                    && Collections.disjoint(keys, next.write.keys())) {
+            if (next.acceptsDeadlineOf(own, now) && fits(next.write, size, keys)) {
                 queue.remove();
                 batch.add(next);
                 keys.addAll(next.write.keys());

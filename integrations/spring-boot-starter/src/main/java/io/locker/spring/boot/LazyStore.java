@@ -7,6 +7,7 @@ import io.locker.api.DurationText;
 import io.locker.api.Liveness;
 import io.locker.api.LockName;
 import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.store.BatchingStore;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
 import io.locker.spi.LockRecord;
@@ -20,6 +21,7 @@ import io.locker.spi.UncontendedRelease;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * A store that is not always open: it may have been down when the application started, and it is closed while it is
  * idle in a stopped context. Each request then tries to open it, until one succeeds.
  */
-final class LazyStore implements StoreBackend {
+final class LazyStore implements StoreBackend, BatchingStore {
     private static final Logger LOG = System.getLogger(LazyStore.class.getName());
 
     /** What the client assumes of a store that is down. It adopts the real limits with its first session. */
@@ -127,6 +129,18 @@ final class LazyStore implements StoreBackend {
     @Override
     public SwapResult release(UncontendedRelease release) {
         return store().release(release);
+    }
+
+    @Override
+    public int maxBatch() {
+        return ifOpen().orElse(null) instanceof BatchingStore batching ? batching.maxBatch() : 1;
+    }
+
+    @Override
+    public List<Outcome> writeAll(List<Write> writes) {
+        return store() instanceof BatchingStore batching
+                ? batching.writeAll(writes)
+                : Collections.nCopies(writes.size(), Outcome.LEFT_OUT);
     }
 
     @Override
