@@ -3,6 +3,7 @@ package io.locker.redis.store;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
 import io.locker.internal.setup.NotSetUp;
+import io.locker.internal.store.BatchingStore;
 import io.locker.redis.address.RedisAddress;
 import io.locker.redis.address.RedisKeys;
 import io.locker.redis.connection.ConnectionOverrides;
@@ -33,7 +34,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Locks in Redis. */
-public final class RedisBackend implements StoreBackend {
+public final class RedisBackend implements StoreBackend, BatchingStore {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** More than the document of a lock with the maximum number of claims and waiters. */
@@ -193,6 +194,16 @@ public final class RedisBackend implements StoreBackend {
     @Override
     public SwapResult release(UncontendedRelease release) {
         return store.release(release);
+    }
+
+    @Override
+    public int maxBatch() {
+        return store.maxBatch();
+    }
+
+    @Override
+    public List<Outcome> writeAll(List<Write> writes) {
+        return Outcome.byPosition(store.writeAll(writes), writes.size());
     }
 
     @Override

@@ -4,12 +4,15 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.store.BatchingStore.Write;
 import io.locker.redis.address.RedisKeys;
 import io.locker.redis.connection.BrokenConnectionException;
 import io.locker.redis.resp.RedisReply;
 import io.locker.redis.resp.RedisRequest;
 import io.locker.redis.resp.Utf8;
 import io.locker.redis.store.RedisGrantPause.Answer;
+import io.locker.redis.store.SharedScriptCalls.Part;
+import io.locker.redis.store.SharedScriptCalls.Result;
 import io.locker.redis.topology.FoundPrimary;
 import io.locker.redis.topology.RedisPrimaryConnection;
 import io.locker.redis.topology.RedisPrimaryConnection.Repeatability;
@@ -23,8 +26,12 @@ import io.locker.spi.UncontendedRelease;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -116,30 +123,66 @@ final class RedisRecordStore {
     }
 
     SwapResult compareAndSet(Swap swap) {
+        return isSharedTake(swap) ? taken(swap, runShared(takes, takePart(swap))) : swap(swap);
+    }
+
+    SwapResult release(UncontendedRelease release) {
+        Swap swap = release.swap();
+        return isSharedRelease(release) ? released(swap, runShared(releases, releasePart(swap))) : swap(swap);
+    }
+
+    int maxBatch() {
+        return confirmed ? 1 : SharedScriptCalls.MOST_LOCKS;
+    }
+
+    /**
+     * Sends the takes of free locks or the uncontended releases, whichever are more, in one script call. Returns the
+     * results by position; the other writes are not sent.
+     */
+    Map<Integer, SwapResult> writeAll(List<Write> writes) {
+        List<Integer> taking = positions(writes, write -> isSharedTake(write.swap()));
+        List<Integer> releasing = positions(writes, write -> isSharedRelease(write.release()));
+        boolean isTake = taking.size() > releasing.size();
+        List<Integer> sent = isTake ? taking : releasing;
+        if (sent.isEmpty()) {
+            return Map.of();
+        }
+        List<Part> parts = sent.stream()
+                .map(position -> writes.get(position).swap())
+                .map(swap -> isTake ? takePart(swap) : releasePart(swap))
+                .toList();
+        List<Result> answers = link.run(Repeatability.ONCE, (found, deadline) -> {
+            pause.identifyIfNew(found, deadline);
+            return (isTake ? takes : releases).runAll(found.wire(), parts, deadline);
+        });
+        Map<Integer, SwapResult> results = new HashMap<>();
+        for (int i = 0; i < sent.size(); i++) {
+            Swap swap = writes.get(sent.get(i)).swap();
+            results.put(sent.get(i), isTake ? taken(swap, answers.get(i)) : released(swap, answers.get(i)));
+        }
+        return results;
+    }
+
+    private static List<Integer> positions(List<Write> writes, Predicate<Write> wanted) {
+        return IntStream.range(0, writes.size())
+                .filter(position -> wanted.test(writes.get(position)))
+                .boxed()
+                .toList();
+    }
+
+    private boolean isSharedTake(Swap swap) {
         String document = swap.document();
         boolean needsFreeLock =
                 swap.expected() == 0 && swap.taken().all() && swap.taken().ids().isEmpty();
         return needsFreeLock
-                        && document != null
-                        && document.length() <= LONGEST_SHARED_DOCUMENT
-                        && swap.wake().isEmpty()
-                        && mayShare(swap.name())
-                ? take(swap.name(), document)
-                : swap(swap);
+                && document != null
+                && document.length() <= LONGEST_SHARED_DOCUMENT
+                && swap.wake().isEmpty()
+                && mayShare(swap.name());
     }
 
-    SwapResult release(UncontendedRelease release) {
-        if (release.expected() == 0 || !mayShare(release.name())) {
-            return swap(release.swap());
-        }
-        SharedScriptCalls.Result result = runShared(releases, release.name(), Long.toString(release.expected()));
-        if (!result.reply().isList()) {
-            return RELEASED;
-        }
-        LockRecord before = record(result.now(), result.pausedUntil(), result.reply());
-        return before.revision() == release.expected()
-                ? new SwapResult(true, written(before, "0", null))
-                : new SwapResult(false, resolve(release.name(), null, before));
+    private boolean isSharedRelease(@Nullable UncontendedRelease release) {
+        return release != null && release.expected() != 0 && mayShare(release.name());
     }
 
     /** The shared scripts write nothing for replicas to confirm when they refuse, and return no differences. */
@@ -147,19 +190,40 @@ final class RedisRecordStore {
         return !confirmed && documents.get(name) == null;
     }
 
-    private SwapResult take(LockName name, String document) {
-        SharedScriptCalls.Result result = runShared(takes, name, document);
-        long now = result.now();
-        return result.reply().isList()
-                ? new SwapResult(false, resolve(name, null, record(now, result.pausedUntil(), result.reply())))
-                : new SwapResult(
-                        true,
-                        new LockRecord(result.reply().number(), now, document, List.of(), now, result.pausedUntil()));
+    private Part takePart(Swap swap) {
+        return part(swap.name(), Objects.requireNonNull(swap.document()));
     }
 
-    private SharedScriptCalls.Result runShared(SharedScriptCalls calls, LockName lock, String argument) {
+    private Part releasePart(Swap swap) {
+        return part(swap.name(), Long.toString(swap.expected()));
+    }
+
+    private Part part(LockName lock, String argument) {
         byte[] name = Utf8.bytes(lock.value());
-        SharedScriptCalls.Part part = new SharedScriptCalls.Part(keys.hash(name), name, Utf8.bytes(argument));
+        return new Part(keys.hash(name), name, Utf8.bytes(argument));
+    }
+
+    private SwapResult taken(Swap swap, Result result) {
+        long now = result.now();
+        long pausedUntil = result.pausedUntil();
+        RedisReply said = result.reply();
+        return said.isList()
+                ? new SwapResult(false, resolve(swap.name(), null, record(now, pausedUntil, said)))
+                : new SwapResult(
+                        true, new LockRecord(said.number(), now, swap.document(), List.of(), now, pausedUntil));
+    }
+
+    private SwapResult released(Swap swap, Result result) {
+        if (!result.reply().isList()) {
+            return RELEASED;
+        }
+        LockRecord before = record(result.now(), result.pausedUntil(), result.reply());
+        return before.revision() == swap.expected()
+                ? new SwapResult(true, written(before, "0", null))
+                : new SwapResult(false, resolve(swap.name(), null, before));
+    }
+
+    private Result runShared(SharedScriptCalls calls, Part part) {
         return link.run(Repeatability.ONCE, (found, deadline) -> {
             pause.identifyIfNew(found, deadline);
             return calls.run(found.wire(), part, deadline);

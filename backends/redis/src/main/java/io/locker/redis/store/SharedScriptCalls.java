@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SharedScriptCalls {
     /** Redis serves no other client during a script. */
-    private static final int MOST_LOCKS = 64;
+    static final int MOST_LOCKS = 64;
 
     private static final byte[] NO_NAME = {};
     private static final byte[] UNCONFIRMED = {'0'};
@@ -84,25 +84,43 @@ final class SharedScriptCalls {
             wire.send(call);
         }
         try {
-            return result(new RedisReply(wire.await(call, deadline)), place);
+            return result(read(new RedisReply(wire.await(call, deadline))), place);
         } catch (RedisErrorReplyException refusal) {
             Verdict verdict = RedisErrors.verdict(refusal);
             if (!refusal.is("NOSCRIPT") && (verdict == Verdict.UNCLEAR || verdict == Verdict.FORBIDDEN)) {
                 throw refusal;
             }
-            List<byte[]> keys = new ArrayList<>(commonKeys);
-            keys.add(part.key);
-            List<byte[]> arguments = new ArrayList<>(List.of(NO_NAME, UNCONFIRMED, part.name, part.argument));
-            if (pause != null) {
-                keys.add(pause.key());
-                arguments.add(pause.argument());
-            }
-            return result(script.run(wire, keys, arguments, deadline), 1);
+            return runAll(wire, List.of(part), deadline).get(0);
         }
     }
 
-    private Result result(RedisReply said, int place) {
-        RedisGrantPause.Answer all = pause == null ? new RedisGrantPause.Answer(said, 0) : pause.read(said);
+    /** Runs the script for up to {@value #MOST_LOCKS} different locks, in a call that no other caller joins. */
+    List<Result> runAll(RedisConnection wire, List<Part> parts, long deadline)
+            throws BrokenConnectionException, RedisErrorReplyException {
+        List<byte[]> keys = new ArrayList<>(commonKeys);
+        List<byte[]> arguments = new ArrayList<>(List.of(NO_NAME, UNCONFIRMED));
+        for (Part part : parts) {
+            keys.add(part.key);
+            arguments.add(part.name);
+            arguments.add(part.argument);
+        }
+        if (pause != null) {
+            keys.add(pause.key());
+            arguments.add(pause.argument());
+        }
+        RedisGrantPause.Answer all = read(script.run(wire, keys, arguments, deadline));
+        List<Result> results = new ArrayList<>(parts.size());
+        for (int place = 1; place <= parts.size(); place++) {
+            results.add(result(all, place));
+        }
+        return results;
+    }
+
+    private RedisGrantPause.Answer read(RedisReply said) {
+        return pause == null ? new RedisGrantPause.Answer(said, 0) : pause.read(said);
+    }
+
+    private static Result result(RedisGrantPause.Answer all, int place) {
         return new Result(
                 all.reply().at(0).number(), all.pausedUntil(), all.reply().at(place));
     }
