@@ -1,6 +1,7 @@
 package io.locker.jdbc.file;
 
 import io.locker.api.LockName;
+import io.locker.internal.store.BatchingStore;
 import io.locker.jdbc.file.FileDatabase.Durability;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
@@ -15,10 +16,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Locks in an SQLite database on this machine, for any number of processes. */
-final class FileBackend implements StoreBackend {
+final class FileBackend implements StoreBackend, BatchingStore {
 
     /*
      * Four connections, each opened when first needed.
@@ -116,9 +118,7 @@ final class FileBackend implements StoreBackend {
     public SwapResult compareAndSet(Swap swap) {
         watch.markActive();
         SwapResult result = swaps.compareAndSet(swap, true);
-        if (result.applied()) {
-            watch.wakeOwn(swap.name(), swap.wake());
-        }
+        wakeOwn(swap, result);
         return result;
     }
 
@@ -126,6 +126,25 @@ final class FileBackend implements StoreBackend {
     public SwapResult release(UncontendedRelease release) {
         watch.markActive();
         return swaps.compareAndSet(release.swap(), false);
+    }
+
+    @Override
+    public int maxBatch() {
+        return FileSwapSender.LARGEST_BATCH;
+    }
+
+    @Override
+    public List<Outcome> writeAll(List<Write> writes) {
+        watch.markActive();
+        Map<Integer, SwapResult> results = swaps.writeAll(writes);
+        results.forEach((position, result) -> wakeOwn(writes.get(position).swap(), result));
+        return Outcome.byPosition(results, writes.size());
+    }
+
+    private void wakeOwn(Swap swap, SwapResult result) {
+        if (result.applied()) {
+            watch.wakeOwn(swap.name(), swap.wake());
+        }
     }
 
     @Override

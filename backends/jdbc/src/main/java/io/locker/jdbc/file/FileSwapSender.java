@@ -1,5 +1,6 @@
 package io.locker.jdbc.file;
 
+import io.locker.internal.store.BatchingStore.Write;
 import io.locker.internal.store.GroupCommit;
 import io.locker.jdbc.connection.SwapRequest;
 import io.locker.spi.Swap;
@@ -17,7 +18,7 @@ import java.util.function.Supplier;
 /** Writes swaps. Those of concurrent callers share a transaction, so that they wait for the disk once. */
 final class FileSwapSender implements GroupCommit.Sender<SwapRequest, SwapResult> {
     /** Bounds how long other processes wait for the write lock of the database. */
-    private static final int LARGEST_BATCH = 64;
+    static final int LARGEST_BATCH = 64;
 
     private final SqliteTransactionRunner writer;
     private final FileWakeUpPoller wakeUps;
@@ -36,6 +37,16 @@ final class FileSwapSender implements GroupCommit.Sender<SwapRequest, SwapResult
 
     SwapResult compareAndSet(Swap swap, boolean flush) {
         return batches.submit(new SwapRequest(swap, flush, writer.deadline()));
+    }
+
+    /** Sends writes in one transaction, and returns the results by position. */
+    Map<Integer, SwapResult> writeAll(List<Write> writes) {
+        boolean flush = writes.stream().anyMatch(write -> write.release() == null);
+        long deadline = writer.deadline();
+        List<SwapRequest> requests = writes.stream()
+                .map(write -> new SwapRequest(write.swap(), flush, deadline))
+                .toList();
+        return batches.sendTogether(requests, any -> true);
     }
 
     @Override

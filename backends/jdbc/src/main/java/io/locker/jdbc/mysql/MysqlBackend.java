@@ -7,6 +7,7 @@ import static io.locker.jdbc.mysql.MysqlStatement.textList;
 
 import io.locker.api.LockName;
 import io.locker.internal.setup.UpgradableSchema;
+import io.locker.internal.store.BatchingStore;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
@@ -23,7 +24,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Locks in a MySQL or MariaDB database. Each request is one call of a stored procedure. */
-final class MysqlBackend implements StoreBackend, UpgradableSchema {
+final class MysqlBackend implements StoreBackend, BatchingStore, UpgradableSchema {
     private static final Set<Capability> CAN = Set.of(
             Capability.FENCED,
             Capability.FIFO,
@@ -35,6 +36,7 @@ final class MysqlBackend implements StoreBackend, UpgradableSchema {
     private final MysqlRequestSender sender;
     private final MysqlSchema schema;
     private final MysqlSwapSender swaps;
+    private final MysqlBatchWriter batches;
     private final MysqlWakeUpPoller poller;
     private final MysqlSessionStore sessions;
     private final Capabilities capabilities;
@@ -44,6 +46,7 @@ final class MysqlBackend implements StoreBackend, UpgradableSchema {
         this.schema = schema;
         this.capabilities = capabilities;
         swaps = new MysqlSwapSender(sender, schema, capabilities.maxDocument());
+        batches = new MysqlBatchWriter(sender, schema, swaps, this::readAll);
         poller = new MysqlWakeUpPoller(sender, schema, capabilities.lookAgain(), name -> readAll(List.of(name)));
         sessions = new MysqlSessionStore(sender, schema, poller);
     }
@@ -120,11 +123,34 @@ final class MysqlBackend implements StoreBackend, UpgradableSchema {
     public SwapResult compareAndSet(Swap swap) {
         long sentAt = System.nanoTime();
         SwapResult result = schema.repairing(() -> swaps.compareAndSet(swap));
+        observe(swap, result, sentAt);
+        return result;
+    }
+
+    @Override
+    public int maxBatch() {
+        return schema.optional().canSwap() ? MysqlBatchWriter.MAX_WRITES : 1;
+    }
+
+    @Override
+    public List<Outcome> writeAll(List<Write> writes) {
+        long sentAt = System.nanoTime();
+        List<Outcome> outcomes =
+                batches.writeAll(writes.stream().map(Write::swap).toList());
+        for (int i = 0; i < writes.size(); i++) {
+            SwapResult result = outcomes.get(i).result();
+            if (result != null) {
+                observe(writes.get(i).swap(), result, sentAt);
+            }
+        }
+        return outcomes;
+    }
+
+    private void observe(Swap swap, SwapResult result, long sentAt) {
         poller.observe(swap.name(), result.record(), sentAt);
         if (!result.applied() || swap.expected() != 0) {
             poller.noteContention(swap.name(), true);
         }
-        return result;
     }
 
     @Override

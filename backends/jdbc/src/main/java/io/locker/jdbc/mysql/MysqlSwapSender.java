@@ -59,7 +59,19 @@ final class MysqlSwapSender implements GroupCommit.Sender<SwapRequest, SwapResul
 
     SwapResult compareAndSet(Swap swap) {
         SwapRequest request = new SwapRequest(swap, true, sender.deadline());
-        return isPlain(swap) && schema.optional().canSwap() ? batches.submit(request) : sendAlone(request);
+        return fitsBatch(swap) ? batches.submit(request) : sendAlone(request);
+    }
+
+    /** Sends swaps in one transaction, and returns the results of those that were applied, by position. */
+    Map<Integer, SwapResult> sendTogether(List<Swap> swaps, long deadline) {
+        List<SwapRequest> requests = swaps.stream()
+                .map(swap -> new SwapRequest(swap, true, deadline))
+                .toList();
+        return batches.sendTogether(requests, request -> fitsBatch(request.swap()));
+    }
+
+    boolean fitsBatch(Swap swap) {
+        return isPlain(swap) && schema.optional().canSwap();
     }
 
     /**
@@ -83,7 +95,7 @@ final class MysqlSwapSender implements GroupCommit.Sender<SwapRequest, SwapResul
         Swap swap = request.swap();
         boolean createsOrRemoves = (swap.expected() == 0) != (swap.document() == null);
         List<RecordRow> rows = List.of();
-        if (createsOrRemoves && isPlain(swap) && schema.optional().canSwap()) {
+        if (createsOrRemoves && fitsBatch(swap)) {
             rows = callOptional(uncontended(swap), RecordRow::read, request.deadline());
         }
         if (rows.isEmpty()) {

@@ -2,11 +2,13 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.api.LockName;
 import io.locker.internal.setup.UpgradableSchema;
+import io.locker.internal.store.BatchingStore;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.choice.StoreName;
 import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
+import io.locker.jdbc.connection.SwapRequest;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
 import io.locker.spi.LockRecord;
@@ -19,9 +21,10 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Locks in a PostgreSQL database, for any number of processes on any machines. */
-final class PostgresBackend implements StoreBackend, UpgradableSchema {
+final class PostgresBackend implements StoreBackend, BatchingStore, UpgradableSchema {
 
     /*
      * Every request is one call of a function in the database, so that it is one round trip and one transaction;
@@ -149,8 +152,26 @@ final class PostgresBackend implements StoreBackend, UpgradableSchema {
 
     @Override
     public SwapResult release(UncontendedRelease release) {
-        boolean flush = !sessions.confirmLater(release);
+        boolean flush = mustFlush(release);
         return recovery.swap(() -> store.compareAndSet(release.swap(), flush));
+    }
+
+    @Override
+    public int maxBatch() {
+        return store.maxBatch();
+    }
+
+    @Override
+    public List<Outcome> writeAll(List<Write> writes) {
+        long deadline = calls.deadline();
+        List<SwapRequest> requests = writes.stream()
+                .map(write -> new SwapRequest(write.swap(), mustFlush(write.release()), deadline))
+                .toList();
+        return Outcome.byPosition(recovery.swaps(() -> store.writeAll(requests)), writes.size());
+    }
+
+    private boolean mustFlush(@Nullable UncontendedRelease release) {
+        return release == null || !sessions.confirmLater(release);
     }
 
     @Override

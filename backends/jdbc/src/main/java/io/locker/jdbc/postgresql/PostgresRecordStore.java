@@ -190,6 +190,24 @@ final class PostgresRecordStore implements GroupCommit.Sender<SwapRequest, SwapR
     SwapResult compareAndSet(Swap wanted, boolean flush) {
         KnownDocument known = documents.get(wanted.name());
         SwapResult answer = known == null ? swapWhole(wanted, flush) : swapSpliced(wanted, known, calls.deadline());
+        return remember(wanted, known, answer);
+    }
+
+    int maxBatch() {
+        return optionalFunctions ? LARGEST_BATCH : 1;
+    }
+
+    /** Sends swaps in one transaction, and returns the results by position. One without a result changed nothing. */
+    Map<Integer, SwapResult> writeAll(List<SwapRequest> requests) {
+        Map<Integer, SwapResult> results = batches.sendTogether(
+                requests,
+                request -> fitsBatch(request.swap())
+                        && documents.get(request.swap().name()) == null);
+        results.replaceAll((position, answer) -> remember(requests.get(position).swap(), null, answer));
+        return results;
+    }
+
+    private SwapResult remember(Swap wanted, @Nullable KnownDocument known, SwapResult answer) {
         standbyAck.confirmed(wanted.name(), answer.record());
         return new SwapResult(
                 answer.applied(), resolve(wanted.name(), answer.applied() ? null : known, answer.record()));
@@ -240,9 +258,12 @@ final class PostgresRecordStore implements GroupCommit.Sender<SwapRequest, SwapR
 
     private SwapResult swapWhole(Swap wanted, boolean flush) {
         SwapRequest request = new SwapRequest(wanted, flush, calls.deadline());
+        return fitsBatch(wanted) ? batches.submit(request) : sendAlone(request);
+    }
+
+    private boolean fitsBatch(Swap wanted) {
         String document = wanted.document();
-        boolean batched = optionalFunctions && (document == null || document.length() <= LONGEST_BATCHED_DOCUMENT);
-        return batched ? batches.submit(request) : sendAlone(request);
+        return optionalFunctions && (document == null || document.length() <= LONGEST_BATCHED_DOCUMENT);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.locker.spi.LockRecord;
 import io.locker.spi.SwapResult;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /** Runs requests so that a running client recovers when the database comes back empty or restored. */
@@ -84,7 +85,17 @@ final class PostgresRecovery implements SchemaRepair.Schema {
 
     SwapResult swap(Supplier<SwapResult> request) {
         long floor = epoch.highest();
-        SwapResult result = withSchema(request);
+        return verified(withSchema(request), floor);
+    }
+
+    Map<Integer, SwapResult> swaps(Supplier<Map<Integer, SwapResult>> request) {
+        long floor = epoch.highest();
+        Map<Integer, SwapResult> results = withSchema(request);
+        results.values().forEach(result -> verified(result, floor));
+        return results;
+    }
+
+    private SwapResult verified(SwapResult result, long floor) {
         if (result.applied()) {
             epoch.verifyWritten(result.record().revision(), floor);
         }
