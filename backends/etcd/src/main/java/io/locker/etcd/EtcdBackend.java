@@ -12,6 +12,7 @@ import com.google.protobuf.ByteString;
 import io.locker.api.LockName;
 import io.locker.etcd.EtcdRequests.KeyRange;
 import io.locker.etcd.EtcdTxnBatcher.Commit;
+import io.locker.etcd.EtcdTxnBatcher.Txn;
 import io.locker.etcd.proto.Compare;
 import io.locker.etcd.proto.KeyValue;
 import io.locker.etcd.proto.Operation;
@@ -19,6 +20,7 @@ import io.locker.etcd.proto.RangeRequest;
 import io.locker.etcd.proto.RangeResponse;
 import io.locker.etcd.proto.TxnRequest;
 import io.locker.etcd.proto.TxnResponse;
+import io.locker.internal.store.BatchingStore;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
 import io.locker.spi.LockRecord;
@@ -31,17 +33,20 @@ import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Locks in etcd. A post or a swap is one transaction, which also wakes sessions and reads the record. */
-final class EtcdBackend implements StoreBackend {
+final class EtcdBackend implements StoreBackend, BatchingStore {
     /** At three bytes for a character, a document leaves room in a request of 1.5 MiB. */
     static final int MAX_DOCUMENT = 400_000;
 
@@ -59,6 +64,12 @@ final class EtcdBackend implements StoreBackend {
 
     /** With more sessions to wake, or more requests to take, a swap has no room to describe its inbox. */
     private static final int MAX_CARRIED_OPERATIONS = 8;
+
+    /** Half of etcd's 128 operations, which it counts along the nesting. The other half is for the largest swap. */
+    private static final int MAX_BATCH = 64;
+
+    /** A swap with more requests to take and sessions to wake might not fit into that half. */
+    private static final int MAX_BATCHED_OPERATIONS = 8;
 
     private final EtcdClient client;
     private final String locks;
@@ -199,10 +210,17 @@ final class EtcdBackend implements StoreBackend {
     }
 
     private SwapResult swapIf(EtcdLockKeys keys, List<Compare> inboxCompares, Swap swap, long deadline) {
+        TxnRequest txn = swapTxn(keys, inboxCompares, swap);
+        return result(keys, swap, batcher.commit(txn, changed(keys, swap.wake()), deadline));
+    }
+
+    private TxnRequest swapTxn(EtcdLockKeys keys, List<Compare> inboxCompares, Swap swap) {
         List<Compare> compares = new ArrayList<>(inboxCompares);
         compares.add(EtcdRequests.modifiedAt(keys.document(), swap.expected()));
-        TxnRequest txn = txn(compares, operations(keys, swap), keys.getRecord());
-        Commit commit = batcher.commit(txn, changed(keys, swap.wake()), deadline);
+        return txn(compares, operations(keys, swap), keys.getRecord());
+    }
+
+    private static SwapResult result(EtcdLockKeys keys, Swap swap, Commit commit) {
         List<KeyValue> found = EtcdLockKeys.found(commit.response());
         return commit.response().getSucceeded()
                 ? new SwapResult(true, keys.record(swap.document(), commit.revision(), found))
@@ -251,6 +269,37 @@ final class EtcdBackend implements StoreBackend {
         changed.add(keys.document());
         wake.forEach(session -> changed.add(sessions.key(session)));
         return changed;
+    }
+
+    @Override
+    public int maxBatch() {
+        return MAX_BATCH;
+    }
+
+    @Override
+    public List<Outcome> writeAll(List<Write> writes) {
+        long deadline = client.deadline();
+        List<Integer> positions = IntStream.range(0, writes.size())
+                .filter(position -> fitsLargeBatch(writes.get(position).swap()))
+                .boxed()
+                .toList();
+        List<Txn> txns = new ArrayList<>();
+        List<Function<Commit, SwapResult>> decoders = new ArrayList<>();
+        for (int position : positions) {
+            Swap swap = writes.get(position).swap();
+            EtcdLockKeys keys = bounds.keys(locks.concat(swap.name().value()));
+            txns.add(new Txn(swapTxn(keys, inboxFits(keys, swap.taken()), swap), changed(keys, swap.wake()), deadline));
+            decoders.add(commit -> result(keys, swap, commit));
+        }
+        Map<Integer, SwapResult> results = new HashMap<>();
+        batcher.commitTogether(txns)
+                .forEach((place, commit) ->
+                        results.put(positions.get(place), decoders.get(place).apply(commit)));
+        return Outcome.byPosition(results, writes.size());
+    }
+
+    private static boolean fitsLargeBatch(Swap swap) {
+        return swap.taken().ids().size() + swap.wake().size() <= MAX_BATCHED_OPERATIONS;
     }
 
     @Override

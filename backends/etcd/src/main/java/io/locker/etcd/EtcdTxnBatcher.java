@@ -58,6 +58,11 @@ final class EtcdTxnBatcher implements GroupCommit.Sender<EtcdTxnBatcher.Txn, Etc
         return batches.submit(new Txn(txn, keys, deadline));
     }
 
+    /** Commits transactions in one request. One without a result at its position was not sent. */
+    Map<Integer, Commit> commitTogether(List<Txn> txns) {
+        return batches.sendTogether(txns, any -> true);
+    }
+
     @Override
     public Commit sendAlone(Txn txn) {
         TxnResponse response = send(txn.request(), txn.deadline());
