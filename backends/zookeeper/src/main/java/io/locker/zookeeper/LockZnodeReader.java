@@ -112,7 +112,7 @@ final class LockZnodeReader {
     }
 
     /** Reads many locks from the connected server: first all znodes, then all requests that are not known yet. */
-    List<LockRecord> readAll(List<String> paths, long nowMillis, long deadline) {
+    List<LockZnode> readAll(List<String> paths, long nowMillis, long deadline) {
         List<OpResult> found = connection.read(
                 paths.stream().flatMap(path -> reads(path).stream()).toList(), deadline);
         List<Op> unknown = new ArrayList<>();
@@ -122,13 +122,12 @@ final class LockZnodeReader {
             }
         }
         Map<String, List<InboxEntry>> requests = requests(unknown, connection.read(unknown, deadline));
-        List<LockRecord> records = new ArrayList<>();
+        List<LockZnode> znodes = new ArrayList<>();
         for (int i = 0; i < paths.size(); i++) {
             List<InboxEntry> known = requests.getOrDefault(paths.get(i), List.of());
-            records.add(complete(paths.get(i), found.subList(2 * i, 2 * i + 2), known, nowMillis, deadline)
-                    .record());
+            znodes.add(complete(paths.get(i), found.subList(2 * i, 2 * i + 2), known, nowMillis, deadline));
         }
-        return records;
+        return znodes;
     }
 
     /** Returns the requests that still exist, by the path of their lock. */

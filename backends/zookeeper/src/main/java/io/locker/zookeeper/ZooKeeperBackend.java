@@ -6,6 +6,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
 import io.locker.internal.concurrent.BackgroundPool;
 import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.store.BatchingStore;
 import io.locker.internal.store.SortedPages;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
@@ -24,7 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 
 /** Locks in ZooKeeper: one connection, and one thread for wake-ups and the sweep of dead sessions. */
-final class ZooKeeperBackend implements StoreBackend {
+final class ZooKeeperBackend implements StoreBackend, BatchingStore {
     /** At three bytes for a character, a document and its wake-ups still fit into one request. */
     private static final int MAX_DOCUMENT = 250_000;
 
@@ -39,6 +40,9 @@ final class ZooKeeperBackend implements StoreBackend {
             Duration.ofSeconds(1),
             MAX_DOCUMENT);
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(5);
+
+    /** One conflict undoes a whole batch, and one request can read this many locks. */
+    private static final int MAX_BATCH = ZooKeeperConnection.READS_PER_REQUEST / 2;
 
     private final TimeSource time;
     private final ZnodeLayout layout;
@@ -137,6 +141,17 @@ final class ZooKeeperBackend implements StoreBackend {
     @Override
     public SwapResult compareAndSet(Swap swap) {
         return root.call(deadline -> store.compareAndSet(swap, deadline));
+    }
+
+    @Override
+    public int maxBatch() {
+        return MAX_BATCH;
+    }
+
+    @Override
+    public List<Outcome> writeAll(List<Write> writes) {
+        List<Swap> swaps = writes.stream().map(Write::swap).toList();
+        return Outcome.byPosition(root.call(deadline -> store.writeAll(swaps, deadline)), writes.size());
     }
 
     /** ZooKeeper lists children neither in order nor in pages, so the first page reads all names. */

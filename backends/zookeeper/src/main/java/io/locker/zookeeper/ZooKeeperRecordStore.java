@@ -13,10 +13,14 @@ import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
 import io.locker.zookeeper.ZooKeeperTxnBatcher.Commit;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
@@ -30,6 +34,9 @@ final class ZooKeeperRecordStore {
     private final ZnodeLayout layout;
     private final LockZnodeReader reader;
     private final ZooKeeperWakeUps wakeUps;
+
+    /** The operations of a swap, and how to get the lock's record from their commit. */
+    private record Plan(List<Op> ops, Function<Commit, LockRecord> record) {}
 
     ZooKeeperRecordStore(
             ZooKeeperTxnBatcher transactions, ZnodeLayout layout, LockZnodeReader reader, ZooKeeperWakeUps wakeUps) {
@@ -46,10 +53,10 @@ final class ZooKeeperRecordStore {
     }
 
     List<LockRecord> readAll(List<LockName> names, long deadline) {
-        return reader.readAll(
-                names.stream().map(layout::lock).toList(),
-                transactions.refresh(deadline).millis(),
-                deadline);
+        List<String> paths = names.stream().map(layout::lock).toList();
+        return reader.readAll(paths, transactions.refresh(deadline).millis(), deadline).stream()
+                .map(LockZnode::record)
+                .toList();
     }
 
     LockRecord post(LockName name, List<String> requests, Set<String> wake, long deadline) {
@@ -92,11 +99,9 @@ final class ZooKeeperRecordStore {
             znode = read(swap.name(), deadline);
         }
         while (znode.allows(swap)) {
-            boolean removes = swap.document() == null && znode.inboxAfter(swap).isEmpty();
+            Plan plan = plan(path, znode, swap, deadline);
             Optional<LockRecord> written =
-                    !znode.exists() || removes || swap.taken().all()
-                            ? replace(path, znode, swap, deadline)
-                            : update(path, znode, swap, deadline);
+                    transactions.commit(plan.ops(), deadline).map(commit -> recordAfter(plan, commit));
             if (written.isPresent()) {
                 return new SwapResult(true, written.get());
             }
@@ -106,10 +111,79 @@ final class ZooKeeperRecordStore {
     }
 
     /**
+     * Sends swaps of different locks in one multi. If a guess is wrong, it reads all the locks, and sends the swaps
+     * that they allow. Returns the results by position; a swap without one has changed nothing.
+     */
+    Map<Integer, SwapResult> writeAll(List<Swap> swaps, long deadline) {
+        transactions.catchUp(deadline);
+        List<String> paths =
+                swaps.stream().map(swap -> layout.lock(swap.name())).toList();
+        Map<Integer, Plan> guessed =
+                plans(swaps, paths, paths.stream().map(reader::lastSeen).toList(), deadline);
+        Map<Integer, SwapResult> results = new HashMap<>();
+        if (guessed.size() == swaps.size()) {
+            results.putAll(commitAll(guessed, deadline));
+        }
+        if (results.isEmpty()) {
+            List<LockZnode> znodes =
+                    reader.readAll(paths, transactions.barrier(deadline).millis(), deadline);
+            Map<Integer, Plan> allowed = plans(swaps, paths, znodes, deadline);
+            for (int i = 0; i < swaps.size(); i++) {
+                if (!allowed.containsKey(i)) {
+                    results.put(i, new SwapResult(false, znodes.get(i).record()));
+                }
+            }
+            results.putAll(commitAll(allowed, deadline));
+        }
+        return results;
+    }
+
+    /** Returns the plans of the swaps that their znodes allow, by position. */
+    private Map<Integer, Plan> plans(List<Swap> swaps, List<String> paths, List<LockZnode> znodes, long deadline) {
+        Map<Integer, Plan> plans = new LinkedHashMap<>();
+        for (int i = 0; i < swaps.size(); i++) {
+            if (znodes.get(i).allows(swaps.get(i))) {
+                plans.put(i, plan(paths.get(i), znodes.get(i), swaps.get(i), deadline));
+            }
+        }
+        return plans;
+    }
+
+    /** Returns the result of each plan; none after a conflict. */
+    private Map<Integer, SwapResult> commitAll(Map<Integer, Plan> plans, long deadline) {
+        List<Op> ops =
+                plans.values().stream().flatMap(plan -> plan.ops().stream()).toList();
+        Optional<Commit> commit = ops.isEmpty() ? Optional.empty() : transactions.commit(ops, deadline);
+        if (commit.isEmpty()) {
+            return Map.of();
+        }
+        Map<Integer, SwapResult> results = new HashMap<>();
+        int from = 0;
+        for (Map.Entry<Integer, Plan> entry : plans.entrySet()) {
+            int to = from + entry.getValue().ops().size();
+            LockRecord record = recordAfter(entry.getValue(), commit.get().part(from, to));
+            results.put(entry.getKey(), new SwapResult(true, record));
+            from = to;
+        }
+        return results;
+    }
+
+    private Plan plan(String path, LockZnode znode, Swap swap, long deadline) {
+        boolean removes = swap.document() == null && znode.inboxAfter(swap).isEmpty();
+        return !znode.exists() || removes || swap.taken().all()
+                ? replace(path, znode, swap)
+                : update(path, znode, swap, deadline);
+    }
+
+    private static LockRecord recordAfter(Plan plan, Commit commit) {
+        return afterWrite(() -> plan.record().apply(commit));
+    }
+
+    /**
      * Deletes the znode if it exists, and creates one if there is a document. ZooKeeper deletes no znode with children,
      * so this fails if the inbox has a request that the swap does not take.
      */
-    private Optional<LockRecord> replace(String path, LockZnode old, Swap swap, long deadline) {
+    private Plan replace(String path, LockZnode old, Swap swap) {
         List<Op> ops = takeAndWake(path, swap);
         if (old.exists()) {
             ops.add(Op.delete(child(path, old.marker()), ANY_VERSION));
@@ -120,16 +194,14 @@ final class ZooKeeperRecordStore {
                 // No operation checks that a znode is absent.
                 ops.addAll(List.of(layout.createEmpty(path), Op.delete(path, ANY_VERSION)));
             }
-            return transactions
-                    .commit(ops, deadline)
-                    .map(commit -> reader.remember(path, LockZnode.absent(commit.millis()))
+            return new Plan(
+                    ops,
+                    commit -> reader.remember(path, LockZnode.absent(commit.millis()))
                             .record());
         }
         String marker = LockZnode.newMarker();
         ops.addAll(creation(path, marker, swap.document()));
-        return transactions
-                .commit(ops, deadline)
-                .map(commit -> afterWrite(() -> created(path, LockZnode.data(marker, swap.document()), commit)));
+        return new Plan(ops, commit -> created(path, LockZnode.data(marker, swap.document()), commit));
     }
 
     private LockRecord created(String path, String data, Commit commit) {
@@ -141,25 +213,23 @@ final class ZooKeeperRecordStore {
     }
 
     /** Sets the data of the znode, whatever has been posted meanwhile. */
-    private Optional<LockRecord> update(String path, LockZnode old, Swap swap, long deadline) {
+    private Plan update(String path, LockZnode old, Swap swap, long deadline) {
         String data = LockZnode.data(old.marker(), swap.document());
         List<Op> ops = takeAndWake(path, swap);
         ops.add(Op.check(child(path, old.marker()), ANY_VERSION));
         ops.add(Op.setData(path, data.getBytes(UTF_8), old.version()));
-        return transactions
-                .commit(ops, deadline)
-                .map(commit -> afterWrite(() -> {
-                    Stat stat = commit.stat(ops.size() - 1);
-                    Set<InboxEntry> inbox = new LinkedHashSet<>(old.inboxAfter(swap));
-                    if (stat.getNumChildren() != inbox.size() + 1) {
-                        // A request that no longer exists was seen by the later swap that took it.
-                        inbox.addAll(reader.readAfter(commit, path, List.of(), deadline)
-                                .record()
-                                .inbox());
-                    }
-                    return reader.remember(path, LockZnode.parse(path, data, stat, List.copyOf(inbox), commit.millis()))
-                            .record();
-                }));
+        return new Plan(ops, commit -> {
+            Stat stat = commit.stat(ops.size() - 1);
+            Set<InboxEntry> inbox = new LinkedHashSet<>(old.inboxAfter(swap));
+            if (stat.getNumChildren() != inbox.size() + 1) {
+                // A request that no longer exists was seen by the later swap that took it.
+                inbox.addAll(reader.readAfter(commit, path, List.of(), deadline)
+                        .record()
+                        .inbox());
+            }
+            return reader.remember(path, LockZnode.parse(path, data, stat, List.copyOf(inbox), commit.millis()))
+                    .record();
+        });
     }
 
     private List<Op> takeAndWake(String path, Swap swap) {

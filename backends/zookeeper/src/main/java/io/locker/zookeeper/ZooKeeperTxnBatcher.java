@@ -54,6 +54,13 @@ final class ZooKeeperTxnBatcher {
             return ((OpResult.SetDataResult) results.get(operation)).getStat();
         }
 
+        /** Returns the commit as if it had only the operations in the given range. */
+        Commit part(int from, int to) {
+            List<OpResult> own = new ArrayList<>(results.subList(from, to));
+            own.add(results.get(results.size() - 1));
+            return new Commit(own, List.of());
+        }
+
         long zxid() {
             return stat(results.size() - 1).getMzxid();
         }
