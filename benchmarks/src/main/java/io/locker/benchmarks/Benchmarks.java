@@ -12,6 +12,7 @@ import io.locker.benchmarks.lab.Trial;
 import io.locker.benchmarks.merged.MergeTrial;
 import io.locker.benchmarks.peers.FirstLockTrial;
 import io.locker.benchmarks.peers.LibrariesTrial;
+import io.locker.benchmarks.peers.MultiLockTrial;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -38,6 +39,7 @@ public final class Benchmarks {
         Map<String, Kind> kinds = new LinkedHashMap<>();
         kinds.put("peers", new Kind("new names and contention, compared with other libraries", LibrariesTrial::new));
         kinds.put("first-lock", new Kind("processor time of a new JVM until its first lock", FirstLockTrial::new));
+        kinds.put("multi-locks", new Kind("many names at once, compared with other libraries", MultiLockTrial::new));
         kinds.put("merge", new Kind("many callers on one row: locking compared with merging", MergeTrial::new));
         kinds.put(
                 "crowd",
@@ -113,7 +115,7 @@ public final class Benchmarks {
     private static String usage() {
         StringBuilder text = new StringBuilder("Specify a benchmark:\n");
         KINDS.forEach((name, kind) -> text.append("  ")
-                .append(String.format("%-10s ", name))
+                .append(String.format("%-11s ", name))
                 .append(kind.shows())
                 .append('\n'));
         return text.append("Settings have the form --seconds=10. Add --help to a benchmark's name to list them.")

@@ -21,8 +21,9 @@ final class BenchmarkOutput {
         return Files.readString(directory.resolve(name + ".json"));
     }
 
-    /** Returns the settings that name a directory. One benchmark has only servers, which use a temporary one. */
+    /** Returns the settings that name a directory. Some benchmarks have only servers, which use a temporary one. */
     static List<String> placesOf(String name) {
-        return name.equals("failover") ? List.of("--results=") : List.of("--results=", "--directory=");
+        boolean onlyServers = name.equals("failover") || name.equals("multi-locks");
+        return onlyServers ? List.of("--results=") : List.of("--results=", "--directory=");
     }
 }

@@ -36,6 +36,20 @@ class ServerBenchmarksTest {
     }
 
     @Test
+    void multiLocksAreMeasuredBesideRedisson() throws Exception {
+        assertThat(BenchmarkOutput.of(
+                        temp,
+                        "multi-locks",
+                        "--peers=redis",
+                        "--names=3",
+                        "--overlapping=3",
+                        "--clients=2",
+                        "--millis=100",
+                        "--warmup=1"))
+                .contains("locker-redis free 1", "locker-redis free 3", "redisson-rlock overlapping 3");
+    }
+
+    @Test
     void theHoldsLostInAFailoverAreCounted() throws Exception {
         assertThat(BenchmarkOutput.of(temp, "failover", "--clients=2", "--sessions=6", "--locks=60", "--kills=1"))
                 .contains("2 clients hold 60 locks in 6 sessions")

@@ -1,5 +1,7 @@
 package io.locker.benchmarks.clients;
 
+import java.util.List;
+
 /** An open client of any competitor. */
 public interface ComparedClient extends AutoCloseable {
     /** Returns a lock for one thread. */
@@ -8,6 +10,11 @@ public interface ComparedClient extends AutoCloseable {
     /** Returns a lock that others wait for. Waiting for it must not slow down the locks of {@link #lock} later. */
     default ComparedLock sharedLock(String name) throws Exception {
         return lock(name);
+    }
+
+    /** Returns the library's multi-lock for sorted names. */
+    default ComparedLock multiLock(List<String> names) {
+        throw new UnsupportedOperationException("This library has no multi-lock.");
     }
 
     /**

@@ -1,8 +1,10 @@
 package io.locker.benchmarks.clients;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.recipes.locks.InterProcessMultiLock;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.state.ConnectionState;
 import org.apache.curator.retry.ExponentialBackoffRetry;
@@ -58,6 +60,23 @@ final class CuratorLocks implements ComparedClient {
             @Override
             public boolean isValid() {
                 return losses.get() == lossesAtGrant;
+            }
+        };
+    }
+
+    @Override
+    public ComparedLock multiLock(List<String> names) {
+        InterProcessMultiLock all = new InterProcessMultiLock(
+                client, names.stream().map(name -> '/' + name).toList());
+        return new ComparedLock() {
+            @Override
+            public void acquire() throws Exception {
+                all.acquire();
+            }
+
+            @Override
+            public void release() throws Exception {
+                all.release();
             }
         };
     }

@@ -2,6 +2,7 @@ package io.locker.benchmarks.clients;
 
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -50,6 +51,12 @@ record RedissonLocks(RedissonClient client, BiFunction<RedissonClient, String, C
     @Override
     public ComparedLock lock(String name) {
         return kind.apply(client, name);
+    }
+
+    @Override
+    public ComparedLock multiLock(List<String> names) {
+        return new JavaLock(
+                client.getMultiLock(names.stream().map(client::getLock).toArray(RLock[]::new)));
     }
 
     @Override

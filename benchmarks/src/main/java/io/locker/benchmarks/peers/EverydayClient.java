@@ -8,21 +8,16 @@ import io.locker.benchmarks.workload.ClientProcesses;
 import io.locker.benchmarks.workload.ClientSpec;
 import io.locker.benchmarks.workload.Round;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** A client process of one entrant, which records the figures of its rounds. */
 final class EverydayClient implements AutoCloseable {
     /** At this distance, concurrent threads share requests as they do on a network. */
     private static final Duration COUNTING_DELAY = Duration.ofMillis(1);
 
-    private static final Pattern HOST_AND_PORT = Pattern.compile("([\\w.-]+|\\[[^]]+]):([0-9]+)(?=[/?&]|$)");
     private static final int WAITS_FOR_SILENCE = 10;
     private static final int WARM_UP_PASSES = 5;
 
@@ -52,17 +47,9 @@ final class EverydayClient implements AutoCloseable {
 
     /** Starts a proxy, and returns the address of the server through it. */
     private String proxied(Duration delay) throws IOException {
-        String direct = servers.address(entrant.backend());
-        Matcher server = HOST_AND_PORT.matcher(direct);
-        if (!server.find()) {
-            throw new IllegalArgumentException("A proxy needs an address with a host and a port.");
-        }
-        DelayProxy proxy = new DelayProxy(
-                new InetSocketAddress(server.group(1), Integer.parseInt(server.group(2))),
-                delay,
-                entrant.backend().protocol());
-        proxies.add(proxy);
-        return direct.replace(server.group(), InetAddress.getLoopbackAddress().getHostAddress() + ":" + proxy.port());
+        Servers.Proxied server = servers.behindProxy(entrant.backend(), delay);
+        proxies.add(server.proxy());
+        return server.address();
     }
 
     /** Runs the workloads of all scenarios in turn, so that the compilers see each of them early. */

@@ -5,6 +5,7 @@ import io.locker.benchmarks.clients.ShedLockLocks;
 import io.locker.benchmarks.clients.SpringJdbcLocks;
 import io.locker.benchmarks.clients.SqlConnections;
 import io.locker.benchmarks.cluster.ComparedService;
+import io.locker.benchmarks.lab.DelayProxy;
 import io.locker.benchmarks.lab.Settings;
 import io.locker.testkit.TestProcess;
 import io.locker.testsupport.server.DynaliteLaunchConfig;
@@ -20,15 +21,19 @@ import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The servers that the competitors share: given by address, or started for this run on the loopback address. */
@@ -37,6 +42,8 @@ final class Servers implements AutoCloseable {
     private static final List<String> NO_CLEAN_UP = List.of("-Dznode.container.checkIntervalMs=" + Integer.MAX_VALUE);
 
     private static final Pattern VERSION = Pattern.compile("[0-9]+(\\.[0-9]+)+");
+
+    private static final Pattern HOST_AND_PORT = Pattern.compile("([\\w.-]+|\\[[^]]+]):([0-9]+)(?=[/?&]|$)");
 
     private final Settings settings;
     private final List<String> lockerOptions;
@@ -66,6 +73,22 @@ final class Servers implements AutoCloseable {
     /** Returns the address of a server, which is started if it is needed for the first time. */
     String address(Backend backend) {
         return addresses.computeIfAbsent(backend, this::find);
+    }
+
+    /** A proxy, and the address of a server through it. */
+    record Proxied(DelayProxy proxy, String address) {}
+
+    /** Starts a proxy in front of a server. The caller closes it. */
+    Proxied behindProxy(Backend backend, Duration delay) throws IOException {
+        String direct = address(backend);
+        Matcher server = HOST_AND_PORT.matcher(direct);
+        if (!server.find()) {
+            throw new IllegalArgumentException("A proxy needs an address with a host and a port.");
+        }
+        DelayProxy proxy = new DelayProxy(
+                new InetSocketAddress(server.group(1), Integer.parseInt(server.group(2))), delay, backend.protocol());
+        String near = InetAddress.getLoopbackAddress().getHostAddress() + ":" + proxy.port();
+        return new Proxied(proxy, direct.replace(server.group(), near));
     }
 
     private String find(Backend backend) {
