@@ -31,6 +31,14 @@ final class LockWriter {
      */
     record Edit(String key, LockValue next, boolean revises, Set<String> wake, boolean flush) {}
 
+    /**
+     * A write that may share a request.
+     *
+     * @param placeholder what a creation writes first
+     */
+    record SharedWrite(
+            Write write, LockValue value, @Nullable LockValue placeholder) {}
+
     LockWriter(StoreClient client, StoreTime time, RevisionFloor floor, VersionCache cache, FreeLocks freeLocks) {
         this.client = client;
         this.time = time;
@@ -60,11 +68,54 @@ final class LockWriter {
                 return base.value();
             }
         }
-        if (edit.revises && edit.next.revision() == 0 && !base.floorWasRead()) {
+        if (mustReadFloor(edit, base)) {
             floor.refreshShared(deadline);
             cache.put(edit.key, new KnownLock(base.value(), base.version(), true));
         }
         return put(edit, base.version(), contention.isQuiet(), deadline);
+    }
+
+    private static boolean mustReadFloor(Edit edit, KnownLock existing) {
+        return edit.revises && edit.next.revision() == 0 && !existing.floorWasRead();
+    }
+
+    /** Returns the edit as one write of a batch; null if it needs another request first. */
+    @Nullable
+    SharedWrite forBatch(Edit edit, KnownLock known, Deadline deadline) {
+        String version = known.version();
+        if (version == null) {
+            return edit.revises ? creation(edit, deadline) : null;
+        }
+        return mustReadFloor(edit, known) ? null : replacement(edit, version, deadline);
+    }
+
+    private SharedWrite creation(Edit edit, Deadline deadline) {
+        LockValue first = prepare(edit, deadline);
+        LockValue empty = new LockValue(0, first.writtenAt(), null, List.of());
+        Put put = new Put(edit.key, null, first.encode(), edit.wake);
+        return new SharedWrite(Write.creation(put, empty.encode(), first.revision()), first, empty);
+    }
+
+    private SharedWrite replacement(Edit edit, String version, Deadline deadline) {
+        LockValue value = prepare(edit, deadline);
+        Write write = Write.replacement(edit.key, version, value.encode());
+        return new SharedWrite(edit.flush || !value.isFree() ? write : write.unflushed(), value, null);
+    }
+
+    /** Remembers and returns the key as a write has left it; null unless it wrote its value or its placeholder. */
+    @Nullable
+    KnownLock onResult(SharedWrite sent, Result result) {
+        LockValue written = switch (result.outcome()) {
+            case WRITTEN -> sent.value;
+            case PLACEHOLDER -> sent.placeholder;
+            case REFUSED, SKIPPED, UNKNOWN -> null;
+        };
+        if (written == null) {
+            return null;
+        }
+        Put put = sent.write.put();
+        String replaced = Objects.requireNonNullElse(put.expectedVersion(), FreeLocks.NO_VERSION);
+        return remember(put.key(), new KnownLock(written, result.version()), replaced);
     }
 
     /**
@@ -72,18 +123,9 @@ final class LockWriter {
      * client must read the floor. Returns null if another client has written the key.
      */
     private @Nullable KnownLock createWithDocument(Edit edit, Deadline deadline) {
-        LockValue first = prepare(edit, deadline);
-        LockValue empty = new LockValue(0, first.writtenAt(), null, List.of());
-        Put put = new Put(edit.key, null, first.encode(), edit.wake);
-        Result result = client.writeShared(Write.creation(put, empty.encode(), first.revision()), deadline);
-        if (result.outcome() == Outcome.REFUSED) {
-            return null;
-        }
-        if (result.outcome() == Outcome.SKIPPED) {
-            return createEmpty(edit.key, deadline);
-        }
-        LockValue written = result.outcome() == Outcome.WRITTEN ? first : empty;
-        return remember(edit.key, new KnownLock(written, result.version()), FreeLocks.NO_VERSION);
+        SharedWrite creation = creation(edit, deadline);
+        Result result = client.writeShared(creation.write, deadline);
+        return result.outcome() == Outcome.SKIPPED ? createEmpty(edit.key, deadline) : onResult(creation, result);
     }
 
     /** A key must exist before the floor is read for it. */
@@ -96,15 +138,12 @@ final class LockWriter {
 
     /** A write that races with other clients, or wakes one, waits for no batch: a busy client would lose its turns. */
     private @Nullable LockValue put(Edit edit, @Nullable String version, boolean isQuiet, Deadline deadline) {
-        LockValue value = prepare(edit, deadline);
-        Optional<String> written;
         if (version != null && isQuiet && edit.wake.isEmpty() && client.acceptsBulkWrites()) {
-            Write write = Write.replacement(edit.key, version, value.encode());
-            Result result = client.writeShared(edit.flush || !value.isFree() ? write : write.unflushed(), deadline);
-            written = result.outcome() == Outcome.WRITTEN ? Optional.of(result.version()) : Optional.empty();
-        } else {
-            written = client.put(new Put(edit.key, version, value.encode(), edit.wake), deadline);
+            SharedWrite shared = replacement(edit, version, deadline);
+            return onResult(shared, client.writeShared(shared.write, deadline)) == null ? null : shared.value;
         }
+        LockValue value = prepare(edit, deadline);
+        Optional<String> written = client.put(new Put(edit.key, version, value.encode(), edit.wake), deadline);
         if (written.isEmpty()) {
             return null;
         }

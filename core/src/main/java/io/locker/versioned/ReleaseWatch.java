@@ -46,13 +46,17 @@ final class ReleaseWatch {
         openSessions.remove(session);
     }
 
-    /** Waits for the flush unless a heartbeat or the end of the session will check the release. */
     SwapResult release(UncontendedRelease release) {
+        return records.compareAndSet(release.swap(), !checkLater(release));
+    }
+
+    /** Returns whether a heartbeat or the end of the session will check the release, so that it needs no flush. */
+    boolean checkLater(UncontendedRelease release) {
         boolean mayBeUndone = client.acceptsUnflushedWrites() && openSessions.containsKey(release.session());
         if (mayBeUndone && sent.incrementAndGet() % RELEASES_PER_EARLY_CHECK == 0) {
             checkSoon();
         }
-        return records.compareAndSet(release.swap(), !(mayBeUndone && unflushed.add(release)));
+        return mayBeUndone && unflushed.add(release);
     }
 
     /** Starts a check without delaying the caller, unless calls must not {@linkplain Timing#waits wait} for threads. */

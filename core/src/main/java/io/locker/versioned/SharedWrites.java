@@ -34,7 +34,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Result> {
     private static final int PARALLELISM = 4;
-    private static final int MAX_WRITES = 64;
+    static final int MAX_WRITES = 64;
     private static final Duration LONGEST_WAIT = Duration.ofMillis(50);
     private static final int TENTHS = 10;
 
@@ -42,7 +42,7 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
     private static final int WRITES_TO_SETTLE = 5;
 
     /** A character takes up to three bytes. */
-    private static final int BYTES_PER_CHARACTER = 3;
+    static final int BYTES_PER_CHARACTER = 3;
 
     /** A write with the end of its caller's time, and whether its batch had an unknown outcome. */
     record Queued(Write write, long deadline, AtomicBoolean inDoubt) implements GroupCommit.Write {
@@ -107,13 +107,23 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
             result = settle(queued);
         }
         if (result.outcome() == Outcome.UNKNOWN) {
-            LockException why = result.failure();
-            throw new OutcomeUnknownException(
-                    "The store did not report whether it applied a write."
-                            + (why == null ? "" : " cause=" + why.getMessage()),
-                    why);
+            throw unknown(result);
         }
         return result;
+    }
+
+    /** Returns the exception for a result whose outcome is unknown. */
+    static OutcomeUnknownException unknown(Result result) {
+        LockException why = result.failure();
+        return new OutcomeUnknownException(
+                "The store did not report whether it applied a write."
+                        + (why == null ? "" : " cause=" + why.getMessage()),
+                why);
+    }
+
+    /** Sends writes in a batch that no other caller joins or waits for. No write is settled. */
+    List<Result> writeTogether(List<Write> writes, Duration timeout) {
+        return watch.writeAll(writes, timeout);
     }
 
     /**

@@ -128,6 +128,11 @@ final class StoreClient {
         return write(deadline, timeout -> Objects.requireNonNull(shared).write(write, timeout));
     }
 
+    /** Sends writes of one caller in a request of their own, to a store that accepts that. */
+    List<Result> writeTogether(List<Write> writes, Deadline deadline) {
+        return write(deadline, timeout -> Objects.requireNonNull(shared).writeTogether(writes, timeout));
+    }
+
     private <T> T write(Deadline deadline, Function<Duration, T> call) {
         verifyConditions(deadline);
         long sentAt = time().nanos();

@@ -1,6 +1,7 @@
 package io.locker.versioned;
 
 import io.locker.api.LockName;
+import io.locker.internal.store.BatchingStore;
 import io.locker.internal.store.MeasuredClock;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Capabilities;
@@ -23,7 +24,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A {@link StoreBackend} on a {@link VersionedStore}. It assembles the parts that do the work. */
-final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
+final class VersionedStoreAdapter implements StoreBackend, BatchingStore, MeasuredClock {
     private static final int MIN_VALUE_BYTES = 16_384;
     private static final Duration POLL_WITH_FEED = Duration.ofMillis(500);
     private static final Duration POLL_WITHOUT_FEED = Duration.ofMillis(100);
@@ -34,6 +35,7 @@ final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
     private final RevisionFloor floor;
     private final FreeLocks freeLocks;
     private final LockRecords records;
+    private final BatchSwaps batches;
     private final LockListing listing;
     private final ReleaseWatch releases;
     private final VersionedSessions sessions;
@@ -48,6 +50,7 @@ final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
         VersionCache cache = new VersionCache();
         freeLocks = new FreeLocks(client, floor, cache);
         records = new LockRecords(client, time, floor, cache, freeLocks);
+        batches = new BatchSwaps(client, time, cache, freeLocks, records);
         listing = new LockListing(client, time, records);
         releases = new ReleaseWatch(client, records);
         sessions = new VersionedSessions(client, time, records, freeLocks, releases);
@@ -145,6 +148,16 @@ final class VersionedStoreAdapter implements StoreBackend, MeasuredClock {
     @Override
     public SwapResult release(UncontendedRelease release) {
         return releases.release(release);
+    }
+
+    @Override
+    public int maxBatch() {
+        return batches.maxBatch();
+    }
+
+    @Override
+    public List<Outcome> writeAll(List<Write> writes) {
+        return batches.writeAll(writes, releases::checkLater);
     }
 
     @Override
