@@ -136,7 +136,7 @@ public final class LockerCommand implements Callable<Integer> {
     /** The version and the commit from the jar's manifest. */
     static final class Version implements IVersionProvider {
         /** The number that the list of changes gives this code, whatever the number of its artifacts. */
-        private static final int IN_CHANGES = 10;
+        private static final int IN_CHANGES = 11;
 
         @Override
         public String[] getVersion() {

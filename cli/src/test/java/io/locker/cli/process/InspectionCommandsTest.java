@@ -240,16 +240,13 @@ final class InspectionCommandsTest extends CommandTest {
 
         @Test
         void printsTheVersion() throws IOException {
-            // Each version but the first has an entry.
-            long entries = Files.readAllLines(Path.of("../CHANGELOG.md")).stream()
-                            .filter(line -> line.startsWith("## "))
-                            .count()
-                    + 1;
+            String current = Files.readString(Path.of("../CHANGELOG.md"))
+                    .replaceFirst("(?s).*?changed in version (\\d+) .*", "$1");
             TestProcess version = locker("--version");
             assertThat(version.exitCode()).isZero();
             assertThat(version.out())
                     .startsWith("locker ")
-                    .contains("(Java ", "Locker version " + entries + ")")
+                    .contains("(Java ", "Locker version " + current + ")")
                     .hasLineCount(1);
         }
 
