@@ -144,12 +144,14 @@ final class MemoryStore {
         if (wake.isEmpty()) {
             return List.of();
         }
-        return wake.stream()
-                .sorted()
-                .map(sessions::get)
-                .filter(Objects::nonNull)
-                .map(session -> session.listener)
-                .toList();
+        List<WakeListener> listeners = new ArrayList<>();
+        for (String id : wake.stream().sorted().toList()) {
+            Session session = sessions.get(id);
+            if (session != null) {
+                listeners.add(session.listener);
+            }
+        }
+        return listeners;
     }
 
     List<LockName> names(String prefix, String after, int limit) {

@@ -32,7 +32,7 @@ final class LockJson {
                 .put("holders", holders(lock, inspected.now()))
                 .put("waiting", inspected.waiting())
                 .put("waiters", waiters(lock))
-                .put("truncated", inspected.isTruncated() || lock.queue().size() > SHOWN_WAITERS ? true : null)
+                .put("truncated", (inspected.isTruncated() || lock.queue().size() > SHOWN_WAITERS) ? true : null)
                 .put("value", value(lock, inspected.now()))
                 .done();
     }

@@ -1,5 +1,6 @@
 package io.locker.redis.store;
 
+import java.util.Objects;
 import io.locker.redis.address.RedisKeys;
 import io.locker.redis.connection.BrokenConnectionException;
 import io.locker.redis.connection.RedisConnection;
@@ -98,7 +99,7 @@ final class RedisGrantPause {
 
     /** Returns the last argument of each script that observes the server. */
     byte[] argument() {
-        return known.get().argument;
+        return Objects.requireNonNull(known.get()).argument;
     }
 
     /** Runs a script for locks. */
@@ -172,7 +173,7 @@ final class RedisGrantPause {
         long pausedUntil = reply.at(0).number();
         boolean changed = pausedUntil != 0 && lastPause.getAndSet(pausedUntil) != pausedUntil;
         String run = reply.at(1).text();
-        Known before = known.get();
+        Known before = Objects.requireNonNull(known.get());
         if (run.equals(HIDDEN)) {
             hiddenFromScripts = true;
         } else if (!run.equals(before.run) && known.compareAndSet(before, new Known(run, before.lease, before.at))) {

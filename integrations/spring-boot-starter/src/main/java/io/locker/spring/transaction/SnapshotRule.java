@@ -17,7 +17,6 @@ import org.springframework.util.ClassUtils;
  * outcome does not depend on whether the lock is busy.
  */
 public final class SnapshotRule {
-    private static final Runnable PERMITTED = () -> {};
     private static final boolean HAS_TEST_FRAMEWORK = ClassUtils.isPresent(
             "org.springframework.test.context.transaction.TestTransaction", SnapshotRule.class.getClassLoader());
 
@@ -40,7 +39,7 @@ public final class SnapshotRule {
      */
     public Runnable inThreadTransaction() {
         if (!CallersTransaction.isActive()) {
-            return PERMITTED;
+            return SnapshotRule::permit;
         }
         if (locked.guard()) {
             return guarded(TransactionSynchronizationManager.getResourceMap().values());
@@ -59,15 +58,17 @@ public final class SnapshotRule {
 
     /** The guard checks the snapshot itself, but only that of an SQL database. */
     private Runnable guarded(Collection<Object> resources) {
-        return Snapshot.hasMongoSession(resources) ? checkOf(Snapshot.MONGODB, true) : PERMITTED;
+        return Snapshot.hasMongoSession(resources) ? checkOf(Snapshot.MONGODB, true) : SnapshotRule::permit;
     }
 
     private Runnable checkOf(Snapshot snapshot, boolean isExempt) {
         if (snapshot == Snapshot.NONE) {
-            return PERMITTED;
+            return SnapshotRule::permit;
         }
         return isExempt || locked.joinTransaction() ? () -> warn(snapshot) : () -> refuse(snapshot);
     }
+
+    private static void permit() {}
 
     private void warn(Snapshot snapshot) {
         warnings.accept("A @Locked method has joined a " + nameOf(snapshot) + " transaction that began before its"
