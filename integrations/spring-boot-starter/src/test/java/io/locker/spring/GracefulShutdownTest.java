@@ -140,8 +140,7 @@ class GracefulShutdownTest {
 
     @ParameterizedTest
     @CsvSource({"method, false", "method, true", "future, false", "mono, false", "tick, false"})
-    void aCallOutlastsTheShutdownWithItsLockAndThenClosesTheClient(String kind, boolean ownClient)
-            throws Exception {
+    void aCallOutlastsTheShutdownWithItsLockAndThenClosesTheClient(String kind, boolean ownClient) throws Exception {
         if (ownClient) {
             context.registerBean(Locker.class, () -> Locker.open(address));
         }

@@ -179,8 +179,10 @@ class LockedAdviceTest {
             CompletableFuture<?> told = holds.get("a").lost();
             locks.breakLock("a");
             told.join();
-            Await.always(Duration.ofMillis(100), "no interrupt", () -> !Thread.currentThread()
-                    .isInterrupted());
+            Await.always(
+                    Duration.ofMillis(100),
+                    "no interrupt",
+                    () -> !Thread.currentThread().isInterrupted());
         };
         assertThatThrownBy(() -> orders.undisturbed(lose))
                 .isInstanceOfSatisfying(

@@ -63,7 +63,9 @@ class LockedJpaRepositoryTest {
                 assertThat(baskets.findById(1)).isPresent();
                 APPLICATION.anotherWriter("update basket set total = total + 10");
                 int earlier = warnings.containing("differs from its row").size();
-                APPLICATION.newService().lockedTransaction(null, () -> assertThat(way.get()).isNotNull());
+                APPLICATION
+                        .newService()
+                        .lockedTransaction(null, () -> assertThat(way.get()).isNotNull());
                 assertThat(warnings.containing("differs from its row")).hasSize(earlier + 1);
                 assertThatThrownBy(() -> APPLICATION.service.lockedTransaction(null, () -> way.get().total++))
                         .isInstanceOf(OptimisticLockingFailureException.class);

@@ -1,6 +1,5 @@
 package io.locker.redis.store;
 
-import java.util.Objects;
 import io.locker.redis.address.RedisKeys;
 import io.locker.redis.connection.BrokenConnectionException;
 import io.locker.redis.connection.RedisConnection;
@@ -12,6 +11,7 @@ import io.locker.redis.topology.FoundPrimary;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
