@@ -21,7 +21,8 @@
 #     --from-file=node.crt,node.key,peer.crt,peer.key,peers.ca,rules,tokens
 #
 # A client needs the label locker-client: "true", the files clients.ca and app.token, and this address:
-#   lockers://locker.NAMESPACE.svc?ca=clients.ca&tokenFile=app.token
+#   lockers://NODES?ca=clients.ca&tokenFile=app.token
+# NODES is locker-0.locker.NAMESPACE.svc,locker-1.locker.NAMESPACE.svc,locker-2.locker.NAMESPACE.svc.
 #
 # A pod whose volume is lost restarts with an empty one, and becomes ready once the other two have admitted it:
 #   kubectl delete pvc data-locker-1 --wait=false && kubectl delete pod locker-1

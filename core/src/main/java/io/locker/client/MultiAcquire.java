@@ -233,8 +233,9 @@ final class MultiAcquire {
         List<AcquireAttempt> attempts = tries.stream().map(acquirer::tentative).toList();
         register(attempts);
         Executor sender = inBackground ? client.threads()::sendBatch : Runnable::run;
-        sender.execute(() -> AcquireAttempt.tryTogether(attempts, client.deadline()));
-        return after(AcquireAttempt.allEnded(attempts), () -> onTried(tries, attempts));
+        TryBatch batch = new TryBatch(attempts);
+        sender.execute(() -> batch.send(client.deadline()));
+        return after(batch.ended(), () -> onTried(tries, attempts));
     }
 
     /** Keeps the grants before the first name that is busy or has failed, and gives back those after it. */
@@ -285,7 +286,7 @@ final class MultiAcquire {
             lost = firstLost();
         }
         if (lost >= 0) {
-            return giveUp(held.get(lost).lostBeforeDelivery());
+            return giveUp(LockFailureTranslator.lostBeforeDelivery(held.get(lost)));
         }
         done.complete(Optional.of(List.copyOf(held)));
         return done;

@@ -656,15 +656,6 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
                 null);
     }
 
-    /** Returns the exception for a part of a multi-lock that was lost before the program could receive the whole. */
-    public BackendUnavailableException lostBeforeDelivery() {
-        Loss loss = loss();
-        return new BackendUnavailableException(
-                "A lock of the multi-lock was lost before the call could return, so the others were released; acquire"
-                        + " again. name=" + name().value() + " reason=" + loss.reason() + " detail=" + loss.detail(),
-                null);
-    }
-
     @Override
     public String toString() {
         return "Hold[name=" + name().value() + " mode=" + mode() + " token=" + token() + " state="

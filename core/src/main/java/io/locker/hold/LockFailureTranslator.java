@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LimitReachedException;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
+import io.locker.api.Loss;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.statemachine.RefusalMessages;
@@ -42,6 +43,16 @@ public final class LockFailureTranslator {
     public static BackendUnavailableException closedMeanwhile(LockName name) {
         return new BackendUnavailableException(
                 "The client was closed while the claim was waiting. name=" + name.value(), null);
+    }
+
+    /** Returns the exception for a part of a multi-lock that was lost before the program could receive the whole. */
+    public static BackendUnavailableException lostBeforeDelivery(ClientHold part) {
+        Loss loss = part.loss();
+        return new BackendUnavailableException(
+                "A lock of the multi-lock was lost before the call could return, so the others were released; acquire"
+                        + " again. name=" + part.name().value() + " reason=" + loss.reason() + " detail="
+                        + loss.detail(),
+                null);
     }
 
     /** Returns the exception for a refusal by the lock state machine. */

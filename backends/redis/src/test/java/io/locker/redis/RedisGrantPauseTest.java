@@ -207,7 +207,7 @@ class RedisGrantPauseTest {
     }
 
     @Test
-    void thePauseLastsForTheLongestLeaseInUseAndLaterClientsDoNotExtendIt() {
+    void thePauseLastsTheLongestLeaseAndLaterClientsDoNotExtendIt() {
         storeWithSession("short", LEASE.dividedBy(4));
         StoreBackend late = storeWithSession("long", LEASE);
         storeWithSession("twin", LEASE).close();

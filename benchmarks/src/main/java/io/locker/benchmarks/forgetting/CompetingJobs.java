@@ -3,6 +3,7 @@ package io.locker.benchmarks.forgetting;
 import io.locker.Locker;
 import io.locker.api.LockException;
 import io.locker.api.LockInfo;
+import io.locker.testkit.TestProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ final class CompetingJobs implements AutoCloseable {
 
     private final String address;
     private final Path directory;
-    private final ProcessBuilder command;
+    private final TestProcess.Builder command;
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     private final List<Thread> loops = new ArrayList<>();
 
@@ -45,11 +46,10 @@ final class CompetingJobs implements AutoCloseable {
         this.directory = Files.createDirectories(directory).toAbsolutePath();
         Files.writeString(directory.resolve("events"), "");
         beginRound(0);
-        command = new ProcessBuilder(launcher, "run", "--at", address, "--ttl", lease.toSeconds() + "s")
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        directory.resolve("jobs.log").toFile()));
-        command.command().addAll(List.of("--wait", "10m", LOCK, "--", "sh", "-c", JOB, this.directory.toString()));
+        List<String> words =
+                new ArrayList<>(List.of(launcher, "run", "--at", address, "--ttl", lease.toSeconds() + "s"));
+        words.addAll(List.of("--wait", "10m", LOCK, "--", "sh", "-c", JOB, this.directory.toString()));
+        command = TestProcess.command(words).appendOutputTo(directory.resolve("jobs.log"));
         for (int i = 0; i < 2; i++) {
             loops.add(new Thread(this::loop, "jobs-" + i));
         }
@@ -58,15 +58,16 @@ final class CompetingJobs implements AutoCloseable {
 
     private void loop() {
         while (!closed.isDone()) {
-            try {
-                Process run = command.start();
-                CompletableFuture.anyOf(run.onExit(), closed).join();
-                run.destroy();
-                run.onExit().join();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+            try (TestProcess run = command.start()) {
+                ProcessHandle.of(run.pid()).ifPresent(this::awaitOrStop);
+                run.awaitEnd();
             }
         }
+    }
+
+    private void awaitOrStop(ProcessHandle run) {
+        CompletableFuture.anyOf(run.onExit(), closed).join();
+        run.destroy();
     }
 
     /** Lets the job of an earlier round finish. */

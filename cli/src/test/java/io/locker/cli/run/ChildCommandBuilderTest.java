@@ -3,8 +3,8 @@ package io.locker.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.locker.testkit.TestProcess;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -23,10 +23,10 @@ final class ChildCommandBuilderTest {
         assertThat(command.toFile().setExecutable(true)).isTrue();
         RunOptions options = RunParser.parse(List.of("a", "--", command.toString()));
 
-        Process process = new ProcessBuilder(ChildCommandBuilder.prepare(options, executables)).start();
+        TestProcess.Result result = TestProcess.command(ChildCommandBuilder.prepare(options, executables))
+                .run();
 
-        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
-                .matches("SigBlk:\\s+0+\\s*");
+        assertThat(result.requireSuccess()).matches("SigBlk:\\s+0+\\s*");
     }
 
     @Nested

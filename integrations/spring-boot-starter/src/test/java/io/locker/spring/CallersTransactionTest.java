@@ -193,7 +193,7 @@ class CallersTransactionTest {
     }
 
     @Test
-    void aReactiveTransactionWithASnapshotRefusesACallThatDoesNotJoinIt() {
+    void aReactiveSnapshotRefusesACallThatDoesNotJoinIt() {
         assertRefused(
                 inReactiveTransaction(ISOLATION_REPEATABLE_READ, work.reactive())::block,
                 "REPEATABLE READ",

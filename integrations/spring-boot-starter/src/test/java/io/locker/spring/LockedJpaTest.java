@@ -259,7 +259,7 @@ class LockedJpaTest {
     }
 
     @Test
-    void anEntityThatTheCallerLoadedKeepsItsValuesAndCannotOverwriteItsRow() {
+    void aStaleEntityKeepsItsValuesAndCannotOverwriteItsRow() {
         Cart cart = view.find(Cart.class, 1);
         sql.update("update cart set total = 5");
         carts.withoutTransaction(() -> assertThat(cart.total).isZero());

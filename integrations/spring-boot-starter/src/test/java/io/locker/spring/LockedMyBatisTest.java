@@ -365,7 +365,7 @@ class LockedMyBatisTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aCallFromAResultHandlerKeepsCircularMappingsWholeAndReadsCurrentRows(boolean withPlugin) throws Exception {
+    void aCallFromAResultHandlerReadsCurrentRowsOfCircularMappings(boolean withPlugin) throws Exception {
         SqlSessionFactory factory = newSessionFactory();
         factory.getConfiguration().addMapper(Boxes.class);
         if (withPlugin) {
