@@ -75,7 +75,7 @@ record DynamoDbConnection(
         if (address.endpoint() != null) {
             builder.endpointOverride(address.endpoint());
         }
-        DynamoDbClient client = builder.build();
+        DynamoDbClient client = AwsProfiles.withUnmarkedFiles(builder::build);
         Runnable close = () -> {
             http.close();
             client.close();

@@ -40,7 +40,7 @@ final class DynamoDbIdentity implements RequestCredentials, AutoCloseable {
         time = request.time();
         requestTimeout = request.requestTimeout();
         fetcher = new CredentialFetcher<>(
-                this::fetch,
+                () -> idle.get() == null ? AwsProfiles.withUnmarkedFiles(this::fetch) : fetch(),
                 "The source of the AWS credentials did not respond in time. source=" + source.name(),
                 CredentialFetcher.IfHung.REPLACE,
                 time);

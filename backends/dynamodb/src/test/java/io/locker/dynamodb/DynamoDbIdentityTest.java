@@ -13,6 +13,7 @@ import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.VersionedStore;
 import io.locker.testkit.Await;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -252,7 +253,23 @@ final class DynamoDbIdentityTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"[default", "[default]\nsecret", "\ufeff[default]\nkey=secret"})
+    @CsvSource({"config, UTF-8", "keys, UTF-8"})
+    void profilesMayHaveAByteOrderMark(String file, Charset charset) throws IOException {
+        Files.writeString(
+                folder.resolve(file),
+                "\ufeff[default]\r\naws_access_key_id=OWN\r\naws_secret_access_key=dummy\r\n",
+                charset);
+
+        open().close();
+        DynamoDbStore.open(DynamoDbTestStore.request(server.address(), SOON)).close();
+
+        assertThat(signers("DescribeTable")).hasSize(2).startsWith("OWN");
+        assertThat(System.getProperty("aws.configFile"))
+                .isEqualTo(folder.resolve("config").toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[default", "[default]\nsecret", "\ufeffsecret"})
     void anUnusableFileOfProfilesIsNamed(String text) throws IOException {
         Path file = Files.writeString(folder.resolve("config"), text);
 
@@ -282,7 +299,7 @@ final class DynamoDbIdentityTest {
     })
     void aRoleNeedsNoRegionOfTheProcess(String region, String source, String more, String scope) throws IOException {
         Files.writeString(folder.resolve("config"), """
-                [default]
+                \ufeff[default]
                 role_arn=job
                 external_id=shop
                 %s

@@ -96,7 +96,7 @@ final class DynamoDbLoginTest extends CommandTest {
 
     private Map<String, String> ssoProfile() throws IOException {
         return Map.of("AWS_PROFILE", "job", "AWS_CONFIG_FILE", write("config", """
-                [profile job]
+                \ufeff[profile job]
                 sso_session=office
                 sso_account_id=000000000000
                 sso_role_name=job
