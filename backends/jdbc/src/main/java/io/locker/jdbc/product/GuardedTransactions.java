@@ -9,7 +9,8 @@ import java.util.List;
 
 /**
  * The check of {@code locker doctor} for transactions that keep rows of the table {@code locker_guard}. The database
- * does not know whether such a transaction still has its lock, so each one counts that has been open for three seconds.
+ * does not know whether such a transaction still has its lock. So one is a finding only if it has been idle for three
+ * seconds, or is that old and keeps another waiting. One that is merely long is named as not checked.
  */
 record GuardedTransactions(ServerQueries queries, Checkup checkup) {
     /**
@@ -23,12 +24,11 @@ record GuardedTransactions(ServerQueries queries, Checkup checkup) {
                     and relation in (select oid from pg_class where relname = 'locker_guard'))
             select pid, format('user=%s application="%s"', usename, application_name)
                     || coalesce(' openFor=' || extract(epoch from now() - xact_start)::bigint || 's', ''),
-                (xact_start < now() - interval '3 s'
-                    or (xact_start is null and exists (select from guarded w
-                        where a.pid = any (pg_blocking_pids(w.pid)))))::text,
-                (xact_start is null)::text
+                ((state like 'idle%' and state_change < now() - interval '3 s')
+                    or exists (select from guarded w where a.pid = any (pg_blocking_pids(w.pid))))::text
             from guarded join pg_stat_activity a using (pid)
             where backend_xid is not null and not pg_blocking_pids(pid) && array(select pid from guarded)
+                and coalesce(xact_start < now() - interval '3 s', true)
             order by age(backend_xid) desc limit 10""";
 
     private static final String MYSQL_HAS_TABLE =
@@ -36,7 +36,8 @@ record GuardedTransactions(ServerQueries queries, Checkup checkup) {
 
     /** InnoDB does not tell which tables a transaction has locked, so the session's database has to do. */
     private static final String ON_MYSQL = """
-            select id, concat('user=', user, ' host=', host, ' openFor=', age, 's')
+            select id, concat('user=', user, ' host=', host, ' openFor=', age, 's'),
+                if(command = 'Sleep' and time >= 3, 'true', 'false')
             from (select trx_mysql_thread_id, trx_state, trx_rows_modified,
                       timestampdiff(second, trx_started, convert_tz(now(), @@session.time_zone, 'SYSTEM')) age
                   from information_schema.innodb_trx) transactions
@@ -48,18 +49,11 @@ record GuardedTransactions(ServerQueries queries, Checkup checkup) {
     void examinePostgres() {
         try {
             for (List<String> row : queries.rows(ON_POSTGRESQL)) {
-                if (Boolean.parseBoolean(row.get(2))) {
-                    report(
-                            "An open transaction keeps a row of locker_guard, so each later holder of that lock fails"
-                                    + " at the guard.",
-                            row,
-                            "select pg_terminate_backend(" + row.get(0) + ")");
-                } else if (Boolean.parseBoolean(row.get(3))) {
-                    checkup.notChecked(
-                            Check.CAPACITY,
-                            "A transaction of another user keeps a row of locker_guard; only that user and members of"
-                                    + " pg_read_all_stats see for how long." + fields(row));
-                }
+                report(
+                        "An open transaction keeps a row of locker_guard, and later holders of that lock cannot pass"
+                                + " the guard until it ends.",
+                        row,
+                        "select pg_terminate_backend(" + row.get(0) + ")");
             }
         } catch (NotPermittedException | BackendUnavailableException e) {
             reportUnlisted(e);
@@ -73,8 +67,8 @@ record GuardedTransactions(ServerQueries queries, Checkup checkup) {
             }
             for (List<String> row : queries.rows(ON_MYSQL)) {
                 report(
-                        "An open transaction has changed rows in the database of locker_guard; if it is guarded, each"
-                                + " later holder of its lock fails at the guard.",
+                        "An open transaction has changed rows in the database of locker_guard; if it is guarded,"
+                                + " later holders of its lock cannot pass the guard until it ends.",
                         row,
                         "kill " + row.get(0));
             }
@@ -84,6 +78,10 @@ record GuardedTransactions(ServerQueries queries, Checkup checkup) {
     }
 
     private void report(String sentence, List<String> row, String end) {
+        if (!Boolean.parseBoolean(row.get(2))) {
+            checkup.notChecked(Check.CAPACITY, sentence + " It may still be working." + fields(row));
+            return;
+        }
         checkup.finding(
                 Check.CAPACITY,
                 sentence + fields(row),

@@ -52,8 +52,13 @@ final class PortableMariaDbSafeguardsTest {
     }
 
     @Test
+    void aGuardedTransactionThatStillWorksIsNoFinding() throws Exception {
+        SqlServers.requireNoFindingDuring(server, address, "select connection_id()", "select sleep(600)");
+    }
+
+    @Test
     void theDoctorNamesATransactionThatKeepsARowOfTheGuard() throws Exception {
-        run(server, "create table locker_guard (token bigint)");
+        run(server, "create table if not exists locker_guard (token bigint)");
         try (Connection hung = connect(server);
                 Statement statement = hung.createStatement()) {
             hung.setAutoCommit(false);

@@ -68,8 +68,13 @@ final class PortablePostgresSafeguardsTest {
     }
 
     @Test
+    void aGuardedTransactionThatStillWorksIsNoFinding() throws Exception {
+        SqlServers.requireNoFindingDuring(primary, address, "select pg_backend_pid()", "select pg_sleep(600)");
+    }
+
+    @Test
     void theDoctorNamesATransactionThatKeepsARowOfTheGuard() throws Exception {
-        run(primary, "create table locker_guard (token bigint)");
+        run(primary, "create table if not exists locker_guard (token bigint)");
         try (Connection hung = connect(primary);
                 Statement statement = hung.createStatement()) {
             hung.setAutoCommit(false);

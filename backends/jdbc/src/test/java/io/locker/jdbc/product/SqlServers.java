@@ -1,5 +1,7 @@
 package io.locker.jdbc.product;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.locker.LockerOptions;
 import io.locker.internal.provider.BackendProviderLookup;
 import io.locker.spi.BackendProvider;
@@ -17,6 +19,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 
 /** Reaches a PostgreSQL or MariaDB server as an administrator, a client and {@code locker doctor}. */
@@ -54,6 +57,35 @@ final class SqlServers {
         Await.until("the standby has caught up", () -> run(standby, arrived).equals("t"));
     }
 
+    /** Runs a statement of many minutes, and ends it once the doctor has named its session without a finding. */
+    static void requireNoFindingDuring(TestServer server, String address, String sessionQuery, String longStatement)
+            throws SQLException {
+        try (Connection working = connect(server);
+                Statement statement = working.createStatement()) {
+            working.setAutoCommit(false);
+            ResultSet id = statement.executeQuery(sessionQuery);
+            id.next();
+            String session = "session=" + id.getString(1) + " ";
+            statement.execute("create table if not exists locker_guard (token bigint)");
+            working.commit();
+            statement.execute("insert into locker_guard values (1)");
+            FutureTask<Boolean> work = new FutureTask<>(() -> statement.execute(longStatement));
+            new Thread(work).start();
+            try {
+                Await.until(
+                        "the session is named",
+                        () -> results(address, Checkup.Status.NOT_CHECKED).contains(session));
+                assertThat(findings(address)).doesNotContain(session);
+            } finally {
+                statement.cancel();
+            }
+            Await.until("the statement has ended", work::isDone);
+            working.rollback();
+            statement.execute("drop table locker_guard");
+            working.commit();
+        }
+    }
+
     static OpenRequest request(String address) {
         return new OpenRequest(BackendUri.parse(address), Await.SOON, TimeSource.system());
     }
@@ -64,10 +96,14 @@ final class SqlServers {
 
     /** Returns the findings of {@code locker doctor}, one on each line. */
     static String findings(String address) {
+        return results(address, Checkup.Status.FINDING);
+    }
+
+    static String results(String address, Checkup.Status status) {
         Checkup checkup = new Checkup(Clock.systemUTC());
         provider(address).examine(request(address), checkup);
         return checkup.results().stream()
-                .filter(result -> result.status() == Checkup.Status.FINDING)
+                .filter(result -> result.status() == status)
                 .map(Checkup.Result::detail)
                 .collect(Collectors.joining("\n"));
     }
