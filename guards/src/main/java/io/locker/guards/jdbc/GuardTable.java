@@ -55,16 +55,6 @@ public final class GuardTable {
      * its own, which neither obey nor raise the floor, so that a test can share the table with an application.
      *
      * @param holds in the order in which to check them
-     * @throws SQLException if the database fails
-     */
-    public void admitHolds(List<Hold> holds) throws SQLException {
-        admitHolds(holds, null);
-    }
-
-    /**
-     * Does the same for a call whose waits share one wait time.
-     *
-     * @param holds in the order in which to check them
      * @param waitTime what is left of the call's wait time; null for the wait time with which the holds were acquired
      * @throws SQLException if the database fails
      */

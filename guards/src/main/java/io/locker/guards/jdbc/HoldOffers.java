@@ -17,15 +17,6 @@ public final class HoldOffers extends AbstractList<Offer> {
     final @Nullable Duration waitTime;
 
     /**
-     * Creates the offers.
-     *
-     * @param holds of one client, in the order in which to check them
-     */
-    public HoldOffers(List<Hold> holds) {
-        this(holds, null);
-    }
-
-    /**
      * Creates the offers of a call.
      *
      * @param holds of one client, in the order in which to check them

@@ -168,7 +168,7 @@ abstract class JdbcOtherStoreTests extends JdbcSnapshotTests {
     /** Checks as a framework's annotation does. */
     private void admit(Hold hold) throws SQLException {
         try (Connection connection = begin()) {
-            new GuardTable(guard, Statements.of(connection)).admitHolds(List.of(hold));
+            new GuardTable(guard, Statements.of(connection)).admitHolds(List.of(hold), null);
             connection.commit();
         }
     }
