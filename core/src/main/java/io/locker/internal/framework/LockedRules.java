@@ -1,6 +1,7 @@
 package io.locker.internal.framework;
 
 import io.locker.api.AcquireOptions;
+import io.locker.api.DistributedLock;
 import io.locker.api.LockMode;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,6 +27,15 @@ public final class LockedRules {
                 both.maxHold().orElse(both.holdAtLeast()).compareTo(both.holdAtLeast()) >= 0,
                 "maxHold must not be shorter than holdAtLeast.");
         return both;
+    }
+
+    /** Returns the view of an exclusive lock that acquires in the given mode. */
+    public static DistributedLock inMode(DistributedLock lock, LockMode mode) {
+        return switch (mode) {
+            case EXCLUSIVE -> lock;
+            case UPDATE -> lock.update();
+            case SHARED -> lock.shared();
+        };
     }
 
     /** Returns whether a nested call cannot enter the hold of its caller, and would wait for it for ever. */

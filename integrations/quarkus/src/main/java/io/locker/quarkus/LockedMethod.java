@@ -4,7 +4,6 @@ import static io.locker.internal.framework.LockedRules.require;
 
 import io.locker.Locker;
 import io.locker.api.AcquireOptions;
-import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.internal.framework.LockedRules;
@@ -90,14 +89,9 @@ final class LockedMethod {
     }
 
     Hold acquire(Locker locker, LockName lockName) {
-        DistributedLock exclusive = locker.lock(lockName.value());
-        DistributedLock lock = switch (locked.mode()) {
-            case EXCLUSIVE -> exclusive;
-            case UPDATE -> exclusive.update();
-            case SHARED -> exclusive.shared();
-        };
         try {
-            return lock.acquire(options);
+            return LockedRules.inMode(locker.lock(lockName.value()), locked.mode())
+                    .acquire(options);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             CancellationException cancelled =

@@ -8,6 +8,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
+import io.locker.internal.framework.LockedRules;
 import io.locker.spring.Locked;
 import java.time.Duration;
 import java.util.List;
@@ -66,11 +67,6 @@ public record LockRequest(Locker locker, LockName name, Locked locked, AcquireOp
     }
 
     private DistributedLock lock() {
-        DistributedLock lock = locker.lock(name.value());
-        return switch (locked.mode()) {
-            case EXCLUSIVE -> lock;
-            case UPDATE -> lock.update();
-            case SHARED -> lock.shared();
-        };
+        return LockedRules.inMode(locker.lock(name.value()), locked.mode());
     }
 }
