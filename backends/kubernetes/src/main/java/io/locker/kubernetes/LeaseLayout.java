@@ -3,13 +3,11 @@ package io.locker.kubernetes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.grack.nanojson.JsonWriter;
+import io.locker.internal.text.Digests;
 import io.locker.spi.VersionedStore.Item;
 import io.locker.spi.VersionedStore.Put;
 import java.net.URLEncoder;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,12 +46,7 @@ record LeaseLayout(String namespace, String prefix) {
     }
 
     private static String hash(String key) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(key.getBytes(UTF_8));
-            return HexFormat.of().formatHex(hash, 0, HASH_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new LinkageError("The Java runtime lacks SHA-256.", e);
-        }
+        return Digests.sha256(key.getBytes(UTF_8)).substring(0, 2 * HASH_BYTES);
     }
 
     /** Without a resource version, a read is never stale. */

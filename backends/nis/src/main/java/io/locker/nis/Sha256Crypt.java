@@ -1,8 +1,8 @@
 package io.locker.nis;
 
+import io.locker.internal.text.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /** The password hash {@code $5$} of crypt(3), with the fewest rounds allowed: our passwords are random and long. */
 final class Sha256Crypt {
@@ -18,7 +18,7 @@ final class Sha256Crypt {
 
     /** Hashes a password with a salt of at most 16 letters and digits. */
     static String hash(String password, String salt) {
-        MessageDigest sha = sha256();
+        MessageDigest sha = Digests.newSha256();
         byte[] key = utf8(password);
         byte[] alternate = sha.digest(utf8(password + salt + password));
         sha.update(utf8(password + salt));
@@ -66,13 +66,5 @@ final class Sha256Crypt {
 
     private static byte[] utf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available in this Java runtime.", e);
-        }
     }
 }

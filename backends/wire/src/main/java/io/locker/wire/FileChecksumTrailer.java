@@ -1,5 +1,6 @@
 package io.locker.wire;
 
+import io.locker.internal.text.Digests;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +13,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -24,15 +24,7 @@ public final class FileChecksumTrailer {
     private static final int LENGTH = PREFIX.length() + 64 + 1;
     private static final int CHUNK = 1 << 16;
 
-    private final MessageDigest digest = sha256();
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available in this Java runtime.", e);
-        }
-    }
+    private final MessageDigest digest = Digests.newSha256();
 
     /** Adds the next bytes of the file to the digest. */
     public void add(byte[] bytes) {

@@ -1,9 +1,7 @@
 package io.locker.guards.redis;
 
+import io.locker.internal.text.Digests;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -31,11 +29,6 @@ public record RedisScript(String text, String sha, List<String> keys, List<Strin
     }
 
     static String digest(String text) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-1").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("This Java runtime does not provide SHA-1.", e);
-        }
+        return Digests.sha1(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,10 +1,6 @@
 package io.locker.guards.redis;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Objects;
+import io.locker.internal.text.ResourceText;
 
 /** The texts of the scripts. */
 final class ScriptTexts {
@@ -21,10 +17,6 @@ final class ScriptTexts {
     }
 
     private static String read(String name) {
-        try (InputStream in = Objects.requireNonNull(ScriptTexts.class.getResourceAsStream(name), name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ResourceText.read(name, ScriptTexts.class.getResourceAsStream(name));
     }
 }

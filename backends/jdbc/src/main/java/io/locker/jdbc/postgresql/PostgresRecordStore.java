@@ -2,6 +2,7 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.api.LockName;
 import io.locker.internal.store.GroupCommit;
+import io.locker.internal.text.Digests;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.SwapRequest;
 import io.locker.jdbc.postgresql.PostgresRequestSender.Request;
@@ -81,8 +82,8 @@ final class PostgresRecordStore implements GroupCommit.Sender<SwapRequest, SwapR
         this.wakeKey = wakeKey;
         this.calls = calls;
         this.optionalFunctions = optionalFunctions;
-        documents = new DocumentCache(
-                PostgresWakeKey::sha256, optionalFunctions ? SHORTEST_CACHED_DOCUMENT : Integer.MAX_VALUE);
+        documents =
+                new DocumentCache(Digests::sha256, optionalFunctions ? SHORTEST_CACHED_DOCUMENT : Integer.MAX_VALUE);
         uncontended = new UncontendedSwapSender(calls, schema, optionalFunctions);
         Duration longestWait = Duration.ofMillis(BATCH_LOCK_TIMEOUT_MILLIS);
         batches = new GroupCommit<>(

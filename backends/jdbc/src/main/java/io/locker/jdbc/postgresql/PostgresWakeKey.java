@@ -1,8 +1,5 @@
 package io.locker.jdbc.postgresql;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,14 +23,5 @@ final class PostgresWakeKey {
 
     void set(@Nullable String key) {
         value = key;
-    }
-
-    /** Computes the digest that the schema's functions use. */
-    static String sha256(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available in this Java runtime.", e);
-        }
     }
 }

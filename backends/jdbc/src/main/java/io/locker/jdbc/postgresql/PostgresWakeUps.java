@@ -5,6 +5,7 @@ import io.locker.api.LockName;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.failure.Backoff;
 import io.locker.internal.store.WakeUpMessage;
+import io.locker.internal.text.Digests;
 import io.locker.jdbc.connection.ConnectionSource.BorrowedConnection;
 import io.locker.jdbc.connection.TransactionShield;
 import io.locker.spi.LockRecord;
@@ -201,8 +202,7 @@ final class PostgresWakeUps {
         WakeListener listener = space < 0 ? null : sessions.get(payload.substring(0, space));
         if (listener != null) {
             try {
-                WakeUpMessage message =
-                        WakeUpMessage.parse(payload.substring(space + 1), key.get(), PostgresWakeKey::sha256);
+                WakeUpMessage message = WakeUpMessage.parse(payload.substring(space + 1), key.get(), Digests::sha256);
                 LockRecord record = message.record();
                 if (record != null) {
                     epoch.observe(record.revision());

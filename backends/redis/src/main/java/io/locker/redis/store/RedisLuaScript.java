@@ -1,5 +1,6 @@
 package io.locker.redis.store;
 
+import io.locker.internal.text.Digests;
 import io.locker.internal.text.ResourceText;
 import io.locker.redis.connection.BrokenConnectionException;
 import io.locker.redis.connection.RedisConnection;
@@ -35,7 +36,7 @@ final class RedisLuaScript {
 
     private RedisLuaScript(String body) {
         text = Utf8.bytes(join("primary.lua") + body);
-        digest = Utf8.bytes(Sha1.hex(text));
+        digest = Utf8.bytes(Digests.sha1(text));
     }
 
     private static RedisLuaScript plain(String... parts) {

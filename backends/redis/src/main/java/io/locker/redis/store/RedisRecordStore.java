@@ -5,6 +5,7 @@ import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.store.BatchingStore.Write;
+import io.locker.internal.text.Digests;
 import io.locker.redis.address.RedisKeys;
 import io.locker.redis.connection.BrokenConnectionException;
 import io.locker.redis.resp.RedisReply;
@@ -55,7 +56,7 @@ final class RedisRecordStore {
     /** An empty record needs no time: the client then knows as much as before its first request. */
     private static final SwapResult RELEASED = new SwapResult(true, LockRecord.ABSENT);
 
-    private final DocumentCache documents = new DocumentCache(Sha1::hex, SHORTEST_CACHED_DOCUMENT);
+    private final DocumentCache documents = new DocumentCache(Digests::sha1, SHORTEST_CACHED_DOCUMENT);
     private final RedisPrimaryConnection link;
     private final RedisKeys keys;
     private final RedisGrantPause pause;

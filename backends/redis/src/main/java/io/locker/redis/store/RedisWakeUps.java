@@ -5,6 +5,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.failure.Backoff;
 import io.locker.internal.store.WakeUpMessage;
+import io.locker.internal.text.Digests;
 import io.locker.redis.address.RedisKeys;
 import io.locker.redis.connection.RedisErrors;
 import io.locker.redis.resp.RedisErrorReplyException;
@@ -79,7 +80,7 @@ final class RedisWakeUps implements AutoCloseable {
             String trusted = from.isBroken() ? null : key;
             switch (message.kind()) {
                 case MESSAGE ->
-                    call(() -> WakeUpMessage.parse(message.text(), trusted, Sha1::hex)
+                    call(() -> WakeUpMessage.parse(message.text(), trusted, Digests::sha1)
                             .deliverTo(listener));
                 case SUBSCRIBED -> subscribed();
                 // The server has unsubscribed this client, because the slot and its channels have moved.
