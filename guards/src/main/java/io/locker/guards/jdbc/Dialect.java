@@ -105,7 +105,9 @@ record Dialect(SqlProduct product) {
         String onH2 = "update $t set token = ?1, seen_at = case when token = ?1 then greatest($s, seen_at + 1)"
                 + " else $s end where resource = ?2 and token <= ?3";
         String elsewhere = "update $t set token = ?, seen_at = $s where resource = ? and token <= ?" + telling();
-        return fill(product == SqlProduct.H2 ? onH2 : elsewhere, table);
+        // SQLite compiles the statement for each check, and the column's affinity makes a cast unnecessary.
+        String shortest = product == SqlProduct.SQLITE ? elsewhere.replace("$s", "strftime('%s')") : elsewhere;
+        return fill(product == SqlProduct.H2 ? onH2 : shortest, table);
     }
 
     /** Adds a resource, or does nothing (or fails by a violated constraint) if it is there; resource, token. */
@@ -126,17 +128,23 @@ record Dialect(SqlProduct product) {
     }
 
     /**
-     * Does on PostgreSQL what {@link #add} does, unless another transaction is known to be adding the row; resource,
-     * token, resource. A transaction makes that known by an advisory lock, so that others can name its session. It
-     * takes 16 of them at most, because they fill shared memory. The trigger takes the same locks.
+     * Does on PostgreSQL what {@link #add} does, unless the row is visible or another transaction is known to be adding
+     * it; resource, token, and the resource twice. A transaction makes that known by an advisory lock, so that others
+     * can name its session. It takes 16 of them at most, because they fill shared memory. The trigger takes the same
+     * locks.
+     *
+     * @param readsFloor whether the result's second column is the {@link #floor} after the insert. It is -1 otherwise,
+     *     and if the floor is missing or a clean-up is raising it
      */
-    String addIfFree(String table) {
+    String addIfFree(String table, boolean readsFloor) {
         String marks = "current_setting('locker.marks', true)";
-        return fill(
-                "insert into $t (resource, token, seen_at) select ?, ?, $s where case when length(" + marks + ") >= 16"
-                        + " then true else set_config('locker.marks', concat(" + marks + ", '.'), true) <> ''"
-                        + " and pg_try_advisory_xact_lock($k) end on conflict (resource) do nothing" + telling(),
-                table);
+        String floor = readsFloor ? "coalesce((" + floor(table) + " skip locked), -1)" : "-1";
+        String add = "insert into $t (resource, token, seen_at) select ?, ?, $s"
+                + " where case when exists (select 1 from $t where resource = ?) then false"
+                + " when length(" + marks + ") >= 16 then true"
+                + " else set_config('locker.marks', concat(" + marks + ", '.'), true) <> ''"
+                + " and pg_try_advisory_xact_lock($k) end on conflict (resource) do nothing";
+        return fill(add + telling(), table) + ", " + floor;
     }
 
     /** Whether {@link #add} does nothing for a resource that is there. */
@@ -203,11 +211,6 @@ record Dialect(SqlProduct product) {
     String floor(String table) {
         String hint = product == SqlProduct.SQLSERVER ? " with (repeatableread)" : "";
         return fill("select token from $t" + hint + " where resource = '" + FLOOR + "'" + sharing(), table);
-    }
-
-    /** Does on PostgreSQL what {@link #floor} does, unless a clean-up is raising it. */
-    String floorIfFree(String table) {
-        return floor(table) + " skip locked";
     }
 
     /** Finds what has not been used recently; seconds, limit. */

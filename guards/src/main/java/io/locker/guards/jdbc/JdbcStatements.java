@@ -10,12 +10,17 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the guard's statements on a JDBC connection. */
 final class JdbcStatements implements Statements {
+    /** By the name that a driver reports. Matching it anew would take a noticeable part of an embedded check. */
+    private static final Map<String, SqlProduct> PRODUCTS = new ConcurrentHashMap<>();
+
     private final Connection connection;
     private int timeoutSeconds;
     private @Nullable SqlProduct product;
@@ -108,7 +113,7 @@ final class JdbcStatements implements Statements {
     @Override
     public SqlProduct product() throws SQLException {
         if (product == null) {
-            product = SqlProduct.of(connection);
+            product = identify();
         }
         if (!Dialect.supports(product)) {
             throw new SQLException("The guard does not support this database, and nothing was done. known="
@@ -116,6 +121,16 @@ final class JdbcStatements implements Statements {
                     + connection.getMetaData().getDatabaseProductName());
         }
         return product;
+    }
+
+    private SqlProduct identify() throws SQLException {
+        String name = connection.getMetaData().getDatabaseProductName();
+        SqlProduct known = PRODUCTS.get(name);
+        if (known == null) {
+            known = SqlProduct.of(connection);
+            PRODUCTS.put(name, known);
+        }
+        return known;
     }
 
     @Override
@@ -127,6 +142,25 @@ final class JdbcStatements implements Statements {
     public void execute(String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(sql);
+        }
+    }
+
+    /** Returns the session's lock timeout on H2 or SQLite. */
+    int lockTimeoutMillis() throws SQLException {
+        String sql = product == SqlProduct.H2 ? "call lock_timeout()" : "pragma busy_timeout";
+        try (PreparedStatement query = connection.prepareStatement(sql);
+                ResultSet result = query.executeQuery()) {
+            if (!result.next()) {
+                throw new SQLException("The database did not report its lock timeout. query=" + sql);
+            }
+            return result.getInt(1);
+        }
+    }
+
+    /** Sets the session's lock timeout on H2 or SQLite. */
+    void setLockTimeoutMillis(int millis) throws SQLException {
+        if (!EmbeddedLockTimeout.trySet(connection, product(), millis)) {
+            execute((product == SqlProduct.H2 ? "set lock_timeout " : "pragma busy_timeout = ") + millis);
         }
     }
 

@@ -45,6 +45,10 @@ final class LimitedStatements implements AutoCloseable {
     private final long startedAt = System.nanoTime();
 
     private @Nullable String restore;
+
+    /** The lock timeout that H2 or SQLite had before the check shortened it; zero if it is unchanged. */
+    private int ownMillis;
+
     private volatile boolean cancelled;
 
     private LimitedStatements(Statements statements, WaitLimit limit) throws SQLException {
@@ -77,10 +81,8 @@ final class LimitedStatements implements AutoCloseable {
 
     private void limitSession() throws SQLException {
         SqlProduct product = statements.product();
-        if (product == SqlProduct.H2) {
-            shorten("call lock_timeout()", "set lock_timeout ");
-        } else if (product == SqlProduct.SQLITE) {
-            shorten("pragma busy_timeout", "pragma busy_timeout = ");
+        if (jdbc != null && timeout == Timeout.SESSION) {
+            shorten(jdbc);
         } else if (product == SqlProduct.HSQLDB) {
             beginTransaction();
         } else if (timeout == Timeout.SESSION) {
@@ -105,12 +107,12 @@ final class LimitedStatements implements AutoCloseable {
         }
     }
 
-    private void shorten(String show, String set) throws SQLException {
-        long own = Long.parseLong(statements.query(1, show).get(0).get(0));
+    private void shorten(JdbcStatements embedded) throws SQLException {
+        int own = embedded.lockTimeoutMillis();
         long millis = millisLeft();
         if (own > millis) {
-            statements.execute(set + millis);
-            restore = set + own;
+            embedded.setLockTimeoutMillis((int) millis);
+            ownMillis = own;
         }
     }
 
@@ -218,8 +220,8 @@ final class LimitedStatements implements AutoCloseable {
 
     /** Stops the cancellations, so that the connection can be asked why the check has failed. */
     void stopWatching() {
-        Watchdog.forget(this);
-        if (jdbc != null) {
+        if (jdbc != null && jdbc.canCancel()) {
+            Watchdog.forget(this);
             jdbc.stopCancelling();
         }
     }
@@ -227,6 +229,9 @@ final class LimitedStatements implements AutoCloseable {
     @Override
     public void close() throws SQLException {
         stopWatching();
+        if (jdbc != null && ownMillis > 0) {
+            jdbc.setLockTimeoutMillis(ownMillis);
+        }
         if (restore != null) {
             statements.changeSession(restore, "");
         }

@@ -46,6 +46,7 @@ final class TokenCheck {
     private final LimitedStatements limited;
     private final Dialect dialect;
     private final String table;
+    private final CheckSql sql;
     private final boolean isPostgres;
 
     /** The store in memory whose rows this check uses; null for the ordinary rows. */
@@ -65,6 +66,7 @@ final class TokenCheck {
         this.dialect = dialect;
         this.table = table;
         this.memoryId = memoryId;
+        sql = CheckSql.of(dialect, table);
         isPostgres = dialect.product() == SqlProduct.POSTGRESQL;
     }
 
@@ -191,17 +193,16 @@ final class TokenCheck {
     }
 
     private void admitByRaising(Offer offer) throws SQLException {
-        long token = offer.token().value();
+        if (isPostgres && admitIfFree(offer)) {
+            return;
+        }
         for (int tries = 0; tries < TRIES; tries++) {
-            boolean mayWait = !isPostgres || tries > 0;
-            if (raise(offer, mayWait)) {
+            if (raise(offer)) {
                 return;
             }
             OptionalLong seen = look(offer, tries == TRIES - 1);
-            if (seen.isPresent() && seen.getAsLong() > token) {
-                throw new StaleTokenException(offer, new FencingToken(seen.getAsLong()));
-            }
-            if (seen.isEmpty() && add(offer, mayWait)) {
+            refuseIfSeenLater(seen, offer);
+            if (seen.isEmpty() && add(offer)) {
                 if (memoryId == null) {
                     refuseBelow(floor(), offer);
                 }
@@ -212,39 +213,68 @@ final class TokenCheck {
                 "The guard's row kept changing; retry the transaction. resource=" + offer.resource(), "40001");
     }
 
-    private boolean raise(Offer offer, boolean mayWait) throws SQLException {
+    /** Takes one statement for a known row of PostgreSQL, and two for a new one. Returns false if it has to wait. */
+    private boolean admitIfFree(Offer offer) throws SQLException {
         long token = offer.token().value();
-        blocker = isPostgres && mayWait ? BlockingSession.beforeWait(statements, dialect, table, rowOf(offer)) : "";
-        return mayWait
-                ? change(dialect.raise(table), token, rowOf(offer), token)
-                : !statements
-                        .query(1, dialect.raiseIfFree(table), token, rowOf(offer), token)
-                        .isEmpty();
+        blocker = "";
+        List<List<String>> raised = statements.query(1, dialect.raiseIfFree(table), token, rowOf(offer), token);
+        if (!raised.isEmpty() || admitNewIfFree(offer)) {
+            return true;
+        }
+        refuseIfSeenLater(look(offer, false), offer);
+        return false;
+    }
+
+    private boolean admitNewIfFree(Offer offer) throws SQLException {
+        String row = rowOf(offer);
+        long token = offer.token().value();
+        List<List<String>> added;
+        try {
+            added = limited.query(2, dialect.addIfFree(table, memoryId == null), row, token, row, row);
+        } catch (SQLException e) {
+            if (SqlFailure.of(e) != SqlFailure.FIREWALL) {
+                throw e;
+            }
+            return false;
+        }
+        if (!added.isEmpty() && memoryId == null) {
+            long floor = Long.parseLong(added.get(0).get(1));
+            refuseBelow(floor < 0 ? floor() : OptionalLong.of(floor), offer);
+        }
+        return !added.isEmpty();
+    }
+
+    private static void refuseIfSeenLater(OptionalLong seen, Offer offer) {
+        if (seen.isPresent() && seen.getAsLong() > offer.token().value()) {
+            throw new StaleTokenException(offer, new FencingToken(seen.getAsLong()));
+        }
+    }
+
+    private boolean raise(Offer offer) throws SQLException {
+        long token = offer.token().value();
+        blocker = isPostgres ? BlockingSession.beforeWait(statements, dialect, table, rowOf(offer)) : "";
+        return change(sql.raise(), token, rowOf(offer), token);
     }
 
     /** A standby may have answered the looks before the last, which take no lock. */
     private OptionalLong look(Offer offer, boolean isLast) throws SQLException {
-        return isPostgres && !isLast
-                ? first(statements.query(1, dialect.look(table), rowOf(offer)))
-                : find(dialect.look(table) + dialect.onlyAtPrimary(), rowOf(offer));
+        if (!isPostgres) {
+            return find(sql.look(), rowOf(offer));
+        }
+        return isLast
+                ? find(sql.look() + dialect.onlyAtPrimary(), rowOf(offer))
+                : first(statements.query(1, sql.look(), rowOf(offer)));
     }
 
     private OptionalLong floor() throws SQLException {
         blocker = "";
-        OptionalLong floor = isPostgres ? first(statements.query(1, dialect.floorIfFree(table))) : OptionalLong.empty();
-        return floor.isPresent() ? floor : find(dialect.floor(table));
+        return find(sql.floor());
     }
 
-    private boolean add(Offer offer, boolean mayWait) throws SQLException {
-        long token = offer.token().value();
+    private boolean add(Offer offer) throws SQLException {
         try {
-            return mayWait
-                    ? change(dialect.add(table), rowOf(offer), token)
-                    : change(dialect.addIfFree(table), rowOf(offer), token, rowOf(offer));
+            return change(sql.add(), rowOf(offer), offer.token().value());
         } catch (SQLException e) {
-            if (!mayWait && SqlFailure.of(e) == SqlFailure.FIREWALL) {
-                return add(offer, true);
-            }
             boolean isThere = !dialect.ignoresDuplicates() && SqlFailure.of(e) == SqlFailure.DUPLICATE_KEY;
             if (!isThere) {
                 throw e;
@@ -267,7 +297,7 @@ final class TokenCheck {
     private void refuseBelow(OptionalLong floor, Offer offer) throws SQLException {
         long least = floor.orElseThrow(this::incomplete);
         if (offer.token().value() < least) {
-            change(dialect.raise(table), least, offer.resource(), least);
+            change(sql.raise(), least, offer.resource(), least);
             throw new StaleTokenException(offer, new FencingToken(least));
         }
     }
@@ -297,12 +327,12 @@ final class TokenCheck {
     }
 
     /** Runs an update, and returns whether it matched a row. */
-    private boolean change(String sql, Object... parameters) throws SQLException {
-        return dialect.answersWithRows() ? !all(sql, parameters).isEmpty() : limited.update(sql, parameters) > 0;
+    private boolean change(String text, Object... parameters) throws SQLException {
+        return dialect.answersWithRows() ? !all(text, parameters).isEmpty() : limited.update(text, parameters) > 0;
     }
 
-    private OptionalLong find(String sql, Object... parameters) throws SQLException {
-        return first(limited.query(1, sql, parameters));
+    private OptionalLong find(String text, Object... parameters) throws SQLException {
+        return first(limited.query(1, text, parameters));
     }
 
     static OptionalLong first(List<List<String>> rows) {
@@ -311,8 +341,8 @@ final class TokenCheck {
                 : OptionalLong.of(Long.parseLong(rows.get(0).get(0)));
     }
 
-    private List<Long> all(String sql, Object... parameters) throws SQLException {
-        return limited.query(1, sql, parameters).stream()
+    private List<Long> all(String text, Object... parameters) throws SQLException {
+        return limited.query(1, text, parameters).stream()
                 .map(row -> Long.valueOf(row.get(0)))
                 .toList();
     }

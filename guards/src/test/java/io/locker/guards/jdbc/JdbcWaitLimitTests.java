@@ -10,9 +10,12 @@ import io.locker.LockerOptions;
 import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.guards.Offer;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Future;
@@ -140,6 +143,54 @@ abstract class JdbcWaitLimitTests extends JdbcOtherStoreTests {
             }
 
             write("a", SIX);
+        }
+    }
+
+    /** Returns a view that notes each statement that is created, and may refuse to be unwrapped. */
+    private static Connection observed(Connection connection, List<String> created, boolean hidesDriver) {
+        InvocationHandler handler = (self, method, arguments) -> {
+            if (method.getName().endsWith("Statement")) {
+                created.add(method.getName());
+            }
+            return hidesDriver && method.getName().equals("isWrapperFor")
+                    ? Boolean.FALSE
+                    : method.invoke(connection, arguments);
+        };
+        return (Connection) Proxy.newProxyInstance(
+                JdbcWaitLimitTests.class.getClassLoader(), new Class<?>[] {Connection.class}, handler);
+    }
+
+    @Test
+    void anUncontendedCheckSendsFewStatements() throws Exception {
+        List<Integer> forNewAndKnown = switch (kind) {
+            case POSTGRESQL -> List.of(2, 1);
+            case MARIADB, MYSQL -> List.of(2, 2);
+            case DERBY -> List.of(4, 1);
+            case H2, SQLITE, HSQLDB -> List.of(5, 2);
+        };
+        for (int expected : forNewAndKnown) {
+            List<String> created = new ArrayList<>();
+            try (Connection connection = begin()) {
+                guard.check(observed(connection, created, false), new Offer("a", FIVE));
+                connection.commit();
+            }
+            assertThat(created).hasSize(expected);
+        }
+    }
+
+    @Test
+    void aWaitEndsBehindAPoolThatHidesTheDriver() throws Exception {
+        assumeTrue(kind == TestDatabase.H2 || kind == TestDatabase.SQLITE, "The guard does not unwrap the driver.");
+        try (Connection hung = hang();
+                Connection later = begin()) {
+            Connection pooled = observed(later, new ArrayList<>(), true);
+
+            assertTimesOut(threads.submit(
+                    () -> catchThrowable(() -> guard.check(pooled, new Offer("a", SIX), WaitLimit.of(BRIEF)))));
+
+            String show = kind == TestDatabase.H2 ? "call lock_timeout()" : "pragma busy_timeout";
+            assertThat(Statements.of(later).query(1, show)).containsExactly(List.of("20000"));
+            hung.commit();
         }
     }
 
