@@ -104,10 +104,15 @@ record Dialect(SqlProduct product) {
     String raise(String table) {
         String onH2 = "update $t set token = ?1, seen_at = case when token = ?1 then greatest($s, seen_at + 1)"
                 + " else $s end where resource = ?2 and token <= ?3";
+        // SQLite compiles this for each check, so it is short. The column's affinity makes a number of the time.
+        String onSqlite = "update $t set token = ?, seen_at = strftime('%s') where resource = ? and token <= ?";
         String elsewhere = "update $t set token = ?, seen_at = $s where resource = ? and token <= ?" + telling();
-        // SQLite compiles the statement for each check, and the column's affinity makes a cast unnecessary.
-        String shortest = product == SqlProduct.SQLITE ? elsewhere.replace("$s", "strftime('%s')") : elsewhere;
-        return fill(product == SqlProduct.H2 ? onH2 : shortest, table);
+        String sql = switch (product) {
+            case H2 -> onH2;
+            case SQLITE -> onSqlite;
+            default -> elsewhere;
+        };
+        return fill(sql, table);
     }
 
     /** Adds a resource, or does nothing (or fails by a violated constraint) if it is there; resource, token. */

@@ -88,6 +88,9 @@ final class JdbcStatements implements Statements {
     }
 
     private void setRunning(@Nullable Statement statement) {
+        if (!canCancel()) {
+            return;
+        }
         cancelling.lock();
         try {
             running = statement;

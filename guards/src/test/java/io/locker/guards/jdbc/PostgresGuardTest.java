@@ -22,8 +22,8 @@ class PostgresGuardTest extends JdbcGuardContract {
             Statements statements = Statements.of(adding);
             statements.execute("insert into locker_guard values ('a', 1, 0)");
             Future<Throwable> check = threads.submit(() -> catchThrowable(() -> write("a", FIVE)));
-            String waiters = "select pid from pg_locks where not granted"
-                    + " and pg_backend_pid() = any(pg_blocking_pids(pid))";
+            String waiters =
+                    "select pid from pg_locks where not granted" + " and pg_backend_pid() = any(pg_blocking_pids(pid))";
             while (statements.query(1, waiters).isEmpty()) {
                 assertThat(check).isNotDone();
             }
