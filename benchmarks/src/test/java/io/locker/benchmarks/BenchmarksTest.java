@@ -123,6 +123,12 @@ class BenchmarksTest {
     }
 
     @Test
+    void theGuardIsComparedWithItself() throws Exception {
+        assertThat(BenchmarkOutput.of(temp, "guard", "--databases=h2,derby", "--warmup-millis=1", "--millis=1"))
+                .contains("\"h2, known row\":{", "\"derby, new row\":{");
+    }
+
+    @Test
     void theKillOfAHolderIsMeasured() throws Exception {
         String peers = "--peers=locker-redis,locker-postgresql,pg-advisory";
         assertThat(BenchmarkOutput.of(temp, "peers", peers, "--parts=kills", "--kills=1"))

@@ -84,7 +84,8 @@ public final class GuardTrial implements Trial {
             case "sqlite" -> "jdbc:sqlite:" + scratch.resolve("guard.db") + "?journal_mode=WAL&synchronous=OFF";
             case "derby" -> {
                 System.setProperty(
-                        "derby.stream.error.file", directory.resolve("derby.log").toString());
+                        "derby.stream.error.file",
+                        directory.resolve("derby.log").toString());
                 yield "jdbc:derby:memory:" + scratch.getFileName() + ";create=true";
             }
             default -> "jdbc:" + database + ":mem:" + scratch.getFileName();
