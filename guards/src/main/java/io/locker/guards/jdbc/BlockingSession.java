@@ -22,6 +22,11 @@ final class BlockingSession {
                         and database = (select oid from pg_database where datname = current_database())
                         and ((classid::bigint << 32) | objid::bigint) = $k))""";
 
+    /** A refused query would abort the transaction. */
+    private static final String MAY_ASK_POSTGRESQL = """
+            select 1 where has_table_privilege('pg_locks', 'select') and has_table_privilege('pg_database', 'select')
+                and has_function_privilege('pg_lock_status()', 'execute')""";
+
     /** InnoDB reports the start of a transaction in the server's time zone. */
     private static final String ON_MYSQL = """
             select trx_mysql_thread_id from information_schema.innodb_trx
@@ -46,7 +51,8 @@ final class BlockingSession {
     static String beforeWait(Statements statements, Dialect dialect, String table, String row) throws SQLException {
         List<List<String>> found;
         try {
-            found = statements.query(2, dialect.fill(ON_POSTGRESQL, table), row, row);
+            boolean mayAsk = !statements.query(1, MAY_ASK_POSTGRESQL).isEmpty();
+            found = mayAsk ? statements.query(2, dialect.fill(ON_POSTGRESQL, table), row, row) : List.of();
         } catch (SQLException e) {
             if (SqlFailure.of(e) != SqlFailure.FIREWALL) {
                 throw e;

@@ -3,8 +3,10 @@ package io.locker.guards.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,6 +16,26 @@ class PostgresGuardTest extends JdbcGuardContract {
 
     PostgresGuardTest() {
         super(TestDatabase.POSTGRESQL);
+    }
+
+    @Test
+    void aUserWhoMayNotReadTheLocksStillWaitsForAnEarlierHolder() throws Exception {
+        TestDatabase.execute(
+                connections,
+                "create role without_pg_locks",
+                "revoke select on pg_locks from public",
+                "grant select, insert, update on locker_guard to without_pg_locks");
+        write("a", FIVE);
+        try (Connection earlier = begin();
+                Connection later = begin()) {
+            guard.check(earlier, new Offer("a", FIVE));
+            Statements.of(later).execute("set role without_pg_locks");
+
+            Throwable failure =
+                    catchThrowable(() -> guard.check(later, new Offer("a", SIX), WaitLimit.of(Duration.ZERO)));
+
+            assertThat(failure).isInstanceOf(GuardTimeoutException.class).hasMessageContaining("session=unknown");
+        }
     }
 
     @Test
