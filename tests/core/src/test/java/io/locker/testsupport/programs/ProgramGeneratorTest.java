@@ -57,6 +57,41 @@ final class ProgramGeneratorTest {
     }
 
     @Test
+    void multiLocksHaveEachSizeAndAreRarelyLarge() {
+        List<Step> steps = multiLocks();
+
+        assertThat(steps).map(step -> step.names().size()).contains(1, 2, 65, 300);
+        assertThat(steps).allSatisfy(step -> assertThat(step.names()).isSorted().doesNotHaveDuplicates());
+        assertThat(steps).filteredOn(step -> step.names().size() >= 65).hasSizeLessThan(steps.size() / 10);
+    }
+
+    @Test
+    void multiLocksAreAlsoAwaitedAsFuturesAndCancelled() {
+        assertThat(multiLocks()).map(Step::waiting).contains(Wait.ASYNC, Wait.ASYNC_CANCEL);
+    }
+
+    private static List<Step> multiLocks() {
+        return programs().stream()
+                .flatMap(ProgramGeneratorTest::steps)
+                .filter(step -> step.kind() == Kind.ALL)
+                .toList();
+    }
+
+    @Test
+    void shrinkingHalvesTheRowsThatAFailureNeeds() throws InterruptedException {
+        Shrinker.Trial failsWithARow = program -> Optional.of(new Failure(program, Symptom.HANG, "", null))
+                .filter(failure -> program.names().stream().anyMatch(Step::isRow));
+        Program large = programs().stream()
+                .filter(program -> program.names().size() >= 300)
+                .findFirst()
+                .orElseThrow();
+
+        Failure shrunk = Shrinker.shrink(failsWithARow.run(large).orElseThrow(), failsWithARow, () -> true);
+
+        assertThat(shrunk.program().names()).hasSize(1);
+    }
+
+    @Test
     void aHundredProgramsUseEveryKindOfStep() {
         List<Step> steps =
                 programs().stream().flatMap(ProgramGeneratorTest::steps).toList();

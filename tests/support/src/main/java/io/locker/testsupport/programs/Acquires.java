@@ -9,7 +9,6 @@ import io.locker.api.LockMode;
 import io.locker.api.MultiHold;
 import io.locker.api.MultiLock;
 import io.locker.testsupport.programs.Step.Extra;
-import io.locker.testsupport.programs.Step.Wait;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
@@ -83,8 +82,10 @@ final class Acquires {
 
     private Optional<MultiHold> all(Step step, AcquireOptions options) throws Exception {
         MultiLock all = locker.all(step.names().stream().map(stage::qualify).toArray(String[]::new));
-        return step.waiting() == Wait.TRY
-                ? all.tryAcquire()
-                : Waits.block(step, () -> all.acquire(Waits.limit(step, options)));
+        return switch (step.waiting()) {
+            case TRY -> all.tryAcquire();
+            case ASYNC, ASYNC_CANCEL -> Waits.await(step, all.acquireAsync(options));
+            default -> Waits.block(step, () -> all.acquire(Waits.limit(step, options)));
+        };
     }
 }

@@ -11,6 +11,8 @@ enum Feature {
     SEMAPHORE,
     /** Takes multi-locks. */
     ALL,
+    /** Adds so many rows to some multi-locks that they need several batches. */
+    LARGE_ALL,
     /** Uses the interfaces of {@code java.util.concurrent.locks}. */
     JUC,
     /** Runs on clients that keep locks. */

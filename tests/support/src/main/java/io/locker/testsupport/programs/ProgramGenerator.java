@@ -6,6 +6,7 @@ import io.locker.testsupport.programs.Step.Extra;
 import io.locker.testsupport.programs.Step.Kind;
 import io.locker.testsupport.programs.Step.Wait;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -17,12 +18,17 @@ import java.util.SplittableRandom;
  * that it holds, and upgrades only its highest hold.
  *
  * <p>A name is a digit, which gives the order, and a word for its use: {@code lock}, {@code semaphore}, {@code merge}
- * or {@code flight}. The name of a merge point also serves as an ordinary lock.
+ * or {@code flight}. The name of a merge point also serves as an ordinary lock. Each name is followed by its
+ * {@linkplain Step#row rows}, which only large multi-locks take.
  */
 final class ProgramGenerator {
     private static final int MAX_CLIENTS = 3;
     private static final int MAX_THREADS = 3;
     private static final int MAX_NAMES = 5;
+
+    /** One name more than the usual batch of a store, and several batches. */
+    private static final List<Integer> LARGE_SIZES = List.of(65, 300);
+
     private static final List<Kind> JUC_KINDS = List.of(Kind.JUC_VIEW, Kind.REENTRANT, Kind.READ_WRITE);
 
     private final SplittableRandom random;
@@ -139,11 +145,23 @@ final class ProgramGenerator {
                 taken.add(other);
             }
         }
+        if (kind == Kind.ALL && may(Feature.LARGE_ALL, 8)) {
+            addRows(taken, pick(LARGE_SIZES));
+        }
         LockMode mode = mode(kind);
         Wait waiting = waiting(kind);
         int permits = kind == Kind.SEMAPHORE ? 1 + random.nextInt(Step.PERMITS) : 0;
         Set<Extra> extras = kind.delegates() ? Set.of() : extras(kind, mode, waiting);
         return new Step(kind, taken, mode, permits, waiting, micros(), extras);
+    }
+
+    /** Spreads the rows over all later names, so that a busy name may lie in any batch. */
+    private void addRows(List<String> taken, int size) {
+        List<String> later = names.subList(names.indexOf(taken.get(0)), names.size());
+        for (int i = 0; taken.size() < size; i++) {
+            taken.add(Step.row(later.get(i % later.size()), i / later.size()));
+        }
+        Collections.sort(taken);
     }
 
     private Kind kind(String name) {
@@ -168,7 +186,7 @@ final class ProgramGenerator {
     }
 
     private Wait waiting(Kind kind) {
-        boolean hasFuture = kind.returnsHold() || kind.delegates();
+        boolean hasFuture = kind.returnsHold() || kind.delegates() || kind == Kind.ALL;
         if (!kind.delegates() && may(Feature.TRY, 6)) {
             return Wait.TRY;
         } else if (may(Feature.TIMEOUT, 4)) {

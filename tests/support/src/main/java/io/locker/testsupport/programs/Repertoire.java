@@ -30,7 +30,7 @@ record Repertoire(Set<Feature> features, int chains) {
             features.remove(Feature.AT_LEAST);
         }
         if (!subject.supportsManyWrites()) {
-            features.removeAll(List.of(Feature.KEPT, Feature.REPEAT));
+            features.removeAll(List.of(Feature.KEPT, Feature.REPEAT, Feature.LARGE_ALL));
         }
         return new Repertoire(features, subject.supportsManyWrites() ? 8 : 2);
     }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Removes threads, chains, steps and options from a program for as long as it still fails. */
 final class Shrinker {
@@ -52,7 +53,8 @@ final class Shrinker {
         for (List<Script> scripts : variants(program.scripts(), Shrinker::smaller)) {
             programs.add(new Program(program.seed(), program.features(), scripts));
         }
-        for (String name : program.names()) {
+        for (String name :
+                program.names().stream().filter(any -> !Step.isRow(any)).toList()) {
             programs.add(filter(program, step -> step.names().contains(name)));
             programs.add(filter(program, step -> !step.names().contains(name)));
         }
@@ -102,12 +104,24 @@ final class Shrinker {
 
     private static List<Step> smaller(Step step) {
         List<Step> steps = new ArrayList<>();
-        variants(step.names(), name -> List.of()).forEach(names -> steps.add(step.with(names)));
+        fewerNames(step).forEach(names -> steps.add(step.with(names)));
         step.extras().forEach(extra -> steps.add(step.without(extra)));
         if (step.waiting() != Wait.BLOCK) {
             steps.add(step.with(Wait.BLOCK));
         }
         return steps;
+    }
+
+    /** A trial for each row would use up the time, so a step loses all its rows, or half of its names. */
+    private static List<List<String>> fewerNames(Step step) {
+        List<String> names = step.names();
+        if (names.stream().noneMatch(Step::isRow)) {
+            return variants(names, name -> List.of());
+        }
+        int half = names.size() / 2;
+        return Stream.of(step.namesWithoutRows(), names.subList(0, half), names.subList(half, names.size()))
+                .filter(fewer -> !fewer.isEmpty() && fewer.size() < names.size())
+                .toList();
     }
 
     /** Returns each half of a list, the list without each element, and the list with each element made smaller. */

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What the callers of one run share. Its names are unique, so a run cannot disturb the next one. */
 final class Stage {
+    private static final String UNUSED = "holders=[] waiters=[]";
+
     private final Program program;
     private final String prefix = "programs/" + UUID.randomUUID() + "/";
     private final Map<String, Occupancy> occupancies = new ConcurrentSkipListMap<>();
@@ -99,7 +101,10 @@ final class Stage {
         StringBuilder text = new StringBuilder();
         callers.stream().map(Caller::toString).sorted().forEach(caller -> text.append("\n  " + caller));
         for (String name : occupancies.keySet()) {
-            text.append("\n  " + name + ": " + describe(observer, name));
+            String state = describe(observer, name);
+            if (!Step.isRow(name) || !state.equals(UNUSED)) {
+                text.append("\n  " + name + ": " + state);
+            }
         }
         return text.toString();
     }

@@ -1,6 +1,7 @@
 package io.locker.testsupport.programs;
 
 import io.locker.api.LockMode;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +20,8 @@ import java.util.Set;
 record Step(Kind kind, List<String> names, LockMode mode, int permits, Wait waiting, int micros, Set<Extra> extras) {
     /** The size of every semaphore. */
     static final int PERMITS = 3;
+
+    private static final String ROW = "-row";
 
     enum Kind {
         LOCK,
@@ -77,6 +80,19 @@ record Step(Kind kind, List<String> names, LockMode mode, int permits, Wait wait
         return new Step(kind, List.of(names), LockMode.EXCLUSIVE, 0, Wait.BLOCK, 0, Set.of());
     }
 
+    /** Returns one of the many names that sort between the given name and the next one of its program. */
+    static String row(String name, int number) {
+        return name + ROW + number;
+    }
+
+    static boolean isRow(String name) {
+        return name.contains(ROW);
+    }
+
+    List<String> namesWithoutRows() {
+        return names.stream().filter(name -> !isRow(name)).toList();
+    }
+
     String name() {
         return names.get(0);
     }
@@ -110,7 +126,11 @@ record Step(Kind kind, List<String> names, LockMode mode, int permits, Wait wait
 
     @Override
     public String toString() {
-        return kind + "(" + String.join(", ", names) + ")"
+        List<String> shown = new ArrayList<>(namesWithoutRows());
+        if (shown.size() < names.size()) {
+            shown.add(names.size() - shown.size() + " rows up to " + lastName());
+        }
+        return kind + "(" + String.join(", ", shown) + ")"
                 + (permits > 0 ? ":" + permits : "")
                 + (mode == LockMode.EXCLUSIVE ? "" : ":" + mode)
                 + (waiting == Wait.BLOCK ? "" : ":" + waiting + "(" + micros + "us)")
