@@ -65,31 +65,27 @@ final class ClientMultiLock implements MultiLock {
     @Override
     public CompletableFuture<MultiHold> acquireAsync(AcquireOptions options) {
         MultiAcquire acquire = acquiring(options, WaitMode.QUEUE);
-        CompletableFuture<MultiHold> promise = new CompletableFuture<>();
-        CompletableFuture<?> unusedCancel = promise.whenComplete((hold, failure) -> {
-            if (failure != null) {
-                acquire.cancel();
-            }
-        });
+        PendingMultiHold promise = new PendingMultiHold(acquire);
         Thread asking = Thread.currentThread();
         ClientThreads threads = client.threads();
         CompletableFuture<?> unused = acquire.startInBackground()
                 .whenCompleteAsync(
                         (holds, failure) -> {
-                            if (failure != null) {
-                                promise.completeExceptionally(failure);
-                            } else if (holds.isEmpty()) {
-                                threads.timeOut(promise, acquire::timeout);
-                            } else {
+                            if (failure == null && holds.isPresent()) {
                                 deliver(promise, holds.get(), asking);
+                            } else if (failure == null) {
+                                threads.timeOut(promise, acquire::timeout);
+                            } else if (promise.acceptResult()) {
+                                promise.completeExceptionally(failure);
                             }
                         },
                         CallerTrace.on(threads.callbacks()));
         return promise;
     }
 
-    private void deliver(CompletableFuture<MultiHold> promise, List<ClientHold> holds, Thread asking) {
-        if (!promise.complete(new ClientMultiHold(client, holds, asking))) {
+    private void deliver(PendingMultiHold promise, List<ClientHold> holds, Thread asking) {
+        MultiHold all = new ClientMultiHold(client, holds, asking);
+        if (!promise.acceptResult() || !promise.complete(all)) {
             CompletableFuture<?> unused = BatchRelease.giveBack(client, holds, true);
         }
     }
