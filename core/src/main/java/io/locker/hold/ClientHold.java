@@ -52,7 +52,6 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
     private final HeldGrant heldGrant;
     private final Optional<LockInfo.AttachedValue> attached;
     private final String actor;
-    private final long waitTimeNanos;
     private final HoldLogger log;
     private final AtomicReference<HoldLifecycle> state;
     private final AtomicReference<@Nullable Extras> extras = new AtomicReference<>();
@@ -61,6 +60,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
 
     private final CompletableFuture<Optional<Loss.Reason>> outcome;
 
+    private volatile long waitTimeNanos;
     private volatile TimeSource.@Nullable Timer maxHoldTimer;
     private volatile Cleaner.@Nullable Cleanable leakDetector;
 
@@ -82,7 +82,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         LockDetails lock = granted.lock();
         attached = LockInfoFactory.attached(lock.attached(), lock.now());
         actor = context.localActor(options);
-        waitTimeNanos = options.waitAtMost().map(Duration::toNanos).orElse(Long.MAX_VALUE);
+        waitTimeNanos = waitTimeOf(options);
         outcome = new CompletableFuture<>();
         grantEnded = new CompletableFuture<>();
         log = new HoldLogger(this, client.threads());
@@ -125,8 +125,13 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         return options.renewal() ? longest : Math.min(longest, session.lease().toNanos());
     }
 
-    /** Gives a part of a multi-lock, which has had no hold times, those of the options. */
+    private static long waitTimeOf(AcquireOptions options) {
+        return options.waitAtMost().map(Duration::toNanos).orElse(Long.MAX_VALUE);
+    }
+
+    /** Gives a part of a multi-lock, which has had no hold times, those of the options, and their wait time. */
     public void countTimesFrom(long grantedAt, AcquireOptions options) {
+        waitTimeNanos = waitTimeOf(options);
         if (apply(hold ->
                 hold.restart(grantedAt, longest(options), options.holdAtLeast().toNanos()))) {
             startMaxHoldTimer();

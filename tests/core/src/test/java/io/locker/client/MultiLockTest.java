@@ -15,6 +15,7 @@ import io.locker.api.LockTimeoutException;
 import io.locker.api.MultiHold;
 import io.locker.api.Release;
 import io.locker.client.InterceptedBackend.Kind;
+import io.locker.internal.holding.HoldOrigin;
 import io.locker.testkit.Await;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -67,6 +68,16 @@ final class MultiLockTest {
             assertThat(client.lock("rows/109999").tryAcquire()).isEmpty();
             assertThat(Await.get(hold.releaseAsync())).isEqualTo(Release.RELEASED);
             assertThat(client.names("rows/", "", 1)).isEmpty();
+        }
+    }
+
+    @Test
+    void eachPartTellsAGuardTheWaitTimeOfTheWhole() throws Exception {
+        try (Locker client = Locker.open("memory:");
+                MultiHold all = client.all(rows(3)).acquire(within(Await.EVENTUALLY))) {
+            assertThat(all.holds())
+                    .map(part -> HoldOrigin.known(part).orElseThrow().waitTimeNanos())
+                    .containsOnly(Await.EVENTUALLY.toNanos());
         }
     }
 
