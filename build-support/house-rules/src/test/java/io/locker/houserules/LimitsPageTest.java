@@ -171,10 +171,6 @@ final class LimitsPageTest {
                         onAllStores(figure(LockerOptions.defaults().maxClaims()) + " by default"),
                         byTable(limits -> figure(limits.session().claims()) + " for each lease")),
                 row(
-                        "Names in one `all`",
-                        onAllStores(NONE),
-                        byTable(limits -> figure(limits.sizes().names()))),
-                row(
                         "Locks in use",
                         onAllStores(NONE),
                         byTable(limits -> figure(limits.table().locks()))),

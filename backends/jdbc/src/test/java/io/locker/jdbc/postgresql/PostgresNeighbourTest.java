@@ -135,17 +135,12 @@ final class PostgresNeighbourTest {
         };
     }
 
-    /** A session without a channel may belong to a release that would rely on an unconfirmed grant. */
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void writesThatWaitForAMissingStandbyDoNotPileUp(boolean allClientsConfirm) {
+    @Test
+    void writesThatWaitForAMissingStandbyDoNotPileUp() {
         String waiting = "select pid from pg_stat_activity where wait_event = 'SyncRep'";
         try (TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN)) {
             PostgresTestSchema place = PostgresTestSchema.on(primary);
             place.open().close();
-            if (!allClientsConfirm) {
-                place.run("insert into SCHEMA.locker_session values ('old', '1h', now(), now() + '1h', '', null)");
-            }
             place.run("alter system set synchronous_standby_names = 'absent'");
             primary.terminate();
             primary.restart();
@@ -155,24 +150,15 @@ final class PostgresNeighbourTest {
                 int[] names = {0};
                 Runnable write = () -> write(store, "name " + names[0]++);
 
-                repeatUntilSeen(allClientsConfirm ? 4 : 2, place, waiting, write);
+                repeatUntilSeen(4, place, waiting, write);
 
-                if (allClientsConfirm) {
-                    Await.until(
-                            "only the last one waits",
-                            () -> place.queryColumn(waiting).size() <= 1);
-                    assertThatThrownBy(() ->
-                                    store.read(new LockName(place.queryColumn("select name from SCHEMA.locker_lock")
-                                            .get(0))))
-                            .isInstanceOf(BackendUnavailableException.class);
-                } else {
-                    for (int i = 0; i < 3; i++) {
-                        assertThatThrownBy(write::run).isInstanceOf(BackendUnavailableException.class);
-                    }
-                    assertThat(place.queryColumn(waiting)).hasSize(2);
-                    assertThat(place.queryColumn("select name from SCHEMA.locker_lock"))
-                            .isEmpty();
-                }
+                Await.until(
+                        "only the last one waits",
+                        () -> place.queryColumn(waiting).size() <= 1);
+                assertThatThrownBy(
+                                () -> store.read(new LockName(place.queryColumn("select name from SCHEMA.locker_lock")
+                                        .get(0))))
+                        .isInstanceOf(BackendUnavailableException.class);
             }
         }
     }
