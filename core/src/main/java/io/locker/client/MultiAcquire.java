@@ -87,7 +87,9 @@ final class MultiAcquire {
     Optional<List<ClientHold>> await() throws InterruptedException {
         for (CompletableFuture<?> event = advance(); !done.isDone(); event = advance()) {
             try {
-                ClaimWaits.throwIfInterrupted();
+                if (Thread.interrupted()) {
+                    throw new InterruptedException("The thread was interrupted while it acquired a multi-lock.");
+                }
                 ClaimWaits.await(event, client.threads(), this::seen);
             } catch (InterruptedException e) {
                 cancel();

@@ -82,7 +82,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         LockDetails lock = granted.lock();
         attached = LockInfoFactory.attached(lock.attached(), lock.now());
         actor = context.localActor(options);
-        waitTimeNanos = waitTimeOf(options);
+        waitTimeNanos = nanosOf(options.waitAtMost());
         outcome = new CompletableFuture<>();
         grantEnded = new CompletableFuture<>();
         log = new HoldLogger(this, client.threads());
@@ -121,17 +121,18 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
     }
 
     private long longest(AcquireOptions options) {
-        long longest = options.maxHold().map(Duration::toNanos).orElse(HoldLifecycle.UNLIMITED);
+        long longest = nanosOf(options.maxHold());
         return options.renewal() ? longest : Math.min(longest, session.lease().toNanos());
     }
 
-    private static long waitTimeOf(AcquireOptions options) {
-        return options.waitAtMost().map(Duration::toNanos).orElse(Long.MAX_VALUE);
+    /** Returns {@link HoldLifecycle#UNLIMITED} for an absent limit. Each acquire calls this, so it does not box. */
+    private static long nanosOf(Optional<Duration> limit) {
+        return limit.isEmpty() ? HoldLifecycle.UNLIMITED : limit.get().toNanos();
     }
 
     /** Gives a part of a multi-lock, which has had no hold times, those of the options, and their wait time. */
     public void countTimesFrom(long grantedAt, AcquireOptions options) {
-        waitTimeNanos = waitTimeOf(options);
+        waitTimeNanos = nanosOf(options.waitAtMost());
         if (apply(hold ->
                 hold.restart(grantedAt, longest(options), options.holdAtLeast().toNanos()))) {
             startMaxHoldTimer();

@@ -38,7 +38,10 @@ public abstract class ProcessWideClaim {
     final LockName name;
     final ClaimId id;
     final LockOperation.WaitMode waitMode;
+
+    @SuppressWarnings("this-escape") // the queue only stores the reference
     LocalQueue localQueue = new LocalQueue(this);
+
     /** What the backend was asked for. */
     final Claim asked;
 

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
@@ -442,13 +443,10 @@ final class RabbitLogConnection {
 
     /** Takes the next message from a reader. */
     static Arrival take(RabbitStreamReader reading, RabbitLogConnection link, long deadline) {
-        Arrival arrival = Uninterruptibly.<@Nullable Arrival>until(link.time, deadline, reading::next);
-        if (arrival == null) {
-            throw new BackendUnavailableException(
-                    "RabbitMQ did not deliver the next message in time. "
-                            + link.location().shown(),
-                    null);
-        }
-        return arrival;
+        return Uninterruptibly.until(link.time, deadline, nanos -> Optional.ofNullable(reading.next(nanos)))
+                .orElseThrow(() -> new BackendUnavailableException(
+                        "RabbitMQ did not deliver the next message in time. "
+                                + link.location().shown(),
+                        null));
     }
 }

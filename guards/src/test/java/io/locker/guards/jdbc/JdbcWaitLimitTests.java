@@ -153,7 +153,7 @@ abstract class JdbcWaitLimitTests extends JdbcOtherStoreTests {
                 created.add(method.getName());
             }
             return hidesDriver && method.getName().equals("isWrapperFor")
-                    ? Boolean.FALSE
+                    ? false
                     : method.invoke(connection, arguments);
         };
         return (Connection) Proxy.newProxyInstance(
