@@ -243,9 +243,17 @@ final class ZooKeeperConnection implements AutoCloseable {
         client.multi(ops, (code, path, context, results) -> callback.accept(Reply.of(code, results)), null);
     }
 
-    /** Returns false between {@link #disconnect} and the next request. */
+    /**
+     * Returns false between {@link #disconnect} and the next request. Waits for a client that is being created, because
+     * that client can connect before it is recorded.
+     */
     boolean isStarted() {
-        return handle != null;
+        lock.lock();
+        try {
+            return handle != null;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Closes the client in the background. The next request creates a new one. */
