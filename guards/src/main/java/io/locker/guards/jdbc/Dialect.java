@@ -190,9 +190,10 @@ record Dialect(SqlProduct product) {
                 table);
     }
 
-    /** Reads the rows of a resource and of the floor, as they are committed now or from the snapshot; resource. */
-    String rows(String table, boolean committedNow) {
-        String select = "select resource, token, seen_at from $t where resource in (?, '" + FLOOR + "')";
+    /** Reads the row of a resource, and perhaps the floor, as committed now or from the snapshot; resource. */
+    String rows(String table, boolean committedNow, boolean readsFloor) {
+        String floor = readsFloor ? ", '" + FLOOR + "'" : "";
+        String select = "select resource, token, seen_at from $t where resource in (?" + floor + ")";
         return fill(committedNow ? select + sharing() : select, table);
     }
 

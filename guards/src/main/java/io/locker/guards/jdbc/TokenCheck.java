@@ -166,10 +166,10 @@ final class TokenCheck {
         Rows committed = rows(rowOf(offer), true);
         Row row = committed.resource();
         Row floor = committed.floor();
-        if (row == null || floor == null) {
+        if (row == null || (floor == null && memoryId == null)) {
             throw incomplete();
         }
-        long greatest = memoryId == null ? Math.max(row.token(), floor.token()) : row.token();
+        long greatest = floor == null ? row.token() : Math.max(row.token(), floor.token());
         if (token < greatest) {
             throw new StaleTokenException(offer, new FencingToken(greatest));
         }
@@ -185,7 +185,7 @@ final class TokenCheck {
 
     private Rows rows(String resource, boolean committedNow) throws SQLException {
         Rows rows = new Rows(null, null);
-        for (List<String> columns : limited.query(3, dialect.rows(table, committedNow), resource)) {
+        for (List<String> columns : limited.query(3, dialect.rows(table, committedNow, memoryId == null), resource)) {
             Row row = new Row(Long.parseLong(columns.get(1)), Long.parseLong(columns.get(2)));
             rows = Dialect.FLOOR.equals(columns.get(0)) ? new Rows(rows.resource(), row) : new Rows(row, rows.floor());
         }
@@ -322,8 +322,7 @@ final class TokenCheck {
     }
 
     private SQLException incomplete() {
-        return new SQLException(
-                "The guard's table has no floor row; call createTable or run its script. table=" + table);
+        return new MissingFloorException(table);
     }
 
     /** Runs an update, and returns whether it matched a row. */

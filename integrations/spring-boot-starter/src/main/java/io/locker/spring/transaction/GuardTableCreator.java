@@ -90,9 +90,12 @@ public final class GuardTableCreator {
 
     /** Takes a data source, or a connection factory of R2DBC. */
     private void createIn(Object source) {
-        if (!prepared.add(source)) {
-            return;
+        if (prepared.add(source) && tryCreateIn(source)) {
+            guard.noteCreation(source, () -> tryCreateIn(source));
         }
+    }
+
+    private boolean tryCreateIn(Object source) {
         StringBuilder script = new StringBuilder();
         Use create = connection -> {
             script.append(guard.scriptField(connection));
@@ -104,11 +107,13 @@ public final class GuardTableCreator {
             } else {
                 R2dbcGuard.withConnection(source, create);
             }
+            return true;
         } catch (SQLException | RuntimeException e) { // a router may throw anything on a thread without a tenant
             LOG.log(
                     Level.INFO,
                     "Locker did not create the guard's table, and assumes that a migration creates it." + script
                             + " why=" + e);
+            return false;
         }
     }
 

@@ -30,6 +30,7 @@ import reactor.core.publisher.Flux;
 final class R2dbcStatements implements Statements {
     private static final Pattern PRODUCTS = Pattern.compile("PostgreSQL|MariaDB|MySQL");
 
+    private final ConnectionFactory factory;
     private final Connection connection;
     private final SqlProduct product;
 
@@ -45,6 +46,7 @@ final class R2dbcStatements implements Statements {
 
     /** Throws an {@link IllegalStateException} if the guard does not know the database's placeholders. */
     R2dbcStatements(ConnectionFactory factory, Connection connection) {
+        this.factory = factory;
         this.connection = connection;
         // One driver of MySQL reports the server's version comment, such as "Source distribution".
         String reported = connection.getMetadata().getDatabaseProductName();
@@ -53,6 +55,10 @@ final class R2dbcStatements implements Statements {
                 .orElseThrow(() -> new IllegalStateException(
                         "@Locked(guard = true) supports R2DBC only on PostgreSQL, MySQL and MariaDB. product="
                                 + reported));
+    }
+
+    ConnectionFactory factory() {
+        return factory;
     }
 
     private static Optional<SqlProduct> productIn(String name) {

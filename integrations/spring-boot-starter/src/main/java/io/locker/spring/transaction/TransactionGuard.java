@@ -5,12 +5,16 @@ import io.locker.guards.jdbc.GuardTable;
 import io.locker.guards.jdbc.GuardTimeoutException;
 import io.locker.guards.jdbc.HoldOffers;
 import io.locker.guards.jdbc.JdbcGuard;
+import io.locker.guards.jdbc.MissingFloorException;
 import io.locker.guards.jdbc.StaleSnapshotException;
 import io.locker.guards.jdbc.Statements;
+import io.locker.guards.jdbc.TableRepair;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -44,6 +48,9 @@ public final class TransactionGuard {
     private final ListableBeanFactory beans;
     private final SingletonSupplier<JdbcGuard> guard;
 
+    /** What creates the table again, for each data source or connection factory in which the starter has done so. */
+    private final Map<Object, Runnable> creations = new ConcurrentHashMap<>();
+
     public TransactionGuard(ListableBeanFactory beans) {
         this.beans = beans;
         guard = SingletonSupplier.of(
@@ -52,6 +59,21 @@ public final class TransactionGuard {
 
     GuardTable tableOn(Statements connection) throws SQLException {
         return new GuardTable(guard.obtain(), connection);
+    }
+
+    void noteCreation(Object source, Runnable creation) {
+        creations.put(source, creation);
+    }
+
+    /** Runs a check on a connection of a source. For locks in memory, it puts back a table that the starter created. */
+    void runRepairing(Object source, Statements connection, List<Hold> holds, TableRepair.Check check)
+            throws SQLException {
+        Runnable creation = creations.get(source);
+        if (creation == null) {
+            check.run();
+        } else {
+            new TableRepair(guard.obtain(), connection, creation).run(holds, check);
+        }
     }
 
     /** Returns the SQL that creates the table as a field of a message, or nothing for an unsupported database. */
@@ -79,6 +101,11 @@ public final class TransactionGuard {
     String describe(SQLException failure, Statements connection, List<Hold> holds) {
         String state = failure.getSQLState();
         String why = " why=" + failure.getMessage();
+        if (failure instanceof MissingFloorException) {
+            return "@Locked(guard = true) cannot check the token, because the guard's table has lost its floor row; if"
+                    + " tests empty all tables, leave the table out. To restore the row, run the script while no lock"
+                    + " is held." + names(holds) + scriptField(connection) + why;
+        }
         if (state != null && !state.matches("(42|3F).*")) {
             return "@Locked(guard = true) cannot check the token." + names(holds) + why;
         }
@@ -98,10 +125,10 @@ public final class TransactionGuard {
             @Nullable Duration waitTime) {
         void run() {
             boolean checked = false;
-            for (Object resource :
-                    TransactionSynchronizationManager.getResourceMap().values()) {
-                if (resource instanceof ConnectionHolder holder && holder.getConnectionHandle() != null) {
-                    checked |= checkIfInTransaction(holder.getConnection());
+            for (Map.Entry<Object, Object> resource :
+                    TransactionSynchronizationManager.getResourceMap().entrySet()) {
+                if (resource.getValue() instanceof ConnectionHolder holder && holder.getConnectionHandle() != null) {
+                    checked |= checkIfInTransaction(resource.getKey(), holder.getConnection());
                 }
             }
             if (!checked && !owner.isTestWithoutTransactions()) {
@@ -110,12 +137,16 @@ public final class TransactionGuard {
             }
         }
 
-        private boolean checkIfInTransaction(Connection connection) {
+        private boolean checkIfInTransaction(Object source, Connection connection) {
             try {
                 if (connection.getAutoCommit()) {
                     return false;
                 }
-                owner.guard.obtain().checkWithSnapshot(connection, new HoldOffers(holds, waitTime));
+                owner.runRepairing(
+                        source,
+                        Statements.of(connection),
+                        holds,
+                        () -> owner.guard.obtain().checkWithSnapshot(connection, new HoldOffers(holds, waitTime)));
                 return true;
             } catch (GuardTimeoutException e) {
                 throw new CannotAcquireLockException(e.getMessage(), e);
