@@ -2,14 +2,16 @@ package io.locker.quarkus;
 
 import io.locker.LockerOptions;
 import io.locker.api.LockName;
-import io.locker.internal.framework.MemoryOverride;
+import io.locker.internal.framework.BackendChoice;
+import io.locker.internal.framework.PropertyLookup;
+import io.locker.internal.framework.UnknownProperties;
 import io.locker.spi.DurationParser;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Startup;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -18,24 +20,53 @@ import org.eclipse.microprofile.config.Config;
 /** The properties {@code locker.*}. An invalid value causes an {@link IllegalArgumentException} that names it. */
 @Singleton
 final class Settings {
+    static final List<String> NAMES = List.of(
+            "locker.at",
+            "locker.use",
+            "locker.data-source",
+            "locker.namespace",
+            "locker.store",
+            "locker.lease",
+            "locker.wait-time",
+            "locker.request-timeout",
+            "locker.startup-timeout",
+            "locker.shutdown-timeout",
+            "locker.holder",
+            "locker.health-lock",
+            "locker.required-for-readiness");
+
     private static final Duration DEFAULT_STARTUP_TIMEOUT = Duration.ofSeconds(15);
 
-    private final Function<String, Optional<String>> properties;
-    private final Comparator<String> precedence;
+    private final PropertyLookup properties;
 
+    /** Warns before any value is read, because a mistyped name may be the reason why the start fails. */
     @Inject
     Settings(Config config) {
-        this(name -> config.getOptionalValue(name, String.class), new PropertyPrecedence(config));
+        ConfigProperties configured = new ConfigProperties(config);
+        UnknownProperties.warn(configured.unknown(NAMES), NAMES);
+        properties = configured;
     }
 
     /** Takes properties that all have the same source. */
-    Settings(Function<String, Optional<String>> properties) {
-        this(properties, Comparator.comparingInt(name -> 0));
+    Settings(Function<String, Optional<String>> values) {
+        properties = new OneSource(values);
     }
 
-    private Settings(Function<String, Optional<String>> properties, Comparator<String> precedence) {
-        this.precedence = precedence;
-        this.properties = properties;
+    private record OneSource(Function<String, Optional<String>> values) implements PropertyLookup {
+        @Override
+        public Optional<String> written(String name) {
+            return values.apply(name);
+        }
+
+        @Override
+        public String sourceOf(String name) {
+            return "the program";
+        }
+
+        @Override
+        public int comparePrecedence(String name, String other) {
+            return 0;
+        }
     }
 
     /** Reports an invalid value when the application starts, if it would otherwise be read much later. */
@@ -48,25 +79,13 @@ final class Settings {
 
     /** Returns the address, or nothing if the locks are in a data source. Nothing is guessed. */
     Optional<String> address() {
-        Optional<String> at = text("locker.at");
         Optional<String> use = text("locker.use");
         if (use.isPresent() && !use.get().equals("data-source")) {
             throw new IllegalArgumentException(
                     "locker.use must be data-source; for any other backend, set locker.at. found=" + use.get());
         }
-        if (at.filter(address -> address.startsWith("memory:")).isPresent()) {
-            return use.isEmpty() || MemoryOverride.applies(precedence) ? at : Optional.empty();
-        }
-        if (at.isPresent() == use.isPresent()) {
-            throw new IllegalArgumentException(
-                    "Set either locker.at to an address such as redis://localhost, or locker.use to data-source.");
-        }
-        if (at.isPresent() && (dataSource().isPresent() || namespace().isPresent() || store().isPresent())) {
-            throw new IllegalArgumentException(
-                    "locker.store, locker.data-source and locker.namespace require locker.use;"
-                            + " an address has its own parameters.");
-        }
-        return at;
+        return BackendChoice.address(
+                properties, "data-source", List.of("locker.data-source", "locker.namespace", "locker.store"));
     }
 
     Optional<String> dataSource() {
@@ -125,7 +144,7 @@ final class Settings {
     }
 
     Optional<String> text(String name) {
-        return properties.apply(name).map(String::strip).filter(value -> !value.isEmpty());
+        return properties.text(name);
     }
 
     private Optional<Duration> duration(String name) {

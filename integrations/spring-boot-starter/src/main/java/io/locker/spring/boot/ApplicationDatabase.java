@@ -28,10 +28,13 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.NamedBeanHolder;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.convert.support.DefaultConversionService;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /** Opens the backend for {@code locker.use=data-source}. The backend keeps its connections out of the pool's reach. */
 final class ApplicationDatabase {
+    private static final String PORTABLE_OPTIONS =
+            "With the portable store, locker.options accepts only connections and store.";
     private static final boolean HAS_SPRING_JDBC = ClassUtils.isPresent(
             "org.springframework.jdbc.datasource.DelegatingDataSource", ApplicationDatabase.class.getClassLoader());
 
@@ -56,6 +59,13 @@ final class ApplicationDatabase {
         if (connections != null && !connections.matches("[1-9][0-9]?|100")) {
             throw new IllegalStateException(
                     "locker.options.connections must be between 1 and 100. found=" + connections);
+        }
+        if (selectsPortable && !given.isEmpty()) {
+            throw new EnvironmentProperties(beans.getBean(Environment.class))
+                    .conflict(
+                            PORTABLE_OPTIONS + " found=" + given.keySet(),
+                            "locker.options.store",
+                            "locker.options." + given.keySet().iterator().next());
         }
         String namespace = Objects.requireNonNullElse(properties.namespace(), "locker");
         PostgresOptions options = options(given);
@@ -110,9 +120,7 @@ final class ApplicationDatabase {
 
     private static JdbcOptions portableOptions(Map<String, String> given, String prefix, int connections) {
         if (!given.isEmpty()) {
-            throw new IllegalStateException(
-                    "With the portable store, locker.options accepts only connections and store. found="
-                            + given.keySet());
+            throw new IllegalStateException(PORTABLE_OPTIONS + " found=" + given.keySet());
         }
         return JdbcOptions.defaults().withPrefix(prefix).withConnections(connections);
     }

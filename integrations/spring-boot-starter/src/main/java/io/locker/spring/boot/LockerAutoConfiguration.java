@@ -15,7 +15,10 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -70,12 +73,20 @@ public final class LockerAutoConfiguration {
         return new LockerLifecycle(context);
     }
 
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static ConfigurationPropertiesBindHandlerAdvisor lockerEmptyProperties(Environment environment) {
+        return new EnvironmentProperties(environment)::skippingEmpty;
+    }
+
     /** Other backends do not wait, so that the migration itself can run under a lock. */
     static final class AfterMigrations implements Condition {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            LockerProperties properties =
-                    Binder.get(context.getEnvironment()).bindOrCreate("locker", LockerProperties.class);
+            BindHandler handler =
+                    new EnvironmentProperties(context.getEnvironment()).skippingEmpty(BindHandler.DEFAULT);
+            LockerProperties properties = Binder.get(context.getEnvironment())
+                    .bindOrCreate("locker", Bindable.of(LockerProperties.class), handler);
             return properties.afterMigrations()
                     && (properties.use() == LockerProperties.Connection.DATA_SOURCE
                             || properties.use() == LockerProperties.Connection.R2DBC
@@ -86,7 +97,7 @@ public final class LockerAutoConfiguration {
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static LockedPostProcessor lockedPostProcessor(ConfigurableListableBeanFactory beans, Environment environment) {
-        PropertyChecks.requireUnits(environment);
+        new EnvironmentProperties(environment).check();
         return new LockedPostProcessor(beans, environment);
     }
 

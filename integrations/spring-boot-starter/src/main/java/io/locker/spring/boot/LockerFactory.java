@@ -3,7 +3,8 @@ package io.locker.spring.boot;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.internal.failure.RetryPolicy;
-import io.locker.internal.framework.MemoryOverride;
+import io.locker.internal.framework.BackendChoice;
+import io.locker.internal.framework.PropertyLookup;
 import io.locker.internal.provider.BackendProviderLookup;
 import io.locker.jdbc.mysql.MysqlBackendProvider;
 import io.locker.jdbc.portable.JdbcBackendProvider;
@@ -18,7 +19,7 @@ import io.locker.start.Startup;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.Objects;
+import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
@@ -26,12 +27,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.StringUtils;
 
 /** Opens the client where the properties say. It never guesses: a new dependency must not move the locks. */
 record LockerFactory(
@@ -49,13 +48,19 @@ record LockerFactory(
             Pattern.compile("io\\.locker\\.(dynamodb|jdbc|kubernetes|mongodb|redis|zookeeper|etcd|nis)\\..*");
 
     Locker open(Environment environment) {
-        String at = Objects.requireNonNullElse(properties.at(), "");
-        LockerProperties.Connection use = properties.use();
-        boolean inMemory = at.startsWith("memory:");
-        if (inMemory && (use == null || MemoryOverride.applies(PropertyChecks.precedenceIn(environment)))) {
+        PropertyLookup sources = new EnvironmentProperties(environment);
+        String at = BackendChoice.address(sources, "data-source, r2dbc, mongo or redis", detailsOfUse())
+                .orElse("");
+        if (at.startsWith("memory:")) {
             return Locker.open(at, options);
         }
-        checkProperties(inMemory ? "" : at, use);
+        LockerProperties.Connection use = properties.use();
+        if (use != LockerProperties.Connection.DATA_SOURCE && properties.dataSource() != null) {
+            throw sources.conflict(
+                    "locker.data-source requires locker.use=data-source.",
+                    "locker.data-source",
+                    use == null ? BackendChoice.AT : BackendChoice.USE);
+        }
         if (use != null && isTestWithout(use)) {
             LOG.log(
                     Level.WARNING,
@@ -64,7 +69,7 @@ record LockerFactory(
             return Locker.open("memory:", options);
         }
         try {
-            return use == null ? openAt(at) : openStore(storeOn(use));
+            return use == null ? openAt(at, sources) : openStore(storeOn(use));
         } catch (NoClassDefFoundError missing) {
             throw driverMissing(missing);
         } catch (RuntimeException e) {
@@ -86,27 +91,23 @@ record LockerFactory(
                         == 0;
     }
 
-    private void checkProperties(String at, LockerProperties.@Nullable Connection use) {
-        if (at.isBlank() == (use == null)) {
-            throw new IllegalStateException("Set either locker.at to an address such as redis://localhost,"
-                    + " or locker.use to data-source, r2dbc, mongo or redis.");
-        }
-        if (use == null && properties.namespace() != null) {
-            throw new IllegalStateException(
-                    "locker.namespace requires locker.use; an address has its own schema or prefix.");
-        }
-        if (use == null && !properties.options().isEmpty()) {
-            throw new IllegalStateException("locker.options requires locker.use; an address has its own parameters.");
-        }
-        if (use != LockerProperties.Connection.DATA_SOURCE && StringUtils.hasText(properties.dataSource())) {
-            throw new IllegalStateException("locker.data-source requires locker.use=data-source.");
-        }
+    private List<String> detailsOfUse() {
+        return Stream.concat(
+                        Stream.of("locker.namespace"),
+                        properties.options().keySet().stream().map("locker.options."::concat))
+                .toList();
     }
 
-    private Locker openAt(String address) {
+    private Locker openAt(String address, PropertyLookup sources) {
         BackendUri uri = BackendUri.parse(address);
         if (!properties.failFast()) {
-            return openStore(opener(lazyProviderOf(uri), uri));
+            BackendProvider provider = lazyProviderOf(uri)
+                    .orElseThrow(() -> sources.conflict(
+                            "locker.fail-fast=false requires an SQL database, Redis, MongoDB, DynamoDB or Kubernetes;"
+                                    + " increase locker.startup-timeout instead. scheme=" + uri.scheme(),
+                            "locker.fail-fast",
+                            BackendChoice.AT));
+            return openStore(opener(provider, uri));
         }
         Supplier<Locker> plain = () -> RetryPolicy.retrying(
                 () -> Locker.open(address, options), properties.startupTimeout(), PAUSE, options.time());
@@ -145,21 +146,19 @@ record LockerFactory(
                 .findFirst();
     }
 
-    private static BackendProvider lazyProviderOf(BackendUri uri) {
+    private static Optional<BackendProvider> lazyProviderOf(BackendUri uri) {
         if (Set.of("dynamodb", "kubernetes").contains(uri.scheme())) {
-            return BackendProviderLookup.forScheme(uri); // the application adds these, and the error names them
+            // The application adds these, and the error names them.
+            return Optional.of(BackendProviderLookup.forScheme(uri));
         }
-        return Stream.of(
+        return Stream.<BackendProvider>of(
                         new PostgresBackendProvider(),
                         new MysqlBackendProvider(),
                         new JdbcBackendProvider(),
                         new MongoBackendProvider(),
                         new RedisBackendProvider())
                 .filter(each -> each.schemes().contains(uri.scheme()))
-                .findAny()
-                .orElseThrow(() -> new IllegalStateException(
-                        "locker.fail-fast=false requires an SQL database, Redis, MongoDB, DynamoDB or Kubernetes;"
-                                + " increase locker.startup-timeout instead. scheme=" + uri.scheme()));
+                .findAny();
     }
 
     private Supplier<StoreBackend> opener(BackendProvider provider, BackendUri uri) {
@@ -172,7 +171,7 @@ record LockerFactory(
             case MONGO -> ApplicationMongo.opener(beans, properties, options.requestTimeout());
             case R2DBC -> {
                 BackendUri uri = ApplicationR2dbc.address(beans, properties);
-                yield opener(lazyProviderOf(uri), uri);
+                yield opener(lazyProviderOf(uri).orElseThrow(), uri);
             }
             case REDIS -> ApplicationRedis.opener(beans, properties, options.requestTimeout());
             case DATA_SOURCE -> ApplicationDatabase.opener(beans, properties, options.requestTimeout());

@@ -2,6 +2,7 @@ package io.locker.spring.boot;
 
 import io.locker.LockerOptions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -30,6 +31,24 @@ record LockerProperties(
         @Nullable String holder,
         @DefaultValue("false") boolean keepLocks,
         @DefaultValue("locker/health") String healthLock) {
+
+    static final List<String> NAMES = List.of(
+            "locker.enabled",
+            "locker.at",
+            "locker.use",
+            "locker.data-source",
+            "locker.namespace",
+            "locker.options",
+            "locker.lease",
+            "locker.wait-time",
+            "locker.request-timeout",
+            "locker.startup-timeout",
+            "locker.shutdown-timeout",
+            "locker.fail-fast",
+            "locker.after-migrations",
+            "locker.holder",
+            "locker.keep-locks",
+            "locker.health-lock");
 
     /** A connection that the application has anyway. */
     enum Connection {
