@@ -33,6 +33,10 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.locker</groupId>
+      <artifactId>locker-guards</artifactId>
+    </dependency>
     <!-- Only for locker.use=data-source. The application adds the backend that it uses. -->
     <dependency>
       <groupId>io.locker</groupId>

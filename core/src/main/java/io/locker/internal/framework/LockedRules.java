@@ -18,6 +18,13 @@ public final class LockedRules {
         }
     }
 
+    /** Refuses a guard for holds that several callers can have at once, whose tokens therefore have no order. */
+    public static void checkGuard(boolean guard, LockMode mode, boolean isSemaphore) {
+        require(
+                !guard || (!isSemaphore && mode != LockMode.SHARED),
+                "A guard cannot check a shared hold or a semaphore.");
+    }
+
     /** Adds those hold times that are set, and refuses them if they contradict each other. */
     public static AcquireOptions withHoldTimes(
             AcquireOptions options, Optional<Duration> maxHold, Optional<Duration> holdAtLeast) {

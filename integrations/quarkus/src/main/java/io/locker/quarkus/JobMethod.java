@@ -116,6 +116,16 @@ final class JobMethod {
         }
 
         @Override
+        public boolean guard() {
+            return job.guard();
+        }
+
+        @Override
+        public String dataSource() {
+            return job.dataSource();
+        }
+
+        @Override
         public LockMode mode() {
             return LockMode.EXCLUSIVE;
         }

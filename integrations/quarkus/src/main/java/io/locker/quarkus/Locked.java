@@ -48,6 +48,21 @@ public @interface Locked {
     @Nonbinding
     String value();
 
+    /**
+     * Says whether the database checks the fencing token at the start of the method's transaction. If the check fails,
+     * the method does not run, and the transaction cannot commit. The call then throws a {@code StaleTokenException}
+     * if a later holder has passed the guard, and otherwise a {@link jakarta.transaction.TransactionalException} with
+     * the guard's {@code SQLException} as its cause.
+     *
+     * @return whether to guard the transaction
+     */
+    @Nonbinding
+    boolean guard() default false;
+
+    /** {@return the name of the data source in which the guard checks; by default, the default or only one} */
+    @Nonbinding
+    String dataSource() default "";
+
     /** {@return the mode in which to hold the lock} */
     @Nonbinding
     LockMode mode() default LockMode.EXCLUSIVE;

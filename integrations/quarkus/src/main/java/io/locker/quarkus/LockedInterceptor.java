@@ -43,9 +43,16 @@ final class LockedInterceptor {
     private final Settings settings;
     private final CurrentHolds current;
     private final TransactionHolds transaction;
+    private final TransactionGuard guard;
 
     @Inject
-    LockedInterceptor(Provider<Locker> locker, Settings settings, CurrentHolds current, TransactionHolds transaction) {
+    LockedInterceptor(
+            Provider<Locker> locker,
+            Settings settings,
+            CurrentHolds current,
+            TransactionHolds transaction,
+            TransactionGuard guard) {
+        this.guard = guard;
         this.locker = locker;
         this.settings = settings;
         this.current = current;
@@ -118,6 +125,10 @@ final class LockedInterceptor {
     Object run(InvocationContext call, LockedMethod method, Callable<@Nullable Object> rest) throws Exception {
         LockName name = method.lockName(call.getParameters());
         boolean joins = transaction.isActive() && !runsOutsideCallersTransaction(call);
+        if (method.annotation().guard()) {
+            guard.prepare(method.annotation().dataSource());
+        }
+        long start = System.nanoTime();
         CountedHold hold;
         try {
             hold = enter(method, name, joins);
@@ -126,6 +137,11 @@ final class LockedInterceptor {
                 return method.emptyResult();
             }
             throw busy;
+        }
+        if (method.annotation().guard()) {
+            GuardInterceptor.schedule(
+                    call,
+                    () -> guard.check(method.annotation().dataSource(), List.of(hold), method.waitTimeLeft(start)));
         }
         return runAndLeave(rest, method, hold, joins);
     }

@@ -36,6 +36,14 @@ public @interface LockedJob {
     @Nonbinding
     String value();
 
+    /** {@return whether the database {@linkplain Locked#guard() checks the fencing token} in the transaction} */
+    @Nonbinding
+    boolean guard() default false;
+
+    /** {@return the name of the data source in which the guard checks; by default, the default or only one} */
+    @Nonbinding
+    String dataSource() default "";
+
     /** {@return the time after which the hold is lost; by default, unlimited} */
     @Nonbinding
     String maxHold() default "";

@@ -26,12 +26,12 @@ final class LockedJobInterceptor {
     LockedJobInterceptor(
             Provider<Locker> locker,
             Settings settings,
-            CurrentHolds current,
             TransactionHolds transaction,
+            TransactionGuard guard,
             ScheduledJobs jobs) {
-        this.current = current;
         this.jobs = jobs;
-        locking = new LockedInterceptor(locker, settings, current, transaction);
+        current = jobs.current();
+        locking = new LockedInterceptor(locker, settings, current, transaction, guard);
     }
 
     @AroundInvoke

@@ -54,6 +54,8 @@ final class LockedMethod {
         require(
                 locked.onBusy() != OnBusy.SKIP || LockedRules.canSkip(result),
                 "OnBusy.SKIP requires a method that returns void or an Optional.");
+        LockedRules.checkGuard(locked.guard(), locked.mode(), false);
+        require(locked.guard() || locked.dataSource().isEmpty(), "The attribute dataSource requires guard = true.");
     }
 
     private static AcquireOptions optionsOf(Locked locked, Optional<Duration> defaultWaitTime) {
@@ -82,6 +84,15 @@ final class LockedMethod {
      */
     boolean acquiresPerAttempt() {
         return locked.onBusy() == OnBusy.THROW && options.holdAtLeast().isZero();
+    }
+
+    /** Returns what is left of the wait time of a call that began at the given time; null if it has none. */
+    @Nullable
+    Duration waitTimeLeft(long startNanos) {
+        return options.waitAtMost()
+                .map(wait -> wait.minusNanos(System.nanoTime() - startNanos))
+                .map(left -> left.isNegative() ? Duration.ZERO : left)
+                .orElse(null);
     }
 
     LockName lockName(@Nullable Object[] arguments) {

@@ -42,8 +42,11 @@ import java.util.stream.Stream;
  */
 @org.jetbrains.annotations.ApiStatus.Internal
 public final class LockerExtension implements BuildCompatibleExtension {
-    private static final Set<String> INTERCEPTORS =
-            Set.of(LockedInterceptor.class.getName(), LockedJobInterceptor.class.getName());
+    private static final Set<String> INTERCEPTORS = Set.of(
+            LockedInterceptor.class.getName(),
+            LockedJobInterceptor.class.getName(),
+            GuardInterceptor.class.getName(),
+            JobGuardInterceptor.class.getName());
     private static final int NOT_PACKAGE_PRIVATE_OR_STATIC =
             Modifier.PUBLIC | Modifier.PROTECTED | Modifier.PRIVATE | Modifier.STATIC;
 

@@ -29,6 +29,7 @@ final class ScheduledJobs {
     private final Set<LockName> names = ConcurrentHashMap.newKeySet();
     private final Provider<Locker> locker;
     private final Settings settings;
+    private final CurrentHolds current;
     private final RunningCalls calls;
     private final Caller caller;
 
@@ -50,7 +51,12 @@ final class ScheduledJobs {
         this.locker = locker;
         this.settings = settings;
         this.caller = caller;
+        current = holds;
         calls = holds.runningCalls();
+    }
+
+    CurrentHolds current() {
+        return current;
     }
 
     /** Runs after the application's own observers, whose work a job that catches up may need. */

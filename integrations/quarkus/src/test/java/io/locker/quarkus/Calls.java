@@ -1,6 +1,8 @@
 package io.locker.quarkus;
 
 import io.locker.Locker;
+import io.locker.guards.jdbc.AnnotationGuard;
+import io.locker.guards.jdbc.JdbcGuard;
 import jakarta.interceptor.InvocationContext;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.Transactional;
@@ -8,12 +10,15 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /** Stands in for the container: calls the interceptor, and inside it begins a transaction as the method asks. */
@@ -24,6 +29,7 @@ final class Calls {
     final List<Object> outOfTurn = new CopyOnWriteArrayList<>();
 
     final ScheduledJobs scheduled;
+    final TransactionGuard guard;
     Object target = this;
     private final TransactionHolds transactions = new TransactionHolds(holds, Narayana.REGISTRY);
     private final LockedInterceptor interceptor;
@@ -31,11 +37,18 @@ final class Calls {
     private final Class<?> bean;
 
     Calls(Class<?> bean, Locker locker, Map<String, String> properties) {
+        this(bean, locker, properties, name -> {
+            throw new AssertionError("The data source was used.");
+        });
+    }
+
+    Calls(Class<?> bean, Locker locker, Map<String, String> properties, Function<String, DataSource> dataSources) {
+        guard = new TransactionGuard(dataSources, Narayana.MANAGER, new AnnotationGuard(JdbcGuard::new));
         this.bean = bean;
         Settings settings = new Settings(name -> Optional.ofNullable(properties.get(name)));
-        interceptor = new LockedInterceptor(() -> locker, settings, holds, transactions);
+        interceptor = new LockedInterceptor(() -> locker, settings, holds, transactions, guard);
         scheduled = new ScheduledJobs(() -> locker, settings, holds, (delay, method, call) -> outOfTurn.add(call));
-        jobs = new LockedJobInterceptor(() -> locker, settings, holds, transactions, scheduled);
+        jobs = new LockedJobInterceptor(() -> locker, settings, transactions, guard, scheduled);
     }
 
     static Method method(Class<?> bean, String name) {
@@ -49,7 +62,17 @@ final class Calls {
     @Nullable
     Object call(String name, Callable<?> body, @Nullable Object... arguments) throws Exception {
         Method method = method(bean, name);
-        InvocationContext call = (InvocationContext) Proxy.newProxyInstance(
+        Map<String, Object> data = new HashMap<>();
+        InvocationContext inner = context(method, arguments, data, body);
+        Callable<?> guarded = () -> GuardInterceptor.checkAndProceed(inner);
+        InvocationContext call =
+                context(method, arguments, data, () -> proceed(method.getAnnotation(Transactional.class), guarded));
+        return method.isAnnotationPresent(LockedJob.class) ? jobs.intercept(call) : interceptor.intercept(call);
+    }
+
+    private InvocationContext context(
+            Method method, @Nullable Object[] arguments, Map<String, Object> data, Callable<?> rest) {
+        return (InvocationContext) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {InvocationContext.class},
                 (proxy, called, args) -> switch (called.getName()) {
@@ -59,10 +82,10 @@ final class Calls {
                     case "getInterceptorBinding" ->
                         method.getAnnotation(((Class<?>) args[0]).asSubclass(Annotation.class));
                     case "getInterceptorBindings" -> Set.of(method.getAnnotations());
-                    case "proceed" -> proceed(method.getAnnotation(Transactional.class), body);
+                    case "getContextData" -> data;
+                    case "proceed" -> rest.call();
                     default -> throw new UnsupportedOperationException(called.getName());
                 });
-        return method.isAnnotationPresent(LockedJob.class) ? jobs.intercept(call) : interceptor.intercept(call);
     }
 
     private Object proceed(Transactional transactional, Callable<?> body) throws Exception {

@@ -3,10 +3,6 @@ package io.locker.quarkus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agroal.api.AgroalDataSource;
-import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
-import io.agroal.api.exceptionsorter.PostgreSQLExceptionSorter;
-import io.agroal.api.security.NamePrincipal;
-import io.agroal.narayana.NarayanaTransactionIntegration;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.Hold;
@@ -52,14 +48,7 @@ final class JtaDataSourceTest {
     }
 
     private void openPool(String url) throws SQLException {
-        pool = AgroalDataSource.from(new AgroalDataSourceConfigurationSupplier()
-                .metricsEnabled()
-                .connectionPoolConfiguration(settings -> settings.maxSize(6)
-                        .exceptionSorter(new PostgreSQLExceptionSorter())
-                        .acquisitionTimeout(Await.EVENTUALLY)
-                        .transactionIntegration(new NarayanaTransactionIntegration(Narayana.MANAGER, Narayana.REGISTRY))
-                        .connectionFactoryConfiguration(
-                                driver -> driver.jdbcUrl(url).principal(new NamePrincipal("postgres")))));
+        pool = Narayana.pool(url);
     }
 
     @AfterEach

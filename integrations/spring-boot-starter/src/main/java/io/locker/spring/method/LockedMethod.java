@@ -133,9 +133,7 @@ public final class LockedMethod {
                 locked.limit() >= 0 && locked.permits() >= 1 && locked.permits() <= Math.max(1, locked.limit()),
                 "permits must be between 1 and limit. permits=" + locked.permits() + " limit=" + locked.limit());
         require(locked.limit() == 0 || locked.mode() == LockMode.EXCLUSIVE, "A semaphore must not have a mode.");
-        require(
-                !locked.guard() || (locked.limit() == 0 && locked.mode() != LockMode.SHARED),
-                "A guard cannot check a shared hold or a semaphore.");
+        LockedRules.checkGuard(locked.guard(), locked.mode(), locked.limit() > 0);
         require(
                 !locked.guard() || returnKind.isReactive() || TransactionGuard.AVAILABLE,
                 "A guard needs a JPA or JDBC transaction on the calling thread.");

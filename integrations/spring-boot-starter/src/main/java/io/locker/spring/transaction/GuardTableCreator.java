@@ -1,12 +1,9 @@
 package io.locker.spring.transaction;
 
-import io.locker.guards.jdbc.Statements;
+import io.locker.guards.jdbc.AnnotationGuard.Database;
 import io.locker.spring.Locked;
 import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -39,11 +36,6 @@ public final class GuardTableCreator {
     private volatile boolean started;
 
     private record GuardedMethod(Method method, Class<?> beanClass, boolean reactive) {}
-
-    /** Works with a connection that it does not close. */
-    interface Use {
-        void accept(Statements connection) throws SQLException;
-    }
 
     public GuardTableCreator(ConfigurableListableBeanFactory beans, TransactionGuard guard) {
         this.beans = beans;
@@ -79,41 +71,13 @@ public final class GuardTableCreator {
         }
     }
 
-    private static void withConnection(DataSource source, Use use) throws SQLException {
-        try (Connection connection = source.getConnection()) {
-            use.accept(Statements.of(connection));
-            if (!connection.getAutoCommit()) {
-                connection.commit();
-            }
-        }
-    }
-
     /** Takes a data source, or a connection factory of R2DBC. */
     private void createIn(Object source) {
-        if (prepared.add(source) && tryCreateIn(source)) {
-            guard.noteCreation(source, () -> tryCreateIn(source));
-        }
-    }
-
-    private boolean tryCreateIn(Object source) {
-        StringBuilder script = new StringBuilder();
-        Use create = connection -> {
-            script.append(guard.scriptField(connection));
-            guard.tableOn(connection).create();
-        };
-        try {
-            if (source instanceof DataSource jdbc) {
-                withConnection(jdbc, create);
-            } else {
-                R2dbcGuard.withConnection(source, create);
-            }
-            return true;
-        } catch (SQLException | RuntimeException e) { // a router may throw anything on a thread without a tenant
-            LOG.log(
-                    Level.INFO,
-                    "Locker did not create the guard's table, and assumes that a migration creates it." + script
-                            + " why=" + e);
-            return false;
+        if (prepared.add(source)) {
+            Database database = source instanceof DataSource jdbc
+                    ? Database.of(jdbc)
+                    : use -> R2dbcGuard.withConnection(source, use);
+            guard.shared().tryToCreateTable(source, database, LOG);
         }
     }
 

@@ -1,0 +1,156 @@
+package io.locker.guards.jdbc;
+
+import io.locker.api.Hold;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** What the attribute {@code guard} of an annotation does in any framework. Not public API. */
+@org.jetbrains.annotations.ApiStatus.Internal
+public final class AnnotationGuard {
+    /** What to tell the caller of a {@link StaleSnapshotException}. */
+    public static final String STALE_SNAPSHOT =
+            "The transaction's snapshot is older than the previous holder's commit, so the method could lose an"
+                    + " update; retry the whole transaction, put @Locked on the method that begins it, or use READ"
+                    + " COMMITTED instead of REPEATABLE READ.";
+
+    private static final int NAMES_IN_MESSAGE = 10;
+
+    private final Supplier<JdbcGuard> guard;
+
+    /** What creates the table again, for each data source or connection factory in which this guard has done so. */
+    private final Map<Object, Runnable> creations = new ConcurrentHashMap<>();
+
+    /** Works with a connection that it does not close. */
+    public interface Use {
+        void accept(Statements connection) throws SQLException;
+    }
+
+    /** Lends a connection that is in none of the application's transactions, and commits its work. */
+    public interface Database {
+        void lend(Use use) throws SQLException;
+
+        /** Returns the database behind a data source. */
+        static Database of(DataSource source) {
+            return use -> {
+                try (Connection connection = source.getConnection()) {
+                    use.accept(Statements.of(connection));
+                    if (!connection.getAutoCommit()) {
+                        connection.commit();
+                    }
+                }
+            };
+        }
+    }
+
+    /** Takes the application's guard, which is not asked for until it is needed. */
+    public AnnotationGuard(Supplier<JdbcGuard> guard) {
+        this.guard = guard;
+    }
+
+    private GuardTable tableOn(Statements connection) throws SQLException {
+        return new GuardTable(guard.get(), connection);
+    }
+
+    /**
+     * Checks the tokens of a call and the snapshot of its transaction.
+     *
+     * @param source the data source of the connection
+     * @param waitTime what is left of the call's wait time; null if it has none
+     * @return false if the connection is in no transaction, so that nothing was checked
+     */
+    public boolean checkIfInTransaction(
+            Object source, Connection connection, List<Hold> holds, @Nullable Duration waitTime) throws SQLException {
+        if (connection.getAutoCommit()) {
+            return false;
+        }
+        runRepairing(
+                source,
+                Statements.of(connection),
+                holds,
+                () -> guard.get().checkWithSnapshot(connection, new HoldOffers(holds, waitTime)));
+        return true;
+    }
+
+    /** Does the same on a connection of R2DBC, which must be in a transaction. */
+    public void check(Object source, Statements connection, List<Hold> holds, @Nullable Duration waitTime)
+            throws SQLException {
+        runRepairing(source, connection, holds, () -> tableOn(connection).admitHolds(holds, waitTime));
+    }
+
+    /** For locks in memory, puts back a table that this guard has created and a test has dropped. */
+    private void runRepairing(Object source, Statements connection, List<Hold> holds, TableRepair.Check check)
+            throws SQLException {
+        Runnable creation = creations.get(source);
+        if (creation == null) {
+            check.run();
+        } else {
+            new TableRepair(guard.get(), connection, creation).run(holds, check);
+        }
+    }
+
+    /** Creates the table unless it exists. A failure is only logged, because the user may lack the privilege. */
+    public void tryToCreateTable(Object source, Database database, Logger log) {
+        if (create(database, log)) {
+            creations.put(source, () -> create(database, log));
+        }
+    }
+
+    private boolean create(Database database, Logger log) {
+        StringBuilder script = new StringBuilder();
+        try {
+            database.lend(connection -> {
+                script.append(scriptField(connection));
+                tableOn(connection).create();
+            });
+            return true;
+        } catch (SQLException | RuntimeException e) { // a router may throw anything on a thread without a tenant
+            log.log(
+                    Level.INFO,
+                    "Locker did not create the guard's table, and assumes that a migration creates it." + script
+                            + " why=" + e);
+            return false;
+        }
+    }
+
+    /** Explains a failed check. A missing table or privilege has SQLSTATE class 42; SQLite reports no state. */
+    public String describe(SQLException failure, Statements connection, List<Hold> holds) {
+        String state = failure.getSQLState();
+        String why = " why=" + failure.getMessage();
+        if (failure instanceof MissingFloorException) {
+            return "@Locked(guard = true) cannot check the token, because the guard's table has lost its floor row; if"
+                    + " tests empty all tables, leave the table out. To restore the row, run the script while no lock"
+                    + " is held." + names(holds) + scriptField(connection) + why;
+        }
+        if (state != null && !state.matches("(42|3F).*")) {
+            return "@Locked(guard = true) cannot check the token." + names(holds) + why;
+        }
+        return "@Locked(guard = true) cannot use the guard's table in the transaction's database; create it in a"
+                + " migration, and grant select, insert and update on it." + names(holds) + scriptField(connection)
+                + why;
+    }
+
+    /** Returns the SQL that creates the table as a field of a message, or nothing for an unsupported database. */
+    private String scriptField(Statements connection) {
+        try {
+            return " script=\""
+                    + tableOn(connection).script().replace('\n', ' ').strip() + '"';
+        } catch (SQLException unsupported) {
+            return "";
+        }
+    }
+
+    /** Returns the names of the locks as a field of a message. */
+    public static String names(List<Hold> holds) {
+        return " names=" + holds.stream().limit(NAMES_IN_MESSAGE).map(Hold::name).toList()
+                + (holds.size() > NAMES_IN_MESSAGE ? " count=" + holds.size() : "");
+    }
+}
