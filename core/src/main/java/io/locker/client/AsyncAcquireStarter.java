@@ -1,5 +1,8 @@
 package io.locker.client;
 
+import java.util.concurrent.Executor;
+import java.util.OptionalLong;
+import java.util.List;
 import io.locker.api.BackendUnavailableException;
 import io.locker.driver.ClientContext;
 import io.locker.internal.concurrent.CallerTrace;
@@ -8,29 +11,30 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Starts an attempt on one of the client's few threads. An unresponsive backend can occupy them all. So an attempt that
+ * Starts attempts on one of the client's few threads. An unresponsive backend can occupy them all. So an attempt that
  * has timed out fails without being sent, once no other attempt has received a response for a whole request timeout. A
  * backlog on a responsive backend causes no failures.
  */
 final class AsyncAcquireStarter {
     private final ClientContext client;
     private final LongAdder answers;
-    private final AcquireAttempt attempt;
+    private final List<AcquireAttempt> attempts;
     private final AtomicBoolean decided = new AtomicBoolean();
     private volatile TimeSource.Timer timer = () -> {};
 
-    AsyncAcquireStarter(ClientContext client, LongAdder answers, AcquireAttempt attempt) {
+    AsyncAcquireStarter(ClientContext client, LongAdder answers, List<AcquireAttempt> attempts) {
         this.client = client;
         this.answers = answers;
-        this.attempt = attempt;
+        this.attempts = attempts;
     }
 
-    void submit() {
-        attempt.giveUpAt().ifPresent(at -> timer = client.time().at(at, this::watch));
-        CallerTrace.on(client.threads()::requestOrRun).execute(() -> {
+    /** Runs the start on the executor, unless the attempts fail first. Their wait ends at {@code giveUpAt}. */
+    void submit(Executor executor, Runnable start, OptionalLong giveUpAt) {
+        giveUpAt.ifPresent(at -> timer = client.time().at(at, this::watch));
+        CallerTrace.on(executor).execute(() -> {
             if (decided.compareAndSet(false, true)) {
                 timer.cancel();
-                attempt.start();
+                start.run();
             }
         });
     }
@@ -47,8 +51,9 @@ final class AsyncAcquireStarter {
         if (answers.sum() != before) {
             watch();
         } else if (decided.compareAndSet(false, true)) {
-            attempt.failWithoutRetry(new BackendUnavailableException(
-                    "The claim was not sent in time, because earlier requests are still awaiting a response.", null));
+            BackendUnavailableException failure = new BackendUnavailableException(
+                    "The claim was not sent in time, because earlier requests are still awaiting a response.", null);
+            attempts.forEach(attempt -> attempt.failWithoutRetry(failure));
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.locker.client;
 
+import io.locker.internal.holding.MultiLockTerms;
 import io.locker.api.AcquireOptions;
-import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.MultiHold;
 import io.locker.api.MultiLock;
@@ -20,16 +20,23 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Several locks, which a {@link MultiAcquire} takes in the same way on every backend. */
-final class ClientMultiLock implements MultiLock {
+final class ClientMultiLock implements MultiLockTerms.Adjustable {
     private final ClientContext client;
     private final Acquirer acquirer;
     private final List<LockName> names;
+    private final MultiLockTerms terms;
 
     /** The names must be distinct and sorted. */
-    ClientMultiLock(ClientContext client, Acquirer acquirer, List<LockName> names) {
+    ClientMultiLock(ClientContext client, Acquirer acquirer, List<LockName> names, MultiLockTerms terms) {
         this.client = client;
         this.acquirer = acquirer;
         this.names = names;
+        this.terms = terms;
+    }
+
+    @Override
+    public MultiLock on(MultiLockTerms other) {
+        return new ClientMultiLock(client, acquirer, names, other);
     }
 
     @Override
@@ -40,10 +47,10 @@ final class ClientMultiLock implements MultiLock {
     private MultiAcquire acquiring(AcquireOptions options, WaitMode waitMode) {
         AcquireParameters first = new AcquireParameters(
                 names.get(0),
-                Demand.of(LockMode.EXCLUSIVE),
+                terms.limit() == 0 ? Demand.of(terms.mode()) : Demand.permits(terms.permits(), terms.limit()),
                 AcquireOptionValidation.check(options, waitMode),
                 waitMode);
-        return new MultiAcquire(client, acquirer, first, names);
+        return new MultiAcquire(client, acquirer, first, names, terms);
     }
 
     @Override

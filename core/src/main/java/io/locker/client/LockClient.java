@@ -1,5 +1,6 @@
 package io.locker.client;
 
+import io.locker.internal.holding.MultiLockTerms;
 import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedJob;
 import io.locker.api.DistributedLock;
@@ -171,7 +172,7 @@ public final class LockClient implements AutoCloseable {
                 .distinct()
                 .sorted(Comparator.comparing(LockName::value))
                 .toList();
-        return new ClientMultiLock(context, acquirer, names);
+        return new ClientMultiLock(context, acquirer, names, MultiLockTerms.EXCLUSIVE);
     }
 
     /** Returns an election. No I/O. */

@@ -1,5 +1,9 @@
 package io.locker.client;
 
+import java.util.OptionalLong;
+import io.locker.hold.LostGrantReleases;
+import io.locker.api.Hold;
+import io.locker.internal.holding.MultiLockTerms;
 import io.locker.api.AcquireOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
@@ -25,7 +29,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +44,7 @@ final class MultiAcquire {
     private final Acquirer acquirer;
     private final AcquireParameters request;
     private final List<LockName> names;
+    private final MultiLockTerms terms;
     private final AcquireOptions ofPart;
     private final long startedAt;
     private final MultiLockProgress progress;
@@ -48,6 +52,7 @@ final class MultiAcquire {
     private final CompletableFuture<Optional<List<ClientHold>>> done = new CompletableFuture<>();
     private Step next = this::begin;
     private boolean inBackground;
+    private CompletableFuture<Boolean> waitEnded = new CompletableFuture<>();
 
     /** The latest attempt for the smallest name that is lacking. */
     private volatile @Nullable AcquireAttempt lacking;
@@ -64,12 +69,13 @@ final class MultiAcquire {
     }
 
     /** Creates an acquire of distinct, sorted names. The request is that for the first of them. */
-    MultiAcquire(ClientContext client, Acquirer acquirer, AcquireParameters request, List<LockName> names) {
+    MultiAcquire(ClientContext client, Acquirer acquirer, AcquireParameters request, List<LockName> names, MultiLockTerms terms) {
         this.client = client;
         time = client.time();
         this.acquirer = acquirer;
         this.request = request;
         this.names = names;
+        this.terms = terms;
         AcquireOptions options = request.options();
         ofPart = AcquireOptions.defaults() // without hold times, which count from the grant of the whole
                 .lease(client.leaseOf(options))
@@ -138,6 +144,7 @@ final class MultiAcquire {
         try {
             return next.run();
         } catch (RuntimeException failure) {
+            waitEnded.complete(true);
             return giveUp(failure);
         }
     }
@@ -208,12 +215,16 @@ final class MultiAcquire {
         AcquireAttempt attempt = acquirer.attempt(part(names.get(progress.held()), options, request.waitMode()));
         lacking = attempt;
         register(List.of(attempt));
+        int smaller = progress.held();
+        waitEnded = new CompletableFuture<>();
+        terms.waits().accept(new MultiLockTerms.Wait(attempt.name(), () -> firstHolds(smaller), attempt.waiting(), waitEnded));
         if (inBackground) {
             acquirer.startInBackground(attempt);
         } else {
             attempt.start();
         }
         return after(attempt.ended(), () -> {
+            waitEnded.complete(true);
             Optional<ClientHold> hold = attempt.join();
             if (hold.isEmpty()) {
                 return giveUp(null);
@@ -225,7 +236,13 @@ final class MultiAcquire {
     }
 
     private AcquireParameters part(LockName name, AcquireOptions options, WaitMode waitMode) {
-        return new AcquireParameters(name, request.demand(), options, waitMode);
+        String template = terms.templates().get(name);
+        return new AcquireParameters(
+                name, request.demand(), template == null ? options : options.nameTemplate(template), waitMode);
+    }
+
+    private List<Hold> firstHolds(int count) {
+        return List.<Hold>copyOf(held).stream().limit(count).toList();
     }
 
     private CompletableFuture<?> tryAhead() {
@@ -234,9 +251,13 @@ final class MultiAcquire {
                 .toList();
         List<AcquireAttempt> attempts = tries.stream().map(acquirer::tentative).toList();
         register(attempts);
-        Executor sender = inBackground ? client.threads()::sendBatch : Runnable::run;
         TryBatch batch = new TryBatch(attempts);
-        sender.execute(() -> batch.send(client.deadline()));
+        Runnable send = () -> batch.send(client.deadline());
+        if (inBackground) {
+            acquirer.starterOf(attempts).submit(client.threads()::sendBatch, send, OptionalLong.of(time.nanos()));
+        } else {
+            send.run();
+        }
         return after(batch.ended(), () -> onTried(tries, attempts));
     }
 
@@ -284,7 +305,8 @@ final class MultiAcquire {
         }
         if (lost < 0) {
             long now = time.nanos();
-            List.copyOf(held).forEach(hold -> hold.countTimesFrom(now, request.options()));
+            LostGrantReleases releases = new LostGrantReleases(client);
+            List.copyOf(held).forEach(hold -> hold.countTimesFrom(now, request.options(), releases));
             lost = firstLost();
         }
         if (lost >= 0) {

@@ -543,17 +543,23 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
 
     @Override
     public void leave(SessionDriver session, long giveUpAt) {
-        Queue<StoreLockDriver> remaining = new ConcurrentLinkedQueue<>(drivers.values());
+        List<StoreLockDriver> all = List.copyOf(drivers.values());
+        all.forEach(driver -> driver.beginLeaving(session));
+        Queue<StoreLockDriver> remaining = new ConcurrentLinkedQueue<>(all);
         Runnable release = () -> {
             for (StoreLockDriver driver = remaining.poll(); driver != null; driver = remaining.poll()) {
-                driver.leave(session, extendedByProgress(giveUpAt));
+                driver.finishLeaving(extendedByProgress(giveUpAt));
             }
         };
         // The caller only waits, because it could not abandon a request of its own at the deadline.
         int threads = Math.min(MOST_THREADS, (remaining.size() + LOCKS_PER_THREAD - 1) / LOCKS_PER_THREAD);
+        BooleanSupplier late = () -> client.time().nanos() - extendedByProgress(giveUpAt) >= 0;
+        CompletableFuture<?> inBatches = all.size() > 1 && batches.batchSize() > 1
+                ? CompletableFuture.runAsync(() -> batches.driveInTurn(all, late), client.threads().workers())
+                : CompletableFuture.completedFuture(true);
         CompletableFuture<?>[] workers = new CompletableFuture<?>[threads];
         for (int i = 0; i < workers.length; i++) {
-            workers[i] = CompletableFuture.runAsync(release, client.threads().workers());
+            workers[i] = inBatches.thenRunAsync(release, client.threads().workers());
         }
         CompletableFuture<?> released = CompletableFuture.allOf(workers);
         long deadline = extendedByProgress(giveUpAt);

@@ -39,7 +39,7 @@ final class StoreBatchSender {
         this.store = store;
     }
 
-    private int batchSize() {
+    int batchSize() {
         return store instanceof BatchingStore batching ? batching.maxBatch() : 1;
     }
 
@@ -56,6 +56,14 @@ final class StoreBatchSender {
             client.threads().sendBatch(() -> begin(batch, () -> false));
         }
         begin(drivers.subList(0, Math.min(drivers.size(), size)), late);
+    }
+
+    /** Sends one batch after the other on this thread, and leaves out the rest once it is late. */
+    void driveInTurn(List<StoreLockDriver> drivers, BooleanSupplier late) {
+        int size = batchSize();
+        for (int from = 0; from < drivers.size() && !late.getAsBoolean(); from += size) {
+            begin(drivers.subList(from, Math.min(drivers.size(), from + size)), () -> false);
+        }
     }
 
     private void begin(List<StoreLockDriver> batch, BooleanSupplier late) {

@@ -165,17 +165,21 @@ final class StoreLockDriver implements ClaimDriver {
         handles.remove(handle.id(), handle);
     }
 
-    /**
-     * Withdraws and releases all claims of a session, on this thread or on one that is already sending. Claims that
-     * remain at the deadline end with the session.
-     */
-    void leave(SessionDriver session, long giveUpAt) {
+    /** Submits the withdrawals and releases of all claims of a session. No I/O. */
+    void beginLeaving(SessionDriver session) {
         mutex.with(() -> {
             // Waiters first, or a released lock would be handed over to them.
             submitAll(session, false, LockOperation.Withdraw::new);
             submitAll(session, true, held -> new LockOperation.Release(held, 0));
             lockClient.stopDelaying();
         });
+    }
+
+    /**
+     * Sends them, on this thread or on one that is already sending. Claims that remain at the deadline end with the
+     * session.
+     */
+    void finishLeaving(long giveUpAt) {
         BooleanSupplier late = () -> time.nanos() - giveUpAt >= 0;
         drive(late);
         CompletableFuture<Boolean> answer = pendingResponse();

@@ -1,5 +1,6 @@
 package io.locker.hold;
 
+import java.util.function.Consumer;
 import io.locker.api.AcquireOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.FencingToken;
@@ -61,6 +62,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
     private final CompletableFuture<Optional<Loss.Reason>> outcome;
 
     private volatile long waitTimeNanos;
+    private volatile Consumer<ClientHold> lostGrantRelease = LostGrantReleases::releaseAlone;
     private volatile TimeSource.@Nullable Timer maxHoldTimer;
     private volatile Cleaner.@Nullable Cleanable leakDetector;
 
@@ -131,7 +133,8 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
     }
 
     /** Gives a part of a multi-lock, which has had no hold times, those of the options, and their wait time. */
-    public void countTimesFrom(long grantedAt, AcquireOptions options) {
+    public void countTimesFrom(long grantedAt, AcquireOptions options, LostGrantReleases releases) {
+        lostGrantRelease = releases::release;
         waitTimeNanos = nanosOf(options.waitAtMost());
         if (apply(hold ->
                 hold.restart(grantedAt, longest(options), options.holdAtLeast().toNanos()))) {
@@ -214,6 +217,10 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
     public long requestLimitNanos() {
         long now = time.nanos();
         return lifecycle().deadline(now + client.requestTimeout().toNanos()) - now;
+    }
+
+    ClientContext client() {
+        return client;
     }
 
     Claim claim() {
@@ -444,7 +451,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
     /** Ends a hold whose mode at the backend is unknown, and releases its grant. */
     void loseInUnknownMode() {
         loseGrant(Loss.Reason.BACKEND_DOWN, "The backend did not confirm the downgrade.");
-        releaseLostGrant();
+        lostGrantRelease.accept(this);
     }
 
     void onLoss(Loss.Reason reason, String detail) {
@@ -454,7 +461,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
     private void onMaxHoldReached() {
         if (phase() == Phase.HELD) {
             loseBy(HoldLifecycle::expire);
-            releaseLostGrant();
+            lostGrantRelease.accept(this);
         }
     }
 
@@ -478,13 +485,6 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         log.lost(loss);
         outcome.complete(Optional.of(loss.reason()));
         return loss;
-    }
-
-    private void releaseLostGrant() {
-        client.threads().request(() -> {
-            handle.release(lingerMicros());
-            handle.driver().drive(handle.end()::isDone);
-        });
     }
 
     // The release.
@@ -565,7 +565,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         noticeExpiry(lifecycle());
         if (phase() == Phase.HELD) {
             loseGrant(Loss.Reason.EXPIRED, "The deadline has passed.");
-            releaseLostGrant();
+            lostGrantRelease.accept(this);
         }
         return false;
     }

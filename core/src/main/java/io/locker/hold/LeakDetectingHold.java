@@ -1,5 +1,7 @@
 package io.locker.hold;
 
+import java.util.List;
+import io.locker.internal.holding.BatchableHold;
 import io.locker.api.AcquireOptions;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
@@ -19,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>Methods that end the hold or may block for long keep this object reachable until they return.
  */
-public final class LeakDetectingHold implements AcquiredHold, ForwardingHold {
+public final class LeakDetectingHold implements AcquiredHold, ForwardingHold, BatchableHold {
     private static final Cleaner FORGOTTEN = Cleaner.create();
 
     private final ClientHold hold;
@@ -109,6 +111,33 @@ public final class LeakDetectingHold implements AcquiredHold, ForwardingHold {
         } finally {
             Reference.reachabilityFence(this);
         }
+    }
+
+    @Override
+    public boolean hasSameClient(BatchableHold other) {
+        return other instanceof LeakDetectingHold owned && owned.hold.client().equals(hold.client());
+    }
+
+    @Override
+    public Release releaseBatch(List<BatchableHold> holds) {
+        try {
+            return BatchRelease.release(hold.client(), unwrapped(holds));
+        } finally {
+            Reference.reachabilityFence(holds);
+        }
+    }
+
+    @Override
+    public CompletableFuture<Release> releaseBatchAsync(List<BatchableHold> holds) {
+        try {
+            return BatchRelease.releaseAsync(hold.client(), unwrapped(holds));
+        } finally {
+            Reference.reachabilityFence(holds);
+        }
+    }
+
+    private static List<ClientHold> unwrapped(List<BatchableHold> holds) {
+        return holds.stream().map(owned -> ((LeakDetectingHold) owned).hold).toList();
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 @Singleton
 public final class CurrentHolds {
-    private final HoldsByOwner<CountedHold> holds = new HoldsByOwner<>();
+    private final HoldsByOwner<CountedHold> holds = new HoldsByOwner<>(CountedHold::name);
     private final RunningCalls runningCalls = new RunningCalls(TimeSource.system());
 
     CurrentHolds() {}
@@ -50,7 +50,7 @@ public final class CurrentHolds {
     }
 
     Optional<CountedHold> find(LockName name) {
-        return all().stream().filter(hold -> hold.name().equals(name)).findFirst();
+        return holds.named(Thread.currentThread(), name).stream().findFirst();
     }
 
     void add(CountedHold hold) {

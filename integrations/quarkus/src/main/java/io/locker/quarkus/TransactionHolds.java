@@ -29,7 +29,7 @@ final class TransactionHolds {
     private static final Logger LOG = System.getLogger(Locked.class.getName());
 
     private final Set<String> warnedMethods = ConcurrentHashMap.newKeySet();
-    private final HoldsByOwner<CountedHold> holds = new HoldsByOwner<>();
+    private final HoldsByOwner<CountedHold> holds = new HoldsByOwner<>(CountedHold::name);
     private final CurrentHolds current;
 
     /** Null if the application has no transaction manager. */
@@ -71,9 +71,7 @@ final class TransactionHolds {
     Optional<CountedHold> find(LockName name) {
         return Optional.ofNullable(registry)
                 .map(TransactionSynchronizationRegistry::getTransactionKey)
-                .flatMap(transaction -> holds.of(transaction).stream()
-                        .filter(hold -> hold.name().equals(name))
-                        .findFirst());
+                .flatMap(transaction -> holds.named(transaction, name).stream().findFirst());
     }
 
     /** Lets the thread's transaction keep a hold, if there is one that can still commit. */
@@ -82,7 +80,7 @@ final class TransactionHolds {
             return;
         }
         Object transaction = registry.getTransactionKey();
-        if (holds.of(transaction).contains(hold) || !hold.enter()) {
+        if (holds.named(transaction, hold.name()).contains(hold) || !hold.enter()) {
             return;
         }
         holds.addFirst(transaction, hold);

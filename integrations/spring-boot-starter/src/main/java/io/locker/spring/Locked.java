@@ -58,8 +58,8 @@ public @interface Locked {
 
     /**
      * Names several locks, instead of {@link #value()}. An expression that returns an iterable or an array yields one
-     * lock for each element. The locks are acquired in the order of their names, within one {@link #waitTime()}. They
-     * are acquired one by one on every backend, so they count as nested locks beside a {@link io.locker.api.MultiLock}.
+     * lock for each element. The locks are acquired and released together, as by a {@link io.locker.api.MultiLock},
+     * within one {@link #waitTime()}. Those that the caller holds are re-entered.
      *
      * @return the templates of the names
      */

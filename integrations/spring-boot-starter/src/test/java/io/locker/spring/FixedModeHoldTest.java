@@ -12,6 +12,7 @@ import io.locker.internal.holding.RunningCalls;
 import io.locker.spring.hold.ReentrantHold;
 import io.locker.spring.hold.ThreadHolds;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FixedModeHoldTest {
@@ -24,7 +25,7 @@ class FixedModeHoldTest {
             Hold hold = entered.hold();
 
             assertThatThrownBy(() -> hold.downgrade(LockMode.SHARED)).isInstanceOf(NotPermittedException.class);
-            entered.leave();
+            ReentrantHold.leave(List.of(entered));
 
             assertThat(locker.lock("job").inspect().isFree()).isTrue();
         }

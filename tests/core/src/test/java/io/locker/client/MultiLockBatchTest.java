@@ -1,5 +1,11 @@
 package io.locker.client;
 
+import java.util.stream.IntStream;
+import java.util.concurrent.CompletableFuture;
+import java.util.Set;
+import java.util.List;
+import java.time.Duration;
+import io.locker.api.AcquireOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
@@ -20,28 +26,89 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What a multi-lock does when a store fails a whole batch. */
+/** How a multi-lock uses the batches of a store. */
 final class MultiLockBatchTest {
-    private final AtomicInteger refusals = new AtomicInteger();
+    private static final LockerOptions PATIENT = LockerOptions.defaults().withRequestTimeout(Await.EVENTUALLY);
+    private static final String[] MANY = IntStream.range(0, 2_000).mapToObj(i -> "row/" + i).toArray(String[]::new);
 
-    private StoreBackend storeThatRefusesBatches() {
-        BackendUri address = BackendUri.parse("memory:" + UUID.randomUUID());
-        Backend store =
-                new MemoryBackendProvider().open(new OpenRequest(address, Await.EVENTUALLY, TimeSource.system()));
+    private final String address = "memory:" + UUID.randomUUID();
+    private final AtomicInteger refusals = new AtomicInteger();
+    private final AtomicInteger writtenAlone = new AtomicInteger();
+    private volatile CompletableFuture<?> answer = CompletableFuture.completedFuture(true);
+
+    private StoreBackend store(Runnable beforeBatch) {
+        Backend store = new MemoryBackendProvider()
+                .open(new OpenRequest(BackendUri.parse(address), Await.EVENTUALLY, TimeSource.system()));
         Class<?>[] types = {StoreBackend.class, BatchingStore.class};
         return (StoreBackend) Proxy.newProxyInstance(getClass().getClassLoader(), types, (self, method, args) -> {
             if (method.getName().equals("writeAll")) {
-                refusals.incrementAndGet();
-                throw new BackendUnavailableException("One row of the batch is locked.", null);
+                beforeBatch.run();
+            } else if (Set.of("compareAndSet", "release").contains(method.getName())) {
+                writtenAlone.incrementAndGet();
+                answer.join();
             }
             return method.invoke(store, args);
         });
     }
 
+    private StoreBackend storeThatRefusesBatches() {
+        return store(() -> {
+            refusals.incrementAndGet();
+            throw new BackendUnavailableException("One row of the batch is locked.", null);
+        });
+    }
+
+    @Test
+    void aClosingClientReleasesInBatches() {
+        try (Locker other = Locker.open(address)) {
+            Locker client = Locker.using(store(() -> {}), PATIENT);
+            MultiHold hold = client.all(MANY).tryAcquire().orElseThrow();
+
+            client.close();
+
+            assertThat(hold.isValid()).isFalse();
+            assertThat(other.names("", "", 1)).isEmpty();
+            assertThat(writtenAlone).hasValueLessThan(10);
+        }
+    }
+
+    @Test
+    void theEndOfTheMaximumHoldTimeReleasesInBatches() throws Exception {
+        try (Locker client = Locker.using(store(() -> {}), PATIENT)) {
+            MultiHold hold = client.all(MANY).acquire(AcquireOptions.defaults().maxHold(Duration.ofSeconds(2)));
+            int whileAcquiring = writtenAlone.get();
+            // A store that takes its time lets the holds that expire meanwhile gather.
+            answer = hold.holds().get(MANY.length - 1).lost();
+
+            Await.until("all locks are free", () -> client.names("", "", 1).isEmpty());
+
+            assertThat(writtenAlone.get() - whileAcquiring).isLessThan(MANY.length / 10);
+        }
+    }
+
+    @Test
+    void triesThatFindNoThreadFailWhileTheStoreIsSilent() {
+        CompletableFuture<Boolean> answers = new CompletableFuture<>();
+        LockerOptions brief = LockerOptions.defaults().withRequestTimeout(Duration.ofMillis(500));
+        AcquireOptions noWait = AcquireOptions.defaults().waitAtMost(Duration.ZERO);
+        try (Locker client = Locker.using(store(answers::join), brief)) {
+            try {
+                List<CompletableFuture<MultiHold>> calls = IntStream.range(0, 40)
+                        .mapToObj(i -> client.all(i + "/a", i + "/b", i + "/c").acquireAsync(noWait))
+                        .toList();
+
+                Await.until(
+                        "all calls have failed but the 16 that the store keeps",
+                        () -> calls.stream().filter(CompletableFuture::isCompletedExceptionally).count() >= 24);
+            } finally {
+                answers.complete(true);
+            }
+        }
+    }
+
     @Test
     void theWritesOfARefusedBatchAreSentAlone() {
-        LockerOptions patient = LockerOptions.defaults().withRequestTimeout(Await.EVENTUALLY);
-        try (Locker client = Locker.using(storeThatRefusesBatches(), patient)) {
+        try (Locker client = Locker.using(storeThatRefusesBatches(), PATIENT)) {
             MultiHold hold = client.all("a", "b", "c", "d").tryAcquire().orElseThrow();
 
             assertThat(hold.release()).isEqualTo(Release.RELEASED);

@@ -97,7 +97,7 @@ public final class BlockingCall {
             method.passHolds(inner.getArguments(), locks.holds());
             started = true;
         }
-        locks.entered().forEach(TransactionHoldBinder::join);
+        TransactionHoldBinder.join(locks.entered());
         // The guard waits for an earlier holder's commit, so it must precede the check of entities.
         if (method.annotation().guard()) {
             guard.check(locks.holds(), locks.waitTimeLeft());
@@ -178,7 +178,7 @@ public final class BlockingCall {
         try {
             if (!method.suspendsTransaction()) {
                 olderTransaction = CallersTransaction.isActive();
-                locks.entered().forEach(TransactionHoldBinder::join);
+                TransactionHoldBinder.join(locks.entered());
             }
             call.setUserAttribute(ATTRIBUTE, this);
             result = locks.acquiredAny()
@@ -199,7 +199,7 @@ public final class BlockingCall {
             }
         } finally {
             check = LossCheck.atEndOfWork(locks.holds());
-            locks.entered().forEach(ReentrantHold::leave);
+            ReentrantHold.leave(locks.entered());
         }
         return outcome(check, result, failure);
     }
@@ -230,9 +230,8 @@ public final class BlockingCall {
         locks.holds().forEach(hold -> hold.lost().thenRunAsync(() -> work.cancel(true), stages));
         work.whenComplete((result, failure) -> {
             LossCheck check = LossCheck.atEndOfWork(locks.holds());
-            CompletableFuture<?> released = CompletableFuture.allOf(locks.entered().stream()
-                    .map(held -> held.futureEnded(work) ? held.releaseAsync() : work)
-                    .toArray(CompletableFuture<?>[]::new));
+            CompletableFuture<?> released = ReentrantHold.releaseAsync(locks.entered().stream()
+.filter(held -> held.futureEnded(work)).toList());
             released.whenCompleteAsync(
                     (release, unanswered) -> check.failureOf(result, failure)
                             .ifPresentOrElse(outcome::completeExceptionally, () -> outcome.complete(result)),

@@ -1,5 +1,8 @@
 package io.locker.spring.call;
 
+import io.locker.spring.hold.LockBatch;
+import java.util.concurrent.CompletableFuture;
+import java.util.Comparator;
 import io.locker.api.Hold;
 import io.locker.api.LockLostException;
 import io.locker.api.LockName;
@@ -163,9 +166,7 @@ public final class CallHolds {
     /** Enters all locks or none. All waits of the call share its wait time. */
     private void enterAll() throws InterruptedException {
         try {
-            for (LockRequest request : requests) {
-                entered.add(enterInTurn(request));
-            }
+            enterInTurn();
             if (entered.size() > 1) {
                 holds().forEach(Hold::check);
             }
@@ -189,21 +190,35 @@ public final class CallHolds {
         }
     }
 
-    /** The turn need not cover the method, because no subscription shares the hold of a running call. */
-    private ReentrantHold enterInTurn(LockRequest request) throws InterruptedException {
-        Turns.Turn turn = ThreadTransaction.queueOnThisThread(request);
+    /**
+     * Re-enters the locks that the thread holds, and acquires the others together. A turn need not cover the method,
+     * because no subscription shares the hold of a running call.
+     */
+    private void enterInTurn() throws InterruptedException {
+        List<Turns.Turn> turns = new ArrayList<>();
+        List<LockRequest> lacking = new ArrayList<>();
+        boolean hasWaited = !own.isEmpty();
         try {
-            boolean waits = turn != null && !turn.begun().isDone();
-            if (turn != null) {
-                await(turn, request.waitingSince(start));
-                threadHolds.makeWayFor(Thread.currentThread(), request).join();
+            for (LockRequest request : requests) {
+                Turns.Turn turn = ThreadTransaction.queueOnThisThread(request);
+                if (turn != null) {
+                    turns.add(turn);
+                    hasWaited |= !turn.begun().isDone();
+                    await(turn, request.waitingSince(start));
+                    threadHolds.makeWayFor(Thread.currentThread(), request).join();
+                }
+                ReentrantHold held = threadHolds.reenter(request);
+                if (held == null) {
+                    lacking.add(request);
+                } else {
+                    entered.add(held);
+                }
             }
-            ReentrantHold held = threadHolds.reenter(request);
-            return held != null ? held : acquire(own.isEmpty() && !waits ? request : request.waitingSince(start));
+            if (!lacking.isEmpty()) {
+                acquire(hasWaited ? LockBatch.of(lacking).waitingSince(start) : LockBatch.of(lacking));
+            }
         } finally {
-            if (turn != null) {
-                turn.end();
-            }
+            turns.forEach(Turns.Turn::end);
         }
     }
 
@@ -218,30 +233,29 @@ public final class CallHolds {
         awaited = null;
     }
 
-    private ReentrantHold acquire(LockRequest request) throws InterruptedException {
+    private void acquire(LockBatch batch) throws InterruptedException {
         // A call that acquires its locks again does so in its own transaction, which has read nothing yet.
         if (own.isEmpty() && !method.suspendsTransaction()) {
             method.snapshotRule().inThreadTransaction().run();
         }
-        boolean mayWait = request.mayWait();
+        boolean mayWait = batch.first().mayWait();
         if (mayWait && method.annotation().returnConnection()) {
             PersistenceContexts.returnIdleConnections();
         }
         boolean occupiesConnection = mayWait && isConnected();
-        if (occupiesConnection) {
-            poolDeadlocks.connectedThreadWaits(request.name());
-        }
-        try {
-            awaited = request.name();
-            ReentrantHold held = threadHolds.acquire(request);
-            awaited = null;
-            own.add(held.hold());
-            return held;
-        } finally {
+        awaited = batch.first().name();
+        List<ReentrantHold> acquired = threadHolds.acquire(batch, wait -> {
+            awaited = wait.name();
             if (occupiesConnection) {
-                poolDeadlocks.connectedThreadStopsWaiting(request.name());
+                poolDeadlocks.connectedThreadWaits(wait.name());
+                CompletableFuture<?> unused =
+                        wait.ended().thenRun(() -> poolDeadlocks.connectedThreadStopsWaiting(wait.name()));
             }
-        }
+        });
+        awaited = null;
+        acquired.forEach(held -> own.add(held.hold()));
+        entered.addAll(acquired);
+        entered.sort(Comparator.comparing(held -> held.hold().name()));
     }
 
     private static boolean isConnected() {
@@ -249,7 +263,7 @@ public final class CallHolds {
     }
 
     void leaveAll() {
-        entered.forEach(ReentrantHold::leave);
+        ReentrantHold.leave(entered);
         entered.clear();
     }
 
@@ -260,7 +274,7 @@ public final class CallHolds {
     void startConnecting() {
         if (!inUse && own.size() == requests.size() && isComplete() && method.releasesAtOnce() && !isConnected()) {
             List<ReentrantHold> all = List.copyOf(entered);
-            connecting = poolDeadlocks.connecting(names(), () -> all.forEach(ReentrantHold::leave));
+            connecting = poolDeadlocks.connecting(names(), () -> ReentrantHold.leave(all));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.locker.spring.hold;
 
+import io.locker.internal.holding.MultiLockTerms.Wait;
+import java.util.stream.Stream;
 import io.locker.api.AcquireOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.DeadlockException;
@@ -44,11 +46,12 @@ public final class DeadlockWatch {
     private static final int LONGEST_PREFIX = 50;
 
     private final LockRequest request;
+    private final LockName awaited;
     private final Supplier<List<Hold>> held;
     private final String id = UUID.randomUUID().toString();
     private final Edge own;
     private final Consumer<DeadlockException> endWait;
-    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    private final CompletableFuture<?> ended;
 
     /** The purpose of a marker: the holder of the marked lock waits for the lock that has {@code wantedMarker}. */
     private record Edge(String id, LockMode heldMode, LockMode wantedMode, String wantedMarker) {
@@ -66,31 +69,33 @@ public final class DeadlockWatch {
         }
     }
 
-    private DeadlockWatch(LockRequest request, Supplier<List<Hold>> held, Consumer<DeadlockException> endWait) {
+    private DeadlockWatch(LockRequest request, Wait wait, Supplier<List<Hold>> others, Consumer<DeadlockException> endWait) {
         this.request = request;
-        this.held = held;
+        awaited = wait.name();
+        ended = wait.ended();
+        held = () -> Stream.concat(others.get().stream(), wait.held().get().stream()).toList();
         this.endWait = endWait;
         own = edgeFrom(LockMode.EXCLUSIVE);
     }
 
-    /** Acquires a lock for a thread that has the given holds; throws {@link DeadlockException} to end a cycle. */
-    static Hold acquire(LockRequest request, List<ReentrantHold> holds) throws InterruptedException {
+    /** Acquires locks for a thread that has the given holds; throws {@link DeadlockException} to end a cycle. */
+    static List<Hold> acquire(LockBatch batch, List<ReentrantHold> holds, Consumer<Wait> waits)
+            throws InterruptedException {
         List<Hold> locks = holds.stream()
                 .filter(held -> !held.isSemaphore())
                 .map(ReentrantHold::hold)
                 .toList();
-        if (locks.isEmpty() || request.permits() > 0) {
-            return request.acquire();
+        if (locks.isEmpty() && batch.requests().size() == 1) {
+            return batch.acquire(waits);
         }
         AtomicReference<@Nullable DeadlockException> deadlock = new AtomicReference<>();
         InterruptScope waiter = new InterruptScope();
-        DeadlockWatch watch = new DeadlockWatch(request, () -> locks, found -> {
+        Consumer<DeadlockException> endWait = found -> {
             deadlock.set(found);
             waiter.interrupt();
-        });
-        watch.start();
+        };
         try (waiter) {
-            return request.acquire();
+            return batch.acquire(waits.andThen(wait -> watch(batch, wait, () -> locks, endWait)));
         } catch (InterruptedException e) {
             DeadlockException found = deadlock.get();
             if (found == null) {
@@ -98,21 +103,18 @@ public final class DeadlockWatch {
             }
             found.fillInStackTrace();
             throw found;
-        } finally {
-            watch.ended.complete(true);
         }
     }
 
     /**
-     * Watches a wait that occupies no thread, and completes it with a {@link DeadlockException} to end a cycle.
+     * Watches one wait of a batch.
      *
-     * @param held the locks that are not released before the wait ends; more may join them meanwhile
+     * @param others the locks outside the batch that are not released before the wait ends; more may join them
+     * @param endWait ends the wait, which is part of a cycle
      */
-    public static void watch(LockRequest request, Supplier<List<Hold>> held, CompletableFuture<?> wait) {
-        if (request.permits() == 0) {
-            DeadlockWatch watch = new DeadlockWatch(request, held, wait::completeExceptionally);
-            CompletableFuture<?> unused = wait.whenComplete((hold, failure) -> watch.ended.complete(true));
-            watch.start();
+    public static void watch(LockBatch batch, Wait wait, Supplier<List<Hold>> others, Consumer<DeadlockException> endWait) {
+        if (batch.first().permits() == 0) {
+            new DeadlockWatch(batch.first(), wait, others, endWait).start();
         }
     }
 
@@ -142,7 +144,7 @@ public final class DeadlockWatch {
         } catch (RuntimeException e) {
             LOG.log(
                     ended.isDone() ? Level.DEBUG : Level.WARNING,
-                    "@Locked cannot check this wait for deadlocks; give it a waitTime. name=" + request.name(),
+                    "@Locked cannot check this wait for deadlocks; give it a waitTime. name=" + awaited,
                     e);
         } finally {
             markers.values().forEach(Hold::close);
@@ -174,7 +176,7 @@ public final class DeadlockWatch {
     }
 
     private Edge edgeFrom(LockMode heldMode) {
-        return new Edge(id, heldMode, request.locked().mode(), markerOf(request.name()));
+        return new Edge(id, heldMode, request.locked().mode(), markerOf(awaited));
     }
 
     /** Follows only smaller ids, so that the wait with the greatest id is the one that finds the cycle. */

@@ -1,5 +1,8 @@
 package io.locker.spring.hold;
 
+import io.locker.internal.holding.BatchableHold;
+import java.util.Comparator;
+import java.util.Collection;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
@@ -16,6 +19,7 @@ import java.util.function.Consumer;
  * returned. The last of them releases it. Futures alone do not let the thread in again.
  */
 public final class ReentrantHold {
+    private final Hold acquired;
     private final Hold hold;
     private final int permits;
     private final RunningCalls.Call call;
@@ -40,6 +44,7 @@ public final class ReentrantHold {
     public ReentrantHold(Hold hold, int permits, RunningCalls.Call call, Consumer<ReentrantHold> whenThreadLeaves) {
         this.call = call;
         this.permits = permits;
+        acquired = hold instanceof MethodHold view ? view.delegate() : hold;
         this.hold = new MethodHold(hold);
         this.whenThreadLeaves = whenThreadLeaves;
     }
@@ -108,7 +113,7 @@ public final class ReentrantHold {
         return ofSubscriptions;
     }
 
-    /** Makes a subscription the user of a new hold, in place of the call that is about to {@link #leave()}. */
+    /** Makes a subscription the user of a new hold, in place of the call that is about to {@link #leave}. */
     public synchronized void passTo(CompletableFuture<?> subscription) {
         ofSubscriptions = true;
         call.detach();
@@ -167,14 +172,14 @@ public final class ReentrantHold {
         return entries == 0 && futures.isEmpty();
     }
 
-    /** Ends a call, and releases if it was the last user. */
-    public void leave() {
-        releaseIf(countDown());
+    /** Ends a call, and releases the holds of which it was the last user. */
+    public static void leave(Collection<ReentrantHold> holds) {
+        release(holds.stream().filter(ReentrantHold::countDown).toList());
     }
 
-    /** Ends a transaction, and releases if it was the last user. */
-    public void leaveTransaction() {
-        releaseIf(countDownTransaction());
+    /** Ends a transaction, and releases the holds of which it was the last user. */
+    public static void leaveTransaction(Collection<ReentrantHold> holds) {
+        release(holds.stream().filter(ReentrantHold::countDownTransaction).toList());
     }
 
     private synchronized boolean countDownTransaction() {
@@ -185,17 +190,25 @@ public final class ReentrantHold {
         return countDown();
     }
 
-    private void releaseIf(boolean unused) {
-        if (unused) {
-            try (call) {
-                hold.close();
-            }
+    private static void release(List<ReentrantHold> unused) {
+        try {
+            BatchableHold.closeAll(inOrderOfNames(unused));
+        } finally {
+            unused.forEach(held -> held.call.close());
         }
     }
 
-    /** Releases after the last future has ended. */
-    public CompletableFuture<?> releaseAsync() {
-        return hold.releaseAsync().whenComplete((release, failure) -> call.close());
+    /** Releases holds whose last future has ended. */
+    public static CompletableFuture<?> releaseAsync(List<ReentrantHold> unused) {
+        return BatchableHold.releaseAllAsync(inOrderOfNames(unused))
+                .whenComplete((release, failure) -> unused.forEach(held -> held.call.close()));
+    }
+
+    private static List<Hold> inOrderOfNames(List<ReentrantHold> holds) {
+        return holds.stream()
+                .map(held -> held.acquired)
+                .sorted(Comparator.comparing(Hold::name))
+                .toList();
     }
 
     private synchronized boolean countDown() {

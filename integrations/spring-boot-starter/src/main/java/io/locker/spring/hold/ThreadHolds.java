@@ -1,5 +1,7 @@
 package io.locker.spring.hold;
 
+import io.locker.internal.holding.MultiLockTerms.Wait;
+import java.util.function.Consumer;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.internal.holding.HoldsByOwner;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The holds that each thread has acquired through an annotation, and the calls that a shutdown must await. */
 public final class ThreadHolds {
     /** Not a {@link ThreadLocal}: the thread that ends a transaction or a deadlock removes the hold of another. */
-    private final HoldsByOwner<ReentrantHold> holds = new HoldsByOwner<>();
+    private final HoldsByOwner<ReentrantHold> holds = new HoldsByOwner<>(held -> held.hold().name());
 
     private final RunningCalls runningCalls = new RunningCalls(TimeSource.system());
 
@@ -21,10 +23,7 @@ public final class ThreadHolds {
     }
 
     public @Nullable ReentrantHold find(Thread thread, LockName name) {
-        return of(thread).stream()
-                .filter(held -> held.hold().name().equals(name))
-                .findAny()
-                .orElse(null);
+        return holds.named(thread, name).stream().findFirst().orElse(null);
     }
 
     /**
@@ -51,17 +50,19 @@ public final class ThreadHolds {
      * wait for them. The future does not fail.
      */
     public CompletableFuture<Boolean> makeWayFor(Thread thread, LockRequest request) {
-        return CompletableFuture.allOf(of(thread).stream()
-                        .filter(held -> held.hold().name().equals(request.name()) && held.giveWayTo(request))
-                        .map(ReentrantHold::releaseAsync)
-                        .toArray(CompletableFuture<?>[]::new))
+        return ReentrantHold.releaseAsync(holds.named(thread, request.name()).stream()
+                        .filter(held -> held.giveWayTo(request))
+                        .toList())
                 .handle((released, unanswered) -> true);
     }
 
-    /** Acquires a hold for this thread. */
-    public ReentrantHold acquire(LockRequest request) throws InterruptedException {
+    /** Acquires holds for this thread, and reports each wait. */
+    public List<ReentrantHold> acquire(LockBatch batch, Consumer<Wait> waits) throws InterruptedException {
         Thread thread = Thread.currentThread();
-        return add(thread, DeadlockWatch.acquire(request, of(thread)), request.permits());
+        int permits = batch.first().permits();
+        return DeadlockWatch.acquire(batch, of(thread), waits).stream()
+                .map(hold -> add(thread, hold, permits))
+                .toList();
     }
 
     /** Runs a body that can enter a hold which the caller has acquired, and will release. */

@@ -1,5 +1,6 @@
 package io.locker.spring.reactive;
 
+import java.util.Comparator;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.spring.hold.LockRequest;
@@ -169,8 +170,9 @@ final class HoldScope {
         return holds.stream();
     }
 
+    /** Returns the holds in the order of their names. */
     List<Hold> plainHolds() {
-        return holds().map(ScopedHold::hold).toList();
+        return holds().map(ScopedHold::hold).sorted(Comparator.comparing(Hold::name)).toList();
     }
 
     /** Returns a hold that the request can share. */

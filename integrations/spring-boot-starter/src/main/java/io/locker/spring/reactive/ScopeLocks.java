@@ -1,8 +1,16 @@
 package io.locker.spring.reactive;
 
+import io.locker.internal.holding.MultiLockTerms.Wait;
+import io.locker.internal.holding.BatchableHold;
+import io.locker.spring.hold.LockBatch;
+import io.locker.api.LockName;
+import java.util.function.Consumer;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Queue;
+import java.util.Collection;
+import java.util.ArrayList;
 import io.locker.api.Hold;
 import io.locker.api.LockTimeoutException;
-import io.locker.internal.holding.PendingHold;
 import io.locker.spring.hold.DeadlockWatch;
 import io.locker.spring.hold.LockRequest;
 import io.locker.spring.hold.ReentrantHold;
@@ -15,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -46,8 +53,14 @@ final class ScopeLocks {
     /** What the call has taken from outside its transaction, and gives back unless that keeps it. */
     private final Deque<HoldScope.Release> taken = new ConcurrentLinkedDeque<>();
 
-    private final List<ScopedHold> obtained = new CopyOnWriteArrayList<>();
-    private final List<Hold> acquired = new CopyOnWriteArrayList<>();
+    private final Queue<ScopedHold> obtained = new ConcurrentLinkedQueue<>();
+    private final Queue<Hold> acquired = new ConcurrentLinkedQueue<>();
+
+    /** The locks that the call cannot share, and has yet to acquire. Its steps never overlap. */
+    private final List<Lacking> lacking = new ArrayList<>();
+
+    /** A lock to acquire, and what else learns of its hold. */
+    private record Lacking(LockRequest request, Consumer<ScopedHold> onGrant) {}
 
     /** Distinguishes this call's timeout from one that the method itself throws. */
     static final class Busy extends RuntimeException {
@@ -78,19 +91,25 @@ final class ScopeLocks {
                 taken.stream().map(HoldScope.Release::start).toArray(CompletableFuture<?>[]::new)));
     }
 
-    /** Adds the locks to the scope one after the other, and completes on the {@link StartingThread}. */
+    /** Adds the locks to the scope, and completes on the {@link StartingThread}. */
     Mono<Void> enter(List<LockRequest> requests) {
         Mono<Void> entered = Flux.fromIterable(requests)
-                .concatMap(request ->
-                        whileOpen(() -> enter(request)).doOnNext(hold -> scope.add(hold.narrowedTo(request))))
-                .onErrorMap(LockTimeoutException.class, Busy::new)
-                .then();
+                .concatMap(request -> beforeBorrowing(request)
+                        .then(whileOpen(() -> enter(request)))
+                        .doOnNext(hold -> scope.add(hold.narrowedTo(request))))
+                .then(acquireLacking())
+                .onErrorMap(LockTimeoutException.class, Busy::new);
         // After a quick grant, concatMap completes on the subscriber's thread, whichever thread has delivered it.
         return starting.thread() == null ? entered.publishOn(Schedulers.fromExecutor(stages)) : entered;
     }
 
+    /** A turn at a caller's hold excludes parallel calls as a lock does, so the smaller names must come first. */
+    private Mono<Void> beforeBorrowing(LockRequest request) {
+        return lenders(request).findAny().isPresent() ? acquireLacking() : Mono.empty();
+    }
+
     /** Returns the holds that this call has acquired rather than shared. */
-    List<Hold> acquired() {
+    Collection<Hold> acquired() {
         return acquired;
     }
 
@@ -103,7 +122,7 @@ final class ScopeLocks {
     }
 
     /** Runs a step as a user of the scope, so that what it takes is given back. A cancelled call takes nothing. */
-    private Mono<ScopedHold> whileOpen(Supplier<Mono<ScopedHold>> step) {
+    private <T> Mono<T> whileOpen(Supplier<Mono<T>> step) {
         return Mono.defer(() -> {
             if (!scope.join()) {
                 return Mono.never();
@@ -116,6 +135,7 @@ final class ScopeLocks {
         });
     }
 
+    /** Returns a hold that the call can share, or else nothing, and notes the lock as lacking. */
     private Mono<ScopedHold> enter(LockRequest request) {
         HoldScope transaction = scope.transaction();
         if (transaction == null || lenders(request).anyMatch(lender -> transaction.equals(lender.transaction()))) {
@@ -137,7 +157,7 @@ final class ScopeLocks {
     private Mono<ScopedHold> obtain(LockRequest request) {
         TransactionHolds thread = ofThread;
         if (thread == null || request.isOneOfSeveral()) {
-            return acquire(request).doOnNext(obtained::add);
+            return lacks(request, hold -> {});
         }
         Turns.Turn turn = thread.transaction().queue(request);
         taken.addFirst(() -> end(turn));
@@ -151,17 +171,17 @@ final class ScopeLocks {
         ReentrantHold held = thread.find(request.name());
         if (held == null) {
             thread.checkSnapshot();
-            return acquire(request).doOnNext(thread::offer);
+            return lacks(request, thread::offer);
         }
         ScopedHold kept = ScopedHold.of(held.hold(), held.permits(), stages);
         if (!thread.mayShare(held) || !kept.covers(request)) {
             turn.end();
-            return acquire(request);
+            return lacks(request, hold -> {});
         }
         if (!thread.borrow(held)) {
             return await(held.futuresEnded(), request).then(whileOpen(() -> obtainInTurn(request, thread, turn)));
         }
-        taken.addFirst(() -> thread.release(held.hold()));
+        taken.addFirst(() -> thread.release(List.of(held.hold())));
         return Mono.just(kept);
     }
 
@@ -206,7 +226,36 @@ final class ScopeLocks {
                 .onErrorMap(TimeoutException.class, timeout -> request.missedTurn());
     }
 
-    private Mono<ScopedHold> acquire(LockRequest request) {
+    private Mono<ScopedHold> lacks(LockRequest request, Consumer<ScopedHold> onGrant) {
+        lacking.add(new Lacking(request, onGrant));
+        return Mono.empty();
+    }
+
+    /** Acquires the locks that are lacking at the time of the subscription, and adds them to the scope. */
+    private Mono<Void> acquireLacking() {
+        return Mono.defer(() -> {
+            List<Lacking> locks = List.copyOf(lacking);
+            lacking.clear();
+            if (locks.isEmpty()) {
+                return Mono.empty();
+            }
+            LockBatch batch = LockBatch.of(locks.stream().map(Lacking::request).toList());
+            return whileOpen(() -> acquire(batch)).doOnNext(holds -> add(locks, holds)).then();
+        });
+    }
+
+    private void add(List<Lacking> locks, List<Hold> holds) {
+        acquired.addAll(holds);
+        for (int i = 0; i < locks.size(); i++) {
+            LockRequest request = locks.get(i).request();
+            ScopedHold hold = ScopedHold.of(holds.get(i), request.permits(), stages);
+            locks.get(i).onGrant().accept(hold);
+            obtained.add(hold);
+            scope.add(hold.narrowedTo(request));
+        }
+    }
+
+    private Mono<List<Hold>> acquire(LockBatch batch) {
         if (scope.transaction() != null && !method.suspendsTransaction()) {
             ReactiveTransactions.checkSnapshot(method, context);
         }
@@ -214,46 +263,41 @@ final class ScopeLocks {
                 && ofThread == null
                 && scope.holds().findAny().isEmpty();
         CompletableFuture<Boolean> busy = new CompletableFuture<>();
-        CompletableFuture<Hold> granted = new CompletableFuture<>();
+        CompletableFuture<List<Hold>> granted = new CompletableFuture<>();
         CompletableFuture<Boolean> unwanted = new CompletableFuture<>();
-        CompletableFuture<Hold> claim = ReactiveThreads.offEventLoop(() -> {
-            if (!first || scope.withEnclosing().count() > 1) {
-                DeadlockWatch.watch(request, () -> otherLocks(request), granted);
+        boolean mayDeadlock = !first || scope.withEnclosing().count() > 1 || batch.requests().size() > 1;
+        Consumer<Wait> waits = wait -> {
+            CompletableFuture<?> unused = wait.busy().thenRun(() -> busy.complete(true));
+            if (mayDeadlock) {
+                DeadlockWatch.watch(batch, wait, () -> otherLocks(wait.name()), granted::completeExceptionally);
             }
-            CompletableFuture<Hold> sent = acquireInTrace(first ? request : request.waitingSince(start));
-            CompletableFuture<?> unusedWithdrawal = unwanted.thenRun(() -> sent.cancel(false));
-            if (sent instanceof PendingHold pending) {
-                CompletableFuture<?> unusedWait = pending.waiting().thenRun(() -> busy.complete(true));
-            }
-            return sent;
-        });
+        };
+        CompletableFuture<List<Hold>> claim = ReactiveThreads.offEventLoop(
+                () -> inTrace(() -> (first ? batch : batch.waitingSince(start)).acquireAsync(waits, unwanted)));
         CompletableFuture<?> unused = claim.handle(
-                (hold, failure) -> failure == null ? granted.complete(hold) : granted.completeExceptionally(failure));
+                (holds, failure) -> failure == null ? granted.complete(holds) : granted.completeExceptionally(failure));
         taken.addFirst(() -> {
             unwanted.complete(true);
-            return ofThread == null ? claim.thenCompose(Hold::releaseAsync) : claim.thenCompose(ofThread::release);
+            return ofThread == null ? claim.thenCompose(BatchableHold::releaseAllAsync) : claim.thenCompose(ofThread::release);
         });
-        return starting.await(granted, busy).map(hold -> {
-            acquired.add(hold);
-            return ScopedHold.of(hold, request.permits(), stages);
-        });
+        return starting.await(granted, busy);
     }
 
-    private List<Hold> otherLocks(LockRequest request) {
+    private List<Hold> otherLocks(LockName awaited) {
         Stream<Hold> ofScopes = Stream.concat(scope.withEnclosing(), Stream.ofNullable(scope.transaction()))
                 .flatMap(HoldScope::holds)
                 .filter(held -> held.permits() == 0)
                 .map(ScopedHold::hold);
         Stream<Hold> kept = Stream.ofNullable(ofThread)
                 .flatMap(TransactionHolds::keptLocks)
-                .filter(hold -> !hold.name().equals(request.name()));
+                .filter(hold -> !hold.name().equals(awaited));
         return Stream.concat(ofScopes, kept).toList();
     }
 
     /** Observers look for the caller's observation on the thread, but WebFlux keeps it in the subscriber's context. */
-    private CompletableFuture<Hold> acquireInTrace(LockRequest request) {
+    private <T> T inTrace(Supplier<T> acquire) {
         return context.getOrEmpty(OBSERVATION_KEY).orElse(null) instanceof Observation caller
-                ? caller.scoped(request::acquireAsync)
-                : request.acquireAsync();
+                ? caller.scoped(acquire)
+                : acquire.get();
     }
 }

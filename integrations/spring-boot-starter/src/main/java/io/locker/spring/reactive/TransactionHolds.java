@@ -1,5 +1,6 @@
 package io.locker.spring.reactive;
 
+import io.locker.internal.holding.BatchableHold;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.spring.hold.LockRequest;
@@ -140,7 +141,7 @@ final class TransactionHolds {
             });
             ReentrantHold kept = used.get(name);
             if (kept != null) {
-                kept.leave();
+                ReentrantHold.leave(List.of(kept));
             }
         });
         if (transaction.thread().equals(starting.thread()) && !starting.isCurrent() && transaction.isOpen()) {
@@ -150,14 +151,16 @@ final class TransactionHolds {
         }
     }
 
-    /** Ends the use of a hold, and releases it unless the transaction still keeps it. */
-    CompletableFuture<?> release(Hold hold) {
-        ReentrantHold held = used.get(hold.name());
-        if (held == null) {
-            return hold.releaseAsync();
+    /** Ends the use of holds, and releases those that the transaction does not keep. */
+    CompletableFuture<?> release(List<Hold> holds) {
+        List<Hold> ofCall = holds.stream().filter(hold -> !used.containsKey(hold.name())).toList();
+        List<ReentrantHold> ofThread = holds.stream()
+                .flatMap(hold -> Stream.ofNullable(used.get(hold.name())))
+                .toList();
+        List<ReentrantHold> unused = ofThread.stream().filter(held -> held.futureEnded(use)).toList();
+        if (!ofThread.isEmpty()) {
+            use.complete(true);
         }
-        boolean wasLast = held.futureEnded(use);
-        use.complete(true);
-        return wasLast ? held.releaseAsync() : use;
+        return CompletableFuture.allOf(BatchableHold.releaseAllAsync(ofCall), ReentrantHold.releaseAsync(unused));
     }
 }

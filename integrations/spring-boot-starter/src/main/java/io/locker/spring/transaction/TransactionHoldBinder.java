@@ -1,5 +1,6 @@
 package io.locker.spring.transaction;
 
+import java.util.List;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.spring.hold.ReentrantHold;
 import java.lang.reflect.Method;
@@ -21,10 +22,10 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 public final class TransactionHoldBinder {
     private TransactionHoldBinder() {}
 
-    /** Keeps the hold until the transaction has ended, and rolls that back if the hold is lost before the commit. */
-    public static void join(ReentrantHold held) {
+    /** Keeps holds until the transaction has ended, and rolls that back if a hold is lost before the commit. */
+    public static void join(List<ReentrantHold> holds) {
         if (CallersTransaction.isSupported()) {
-            Synchronization.register(held);
+            Synchronization.register(holds);
         }
     }
 
@@ -104,9 +105,17 @@ public final class TransactionHoldBinder {
             return created;
         }
 
-        static void register(ReentrantHold held) {
-            if (isPossible() && registered().noneMatch(own -> own.kept.contains(held))) {
-                registerNew().keep(() -> held);
+        static void register(List<ReentrantHold> holds) {
+            if (!isPossible()) {
+                return;
+            }
+            List<Synchronization> older = registered().toList();
+            List<ReentrantHold> unkept = holds.stream()
+                    .filter(held -> older.stream().noneMatch(own -> own.kept.contains(held)))
+                    .toList();
+            if (!unkept.isEmpty()) {
+                Synchronization created = registerNew();
+                unkept.forEach(held -> created.keep(() -> held));
             }
         }
 
@@ -159,7 +168,7 @@ public final class TransactionHoldBinder {
                 closed = true;
             }
             ended.complete(true);
-            kept.forEach(ReentrantHold::leaveTransaction);
+            ReentrantHold.leaveTransaction(kept);
         }
     }
 }
