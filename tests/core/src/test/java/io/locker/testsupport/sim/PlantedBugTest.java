@@ -102,6 +102,7 @@ final class PlantedBugTest {
                 PlantedBugSearch.of(PlantedBug.REST_LEFT_TO_OTHERS, STORE, PROMPTNESS),
                 PlantedBugSearch.of(PlantedBug.NUMBER_GUESSED, STORE, TICKETS),
                 PlantedBugSearch.of(PlantedBug.MODE_LOST, STORE, EXCLUSION, TOKEN_ORDER, MACHINE),
+                PlantedBugSearch.of(PlantedBug.MULTI_LOCK_KEEPS_GREATER_NAMES, STORE, LIVENESS),
                 PlantedBugSearch.of(PlantedBug.WORK_RENUMBERED, STORE, MERGED),
                 PlantedBugSearch.of(PlantedBug.WORK_TAKEN_FOR_DONE, STORE, MERGED),
                 PlantedBugSearch.of(PlantedBug.RESULTS_MIXED_UP, STORE, MERGED),
@@ -129,6 +130,7 @@ final class PlantedBugTest {
                 PlantedBugSearch.of(PlantedBug.LIFT_FORGOTTEN, HOST, TOKEN_ORDER),
                 PlantedBugSearch.of(PlantedBug.EXPIRY_UNCHECKED, HOST, EXCLUSION),
                 PlantedBugSearch.of(PlantedBug.RETRY_RENUMBERED, HOST, LIVENESS, NOTHING_LEFT, FIFO),
+                PlantedBugSearch.of(PlantedBug.MULTI_LOCK_KEEPS_GREATER_NAMES, HOST, LIVENESS),
                 PlantedBugSearch.of(PlantedBug.WORK_RENUMBERED, HOST, MERGED),
                 PlantedBugSearch.of(PlantedBug.RESULTS_MIXED_UP, HOST, MERGED),
                 PlantedBugSearch.of(PlantedBug.RESOURCE_UNFENCED, HOST, FENCE));

@@ -43,8 +43,9 @@ public final class SimMerging {
      * Starts the callers of a new process, if this world has any.
      *
      * @param process the process
+     * @return whether it has, in which case they are the process's only listener
      */
-    public void start(CallerProcess process) {
+    public boolean start(CallerProcess process) {
         if (callersPerProcess > 0) {
             SimMergingClient client = new SimMergingClient(this, world, process, dice.split());
             clients.add(client);
@@ -52,6 +53,7 @@ public final class SimMerging {
                 client.callNext();
             }
         }
+        return callersPerProcess > 0;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.locker.testsupport.sim.store;
 
+import io.locker.testsupport.sim.multilock.SimMultiLocks;
 import io.locker.api.LockName;
 import io.locker.spi.StoreSessions.NewSession;
 import io.locker.statemachine.ClaimId;
@@ -52,6 +53,7 @@ public final class StoreWorld implements SimulatedWorld {
     private final List<StoreClientProcess> processes = new ArrayList<>();
     private final List<Caller> callers = new ArrayList<>();
     private final SimMerging merging;
+    private final SimMultiLocks multiLocks;
     /** Whether the limits are so low that the store refuses claims. */
     private final boolean refuses;
 
@@ -71,6 +73,7 @@ public final class StoreWorld implements SimulatedWorld {
         trace = new Trace(timeline, keepsText);
         dice = new SeededRandom(seed);
         merging = new SimMerging(this, seed, bugs);
+        multiLocks = new SimMultiLocks(this, seed, bugs);
         scenario = StoreScenario.of(dice.split(), bugs);
         StoreCharacteristics rules = scenario.rules();
         refuses = scenario.lockSettings().limits().lock().waiting() < 100;
@@ -141,6 +144,7 @@ public final class StoreWorld implements SimulatedWorld {
                     timeline.now() + scenario.settling() + scenario.times().calm());
         }
         drain();
+        multiLocks.drain(patience());
         finish();
     }
 
@@ -162,8 +166,8 @@ public final class StoreWorld implements SimulatedWorld {
             callers.add(caller);
             caller.live();
         }
-        if (!refuses) {
-            merging.start(process);
+        if (!refuses && !merging.start(process)) {
+multiLocks.start(process, () -> crash(process));
         }
         return process;
     }

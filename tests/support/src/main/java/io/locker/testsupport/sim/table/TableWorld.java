@@ -1,5 +1,6 @@
 package io.locker.testsupport.sim.table;
 
+import io.locker.testsupport.sim.multilock.SimMultiLocks;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
@@ -53,6 +54,7 @@ public abstract class TableWorld implements SimulatedWorld {
     private final TicketNumberCheck tickets = new TicketNumberCheck();
     private final List<Caller> callers = new ArrayList<>();
     private final SimMerging merging;
+    private final SimMultiLocks multiLocks;
     private int born;
     private boolean healed;
     private long healedAt;
@@ -62,6 +64,7 @@ public abstract class TableWorld implements SimulatedWorld {
         trace = new Trace(timeline, keepsText);
         dice = new SeededRandom(seed);
         merging = new SimMerging(this, seed, bugs);
+        multiLocks = new SimMultiLocks(this, seed, bugs);
         scenario = TableScenario.of(dice.split(), bugs);
         resource = new SimFencedResource(trace, !bugs.contains(PlantedBug.RESOURCE_UNFENCED));
     }
@@ -85,6 +88,7 @@ public abstract class TableWorld implements SimulatedWorld {
         timeline.runUntil(scenario.times().chaos());
         heal();
         drain();
+        multiLocks.drain(scenario.patience());
         finish();
     }
 
@@ -101,7 +105,9 @@ public abstract class TableWorld implements SimulatedWorld {
             }
             caller.live();
         }
-        merging.start(process);
+        if (!merging.start(process)) {
+multiLocks.start(process, () -> crash(process));
+}
     }
 
     /**

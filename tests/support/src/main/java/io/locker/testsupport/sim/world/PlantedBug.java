@@ -169,6 +169,8 @@ public enum PlantedBug {
     SENT_WORK_CALLED_UNSEEN,
     /** The resource forgets that an operation has failed, so a late copy applies it. */
     FAILURE_FORGOTTEN,
+    /** A multi-lock keeps the names that it has tried ahead while it waits for a smaller one. */
+    MULTI_LOCK_KEEPS_GREATER_NAMES,
     /** The resource checks no token. A lock alone does not stop a late holder. */
     RESOURCE_UNFENCED;
 
