@@ -4,6 +4,7 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.LockMode;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,12 @@ public final class LockedRules {
         if (!condition) {
             throw new IllegalArgumentException(otherwise);
         }
+    }
+
+    /** Returns the templates of an annotation's names, and refuses both attributes at once. */
+    public static List<String> templates(String value, String[] all) {
+        require(all.length == 0 || value.isEmpty(), "The attributes value and all must not both be set.");
+        return all.length == 0 ? List.of(value) : List.of(all);
     }
 
     /** Refuses a guard for holds that several callers can have at once, whose tokens therefore have no order. */

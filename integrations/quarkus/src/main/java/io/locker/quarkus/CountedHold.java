@@ -3,8 +3,11 @@ package io.locker.quarkus;
 import io.locker.api.Hold;
 import io.locker.api.NotPermittedException;
 import io.locker.api.Release;
+import io.locker.internal.holding.BatchableHold;
 import io.locker.internal.holding.FixedModeHold;
 import io.locker.internal.holding.RunningCalls;
+import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -26,11 +29,16 @@ final class CountedHold extends FixedModeHold {
         return users.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
     }
 
-    void leave() {
-        if (users.decrementAndGet() == 0) {
-            try (call) {
-                delegate().close();
-            }
+    /** Removes one user of each hold, and releases those together that have none left. */
+    static void leave(List<CountedHold> holds) {
+        List<CountedHold> unused = holds.stream()
+                .filter(hold -> hold.users.decrementAndGet() == 0)
+                .sorted(Comparator.comparing(CountedHold::name))
+                .toList();
+        try {
+            BatchableHold.closeAll(unused.stream().map(hold -> hold.delegate()).toList());
+        } finally {
+            unused.forEach(hold -> hold.call.close());
         }
     }
 

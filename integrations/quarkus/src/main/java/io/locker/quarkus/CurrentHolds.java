@@ -8,6 +8,8 @@ import io.locker.spi.TimeSource;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The holds of the {@link Locked} methods that a thread is running. Inject this bean to read a fencing token, or to
@@ -18,15 +20,21 @@ public final class CurrentHolds {
     private final HoldsByOwner<CountedHold> holds = new HoldsByOwner<>(CountedHold::name);
     private final RunningCalls runningCalls = new RunningCalls(TimeSource.system());
 
+    /** The threads whose innermost method names its locks with {@link Locked#all()}. */
+    private final Set<Thread> withSeveral = ConcurrentHashMap.newKeySet();
+
     CurrentHolds() {}
 
     /**
      * Returns the hold of the calling thread's innermost {@link Locked} method. No I/O.
      *
      * @return the hold
-     * @throws IllegalStateException if the thread is not inside such a method
+     * @throws IllegalStateException if the thread is not inside such a method, or that has {@link Locked#all()}
      */
     public Hold get() {
+        if (withSeveral.contains(Thread.currentThread())) {
+            throw new IllegalStateException("The @Locked method has several locks; pass the name of one to get.");
+        }
         return all().stream()
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("The thread is not inside a @Locked method."));
@@ -59,6 +67,12 @@ public final class CurrentHolds {
 
     void remove(CountedHold hold) {
         holds.remove(Thread.currentThread(), hold);
+    }
+
+    /** Notes whether the thread's innermost method has several locks, and returns what was noted before. */
+    boolean setSeveral(boolean several) {
+        Thread thread = Thread.currentThread();
+        return several ? !withSeveral.add(thread) : withSeveral.remove(thread);
     }
 
     RunningCalls runningCalls() {

@@ -26,8 +26,7 @@ final class JobMethod {
         this.method = method;
         this.job = job;
         this.defaultWaitTime = defaultWaitTime;
-        locked = new LockedMethod(
-                method, new AsLocked(job), defaultWaitTime, () -> NameTemplate.ofJob(job.value(), method));
+        locked = new LockedMethod(method, new AsLocked(job), defaultWaitTime, text -> NameTemplate.ofJob(text, method));
         require(
                 method.getParameterCount() == 1
                         && method.getParameterTypes()[0].getName().equals("io.quarkus.scheduler.ScheduledExecution"),
@@ -88,12 +87,12 @@ final class JobMethod {
 
     /** Returns the name of the job. The bean may be null unless the name depends on it. */
     LockName nameOf(@Nullable Object bean) {
-        return locked.lockName(new Object[] {bean});
+        return locked.locksOf(new Object[] {bean}).firstKey();
     }
 
     /** Returns the method as one that locks the given name. */
     LockedMethod locking(LockName name) {
-        return new LockedMethod(method, new AsLocked(job), defaultWaitTime, () -> new NameTemplate(name, method));
+        return new LockedMethod(method, new AsLocked(job), defaultWaitTime, text -> new NameTemplate(name, method));
     }
 
     /** The annotation that gives a job its lock. */
@@ -113,6 +112,11 @@ final class JobMethod {
         @Override
         public String maxHold() {
             return job.maxHold();
+        }
+
+        @Override
+        public String[] all() {
+            return new String[0];
         }
 
         @Override

@@ -46,7 +46,20 @@ public @interface Locked {
      * @return the template of the name; at most 200 characters
      */
     @Nonbinding
-    String value();
+    String value() default "";
+
+    /**
+     * Names several locks, instead of {@link #value()}. The call takes all of them or none, within one
+     * {@link #waitTime()}, and as a {@link io.locker.api.MultiLock} does, so that two calls cannot deadlock.
+     *
+     * <p>An iterable or an array yields one lock for each element, as in <code>stock/{ids}</code>, and
+     * <code>stock/{lines.sku}</code> reads a property of each. Several of them in one template yield each combination.
+     * If they are empty, the method runs without a lock.
+     *
+     * @return the templates of the names, which are also their labels in metrics
+     */
+    @Nonbinding
+    String[] all() default {};
 
     /**
      * Says whether the database checks the fencing token at the start of the method's transaction. If the check fails,

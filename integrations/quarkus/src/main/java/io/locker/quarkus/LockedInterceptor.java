@@ -1,6 +1,7 @@
 package io.locker.quarkus;
 
 import io.locker.Locker;
+import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
@@ -17,10 +18,12 @@ import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +47,12 @@ final class LockedInterceptor {
     private final CurrentHolds current;
     private final TransactionHolds transaction;
     private final TransactionGuard guard;
+
+    /** The rest of a call, which runs under the given holds. */
+    interface Rest {
+        @Nullable
+        Object run(List<CountedHold> holds) throws Exception;
+    }
 
     @Inject
     LockedInterceptor(
@@ -76,26 +85,23 @@ final class LockedInterceptor {
                 : runAttemptsUnderOneHold(call, method, chain);
     }
 
-    /** Keeps the first hold that an attempt gets, so that the later attempts enter it like nested calls. */
+    /** Keeps the first holds that an attempt gets, so that the later attempts enter them like nested calls. */
     private @Nullable Object runAttemptsUnderOneHold(
             InvocationContext call, LockedMethod method, InterceptorChain chain) throws Exception {
         List<CountedHold> kept = new ArrayList<>();
         try {
             return chain.proceed(
                     call,
-                    attempt -> run(attempt, method, () -> {
-                        CountedHold hold = current.all().get(0);
-                        if (kept.isEmpty() && hold.enter()) {
-                            kept.add(hold);
-                            current.add(hold);
+                    attempt -> run(attempt, method, holds -> {
+                        if (kept.isEmpty()) {
+                            holds.stream().filter(CountedHold::enter).forEach(kept::add);
+                            kept.forEach(current::add);
                         }
-                        return proceed(attempt, method);
+                        return proceed(attempt, method, holds);
                     }));
         } finally {
-            for (CountedHold hold : kept) {
-                current.remove(hold);
-                hold.leave();
-            }
+            kept.forEach(current::remove);
+            CountedHold.leave(kept);
         }
     }
 
@@ -106,44 +112,44 @@ final class LockedInterceptor {
         }
     }
 
-    /** Runs the method under its lock. */
+    /** Runs the method under its locks. */
     @Nullable
     Object run(InvocationContext call, LockedMethod method) throws Exception {
-        return run(call, method, () -> proceed(call, method));
+        return run(call, method, holds -> proceed(call, method, holds));
     }
 
-    /** Runs the method, whose lock the thread has just entered. */
+    /** Runs the method, whose holds the thread has just entered. */
     @Nullable
-    Object proceed(InvocationContext call, LockedMethod method) throws Exception {
+    Object proceed(InvocationContext call, LockedMethod method, List<CountedHold> holds) throws Exception {
         return method.annotation().interruptOnLoss()
-                ? InterruptOnLoss.run(List.of(current.get()), call::proceed)
+                ? InterruptOnLoss.run(List.copyOf(holds), call::proceed)
                 : call.proceed();
     }
 
-    /** Runs the rest of a call under the method's lock. */
+    /** Runs the rest of a call under the method's locks. */
     @Nullable
-    Object run(InvocationContext call, LockedMethod method, Callable<@Nullable Object> rest) throws Exception {
-        LockName name = method.lockName(call.getParameters());
+    Object run(InvocationContext call, LockedMethod method, Rest rest) throws Exception {
+        Locked locked = method.annotation();
+        SortedMap<LockName, String> locks = method.locksOf(call.getParameters());
         boolean joins = transaction.isActive() && !runsOutsideCallersTransaction(call);
-        if (method.annotation().guard()) {
-            guard.prepare(method.annotation().dataSource());
+        if (locked.guard()) {
+            guard.prepare(locked.dataSource());
         }
         long start = System.nanoTime();
-        CountedHold hold;
+        List<CountedHold> holds;
         try {
-            hold = enter(method, name, joins);
+            holds = enter(method, locks, joins);
         } catch (LockTimeoutException busy) {
-            if (method.annotation().onBusy() == OnBusy.SKIP) {
+            if (locked.onBusy() == OnBusy.SKIP) {
                 return method.emptyResult();
             }
             throw busy;
         }
-        if (method.annotation().guard()) {
+        if (locked.guard()) {
             GuardInterceptor.schedule(
-                    call,
-                    () -> guard.check(method.annotation().dataSource(), List.of(hold), method.waitTimeLeft(start)));
+                    call, () -> guard.check(locked.dataSource(), List.copyOf(holds), method.waitTimeLeft(start)));
         }
-        return runAndLeave(rest, method, hold, joins);
+        return runAndLeave(rest, method, holds, joins);
     }
 
     private static boolean runsOutsideCallersTransaction(InvocationContext call) {
@@ -152,15 +158,34 @@ final class LockedInterceptor {
                 && (transactional.value() == TxType.REQUIRES_NEW || transactional.value() == TxType.NOT_SUPPORTED);
     }
 
-    /** Enters the hold of an outer call or of the caller's transaction, or else acquires one. */
-    private CountedHold enter(LockedMethod method, LockName name, boolean joins) {
-        Optional<CountedHold> held = current.find(name).or(() -> transaction.find(name));
-        if (held.isPresent()) {
-            checkMode(held.get(), method.annotation().mode());
-            if (held.get().enter()) {
-                return held.get();
+    /**
+     * Enters the holds of an outer call or of the caller's transaction, and acquires the other locks together. Returns
+     * the holds in the order of their names, or else has entered none.
+     */
+    private List<CountedHold> enter(LockedMethod method, SortedMap<LockName, String> locks, boolean joins) {
+        List<CountedHold> entered = new ArrayList<>();
+        SortedMap<LockName, String> lacking = new TreeMap<>();
+        try {
+            locks.forEach((name, template) -> reenter(name, method.annotation().mode())
+                    .ifPresentOrElse(entered::add, () -> lacking.put(name, template)));
+            if (!lacking.isEmpty()) {
+                entered.addAll(acquire(method, lacking, joins));
             }
+        } catch (RuntimeException | Error e) {
+            CountedHold.leave(entered);
+            throw e;
         }
+        entered.sort(Comparator.comparing(CountedHold::name));
+        return entered;
+    }
+
+    private Optional<CountedHold> reenter(LockName name, LockMode mode) {
+        Optional<CountedHold> held = current.find(name).or(() -> transaction.find(name));
+        held.ifPresent(hold -> checkMode(hold, mode));
+        return held.filter(CountedHold::enter);
+    }
+
+    private List<CountedHold> acquire(LockedMethod method, SortedMap<LockName, String> locks, boolean joins) {
         if (joins && !method.annotation().joinTransaction()) {
             throw new IllegalStateException(
                     "The caller's transaction began before the lock, so it may have read stale data; put @Locked on"
@@ -170,8 +195,10 @@ final class LockedInterceptor {
         if (joins) {
             transaction.warnOfOlderTransaction(method);
         }
-        return new CountedHold(
-                method.acquire(locker.get(), name), current.runningCalls().begin(name.value()));
+        return method.acquire(locker.get(), locks).stream()
+                .map(hold -> new CountedHold(
+                        hold, current.runningCalls().begin(hold.name().value())))
+                .toList();
     }
 
     private static void checkMode(CountedHold held, LockMode wanted) {
@@ -182,25 +209,27 @@ final class LockedInterceptor {
         }
     }
 
-    private @Nullable Object runAndLeave(
-            Callable<@Nullable Object> rest, LockedMethod method, CountedHold hold, boolean joins) throws Exception {
+    private @Nullable Object runAndLeave(Rest rest, LockedMethod method, List<CountedHold> holds, boolean joins)
+            throws Exception {
         Object result = null;
         Exception failure = null;
         LossCheck check;
-        current.add(hold);
+        holds.forEach(current::add);
+        boolean callerHasSeveral = current.setSeveral(method.hasSeveralLocks());
         try {
             if (joins) {
-                transaction.join(hold);
+                transaction.join(holds);
             }
-            hold.check();
-            result = rest.call();
+            holds.forEach(Hold::check);
+            result = rest.run(holds);
             method.checkResult(result);
         } catch (Exception e) {
             failure = e;
         } finally {
-            current.remove(hold);
-            check = LossCheck.atEndOfWork(List.of(hold));
-            hold.leave();
+            current.setSeveral(callerHasSeveral);
+            holds.forEach(current::remove);
+            check = LossCheck.atEndOfWork(List.copyOf(holds));
+            CountedHold.leave(holds);
         }
         if (check.failureOf(result, failure).orElse(null) instanceof Exception thrown) {
             throw thrown;

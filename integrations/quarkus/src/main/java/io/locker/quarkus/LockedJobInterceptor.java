@@ -47,8 +47,8 @@ final class LockedJobInterceptor {
         }
         RunOffer offer = job.offerOf(call.getParameters()[0]).orElse(null);
         if (offer == null) {
-            return locking.run(call, job.locked(), () -> {
-                job.scheduled().runUnder(current.get(), hold -> locking.proceed(call, job.locked()));
+            return locking.run(call, job.locked(), holds -> {
+                job.scheduled().runUnder(holds.get(0), hold -> locking.proceed(call, job.locked(), holds));
                 return null;
             });
         }

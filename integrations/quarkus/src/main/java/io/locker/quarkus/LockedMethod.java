@@ -7,13 +7,19 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.internal.framework.LockedRules;
+import io.locker.internal.holding.MultiLockTerms;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A method with its validated {@link Locked} annotation. */
@@ -23,20 +29,24 @@ final class LockedMethod {
 
     private final Method method;
     private final Locked locked;
-    private final NameTemplate name;
+    private final Map<String, NameTemplate> templates = new LinkedHashMap<>();
     private final AcquireOptions options;
 
     /** Throws an {@link IllegalArgumentException} that names the method if the annotation cannot be honoured. */
     LockedMethod(Method method, Locked locked, Optional<Duration> defaultWaitTime) {
-        this(method, locked, defaultWaitTime, () -> new NameTemplate(locked.value(), method));
+        this(method, locked, defaultWaitTime, text -> new NameTemplate(text, method, locked.all().length > 0));
     }
 
-    LockedMethod(Method method, Locked locked, Optional<Duration> defaultWaitTime, Supplier<NameTemplate> template) {
+    LockedMethod(
+            Method method, Locked locked, Optional<Duration> defaultWaitTime, Function<String, NameTemplate> parser) {
         this.method = method;
         this.locked = locked;
         try {
             checkSignature(method, locked);
-            name = template.get();
+            for (String text : LockedRules.templates(locked.value(), locked.all())) {
+                // The options refuse a template that is too long.
+                templates.put(AcquireOptions.defaults().nameTemplate(text).nameTemplate(), parser.apply(text));
+            }
             options = optionsOf(locked, defaultWaitTime);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(e.getMessage() + " method=" + nameOf(method), e);
@@ -95,18 +105,36 @@ final class LockedMethod {
                 .orElse(null);
     }
 
-    LockName lockName(@Nullable Object[] arguments) {
-        return name.expand(arguments);
+    boolean hasSeveralLocks() {
+        return locked.value().isEmpty();
     }
 
-    Hold acquire(Locker locker, LockName lockName) {
+    /** Returns the locks of one call, each with its template. */
+    SortedMap<LockName, String> locksOf(@Nullable Object[] arguments) {
+        SortedMap<LockName, String> locks = new TreeMap<>();
+        templates.forEach(
+                (text, template) -> template.expand(arguments).forEach(name -> locks.putIfAbsent(name, text)));
+        return locks;
+    }
+
+    /** Acquires one or more of the {@linkplain #locksOf locks of a call}, or else leaves nothing locked. */
+    List<Hold> acquire(Locker locker, SortedMap<LockName, String> locks) {
+        LockName first = locks.firstKey();
+        AcquireOptions labelled = options.nameTemplate(locks.getOrDefault(first, ""));
         try {
-            return LockedRules.inMode(locker.lock(lockName.value()), locked.mode())
-                    .acquire(options);
+            if (locks.size() == 1) {
+                return List.of(LockedRules.inMode(locker.lock(first.value()), locked.mode())
+                        .acquire(labelled));
+            }
+            String[] names = locks.keySet().stream().map(LockName::value).toArray(String[]::new);
+            return new MultiLockTerms(locked.mode(), 0, 0, locks, wait -> {})
+                    .applyTo(locker.all(names))
+                    .acquire(labelled)
+                    .holds();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             CancellationException cancelled =
-                    new CancellationException("The wait for the lock was interrupted. name=" + lockName);
+                    new CancellationException("The wait for the lock was interrupted. name=" + first);
             cancelled.initCause(e);
             throw cancelled;
         }

@@ -1,10 +1,12 @@
 package io.locker.quarkus;
 
 import io.locker.api.LockName;
-import io.locker.internal.framework.NamePart;
+import io.locker.internal.framework.Elements;
+import io.locker.internal.framework.NameComposer;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,32 +21,35 @@ import org.jspecify.annotations.Nullable;
 /** The name of a lock, with placeholders for the arguments of a method. */
 final class NameTemplate {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([^{}]*)}");
+    private static final String ADVICE_ON_NULL = "Use an argument that is always set.";
 
     private final String text;
-    private final Method method;
+    private final NameComposer composer;
     private final @Nullable LockName fixed;
     private final List<Part> parts = new ArrayList<>();
 
     private interface Part {
-        String textFor(@Nullable Object[] arguments);
-    }
-
-    private interface Reader {
         @Nullable
-        Object read(Object owner) throws ReflectiveOperationException;
+        Object valueFor(@Nullable Object[] arguments);
     }
 
-    private record Property(Class<?> type, Reader reader) {}
+    private interface Reader extends Elements.Reader<ReflectiveOperationException> {}
 
-    /** Parses a template, and throws an {@link IllegalArgumentException} if it does not fit the method. */
-    NameTemplate(String text, Method method) {
-        this(text, method, (template, path) -> template.addPlaceholder(path, method.getParameters()));
+    private record Property(Type type, Reader reader) {}
+
+    /**
+     * Parses a template, and throws an {@link IllegalArgumentException} if it does not fit the method.
+     *
+     * @param perElement whether each element of an iterable or an array names a lock
+     */
+    NameTemplate(String text, Method method, boolean perElement) {
+        this(text, method, perElement, (template, path) -> template.addPlaceholder(path, method.getParameters()));
     }
 
     /** Parses a template over the getters of a bean, which {@link #expand} takes as its only argument. */
     static NameTemplate ofJob(String text, Method method) {
         Class<?> bean = method.getDeclaringClass();
-        return new NameTemplate(text, method, (template, path) -> {
+        return new NameTemplate(text, method, false, (template, path) -> {
             // A client proxy forwards methods, but not fields.
             if (getterOf(bean, path.get(0)).isEmpty()) {
                 throw new IllegalArgumentException(
@@ -57,13 +62,14 @@ final class NameTemplate {
 
     /** Creates the template of a fixed name, whose braces are text. */
     NameTemplate(LockName name, Method method) {
-        this.method = method;
         text = name.value();
+        composer = new NameComposer(text, method, false, ADVICE_ON_NULL);
         fixed = name;
     }
 
-    private NameTemplate(String text, Method method, BiConsumer<NameTemplate, List<String>> placeholders) {
-        this.method = method;
+    private NameTemplate(
+            String text, Method method, boolean perElement, BiConsumer<NameTemplate, List<String>> placeholders) {
+        composer = new NameComposer(text, method, perElement, ADVICE_ON_NULL);
         this.text = text;
         fixed = null;
         if (text.isBlank()) {
@@ -88,18 +94,37 @@ final class NameTemplate {
 
     private void addPlaceholder(List<String> path, Parameter[] parameters) {
         int position = positionOf(path.get(0), parameters);
-        addProperty(position, parameters[position].getType(), path.subList(1, path.size()));
+        addProperty(position, parameters[position].getParameterizedType(), path.subList(1, path.size()));
     }
 
-    private void addProperty(int position, Class<?> owner, List<String> path) {
-        Class<?> type = owner;
+    private void addProperty(int position, Type owner, List<String> path) {
+        Type type = owner;
+        boolean ofEach = false;
         List<Reader> readers = new ArrayList<>();
         for (String name : path) {
-            Property property = propertyOf(type, name);
-            readers.add(property.reader);
+            if (ofEach || readsElements(type, name)) {
+                ofEach = true;
+                type = Elements.typeIn(type).orElse(type);
+            }
+            Property property = propertyOf(Elements.classOf(type), name);
+            readers.add(ofEach ? many -> Elements.map(many, property.reader) : property.reader);
             type = property.type;
         }
-        parts.add(arguments -> textOf(follow(arguments[position], readers)));
+        parts.add(arguments -> follow(arguments[position], readers));
+    }
+
+    /** Returns whether a property is that of a collection's elements rather than its own. */
+    private boolean readsElements(Type owner, String property) {
+        Optional<Type> element = Elements.typeIn(owner).filter(any -> composer.perElement());
+        if (element.isEmpty() || find(Elements.classOf(owner), property).isEmpty()) {
+            return element.isPresent();
+        }
+        if (find(Elements.classOf(element.get()), property).isPresent()) {
+            throw new IllegalArgumentException(
+                    "Both a collection and its elements have a property in the lock's name; pass a list of the values"
+                            + " instead. found=" + property + " template=" + text);
+        }
+        return false;
     }
 
     private static int positionOf(String argument, Parameter[] parameters) {
@@ -115,9 +140,12 @@ final class NameTemplate {
     }
 
     /** Prefers a getter: Quarkus generates one for each field of an entity, and only that loads a lazy value. */
+    private static Optional<Property> find(Class<?> type, String property) {
+        return getterOf(type, property).or(() -> publicField(type, property));
+    }
+
     private static Property propertyOf(Class<?> type, String property) {
-        return getterOf(type, property)
-                .or(() -> publicField(type, property))
+        return find(type, property)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "The lock name refers to a property that has no public getter or field. found=" + property
                                 + " type=" + type.getName()));
@@ -130,7 +158,7 @@ final class NameTemplate {
                 .flatMap(name -> publicMethod(type, name).stream())
                 .filter(getter -> getter.getReturnType() != void.class && getter.trySetAccessible())
                 .findFirst()
-                .map(getter -> new Property(getter.getReturnType(), getter::invoke));
+                .map(getter -> new Property(getter.getGenericReturnType(), getter::invoke));
     }
 
     private static Optional<Method> publicMethod(Class<?> type, String name) {
@@ -145,20 +173,20 @@ final class NameTemplate {
         try {
             return Optional.of(type.getField(name))
                     .filter(field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible())
-                    .map(field -> new Property(field.getType(), field::get));
+                    .map(field -> new Property(field.getGenericType(), field::get));
         } catch (NoSuchFieldException e) {
             return Optional.empty();
         }
     }
 
-    /** Returns the name for one call. */
-    LockName expand(@Nullable Object[] arguments) {
+    /** Returns the names for one call: exactly one, unless each element names a lock. */
+    List<LockName> expand(@Nullable Object[] arguments) {
         if (fixed != null) {
-            return fixed;
+            return List.of(fixed);
         }
-        StringBuilder name = new StringBuilder();
-        parts.forEach(part -> name.append(part.textFor(arguments)));
-        return LockName.encode(name.toString());
+        List<@Nullable Object> values = new ArrayList<>();
+        parts.forEach(part -> values.add(part.valueFor(arguments)));
+        return composer.namesOf(values);
     }
 
     private @Nullable Object follow(@Nullable Object argument, List<Reader> readers) {
@@ -171,12 +199,5 @@ final class NameTemplate {
             }
         }
         return value;
-    }
-
-    private String textOf(@Nullable Object value) {
-        if (value == null) {
-            throw new IllegalArgumentException("A part of the lock's name is null. template=" + text);
-        }
-        return NamePart.textOf(value, text, method);
     }
 }

@@ -13,6 +13,8 @@ import jakarta.transaction.TransactionScoped;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,7 +49,7 @@ final class TransactionHolds {
 
     /** Ties a new transaction to the locks of its thread, whether an annotation or the program has begun it. */
     void transactionBegan(@Observes @Initialized(TransactionScoped.class) Object event) {
-        current.all().forEach(this::join);
+        join(current.all());
     }
 
     /** Returns whether the thread is in a transaction that can still commit. */
@@ -74,17 +76,23 @@ final class TransactionHolds {
                 .flatMap(transaction -> holds.named(transaction, name).stream().findFirst());
     }
 
-    /** Lets the thread's transaction keep a hold, if there is one that can still commit. */
-    void join(CountedHold hold) {
-        if (registry == null || !isActive()) {
+    /** Lets the thread's transaction keep holds, if there is one that can still commit. */
+    void join(List<CountedHold> offered) {
+        if (registry == null || offered.isEmpty() || !isActive()) {
             return;
         }
         Object transaction = registry.getTransactionKey();
-        if (holds.named(transaction, hold.name()).contains(hold) || !hold.enter()) {
+        List<CountedHold> joined = new ArrayList<>();
+        for (CountedHold hold : offered) {
+            if (!holds.named(transaction, hold.name()).contains(hold) && hold.enter()) {
+                holds.addFirst(transaction, hold);
+                joined.add(hold);
+            }
+        }
+        if (joined.isEmpty()) {
             return;
         }
-        holds.addFirst(transaction, hold);
-        Synchronization completion = new Completion(transaction, hold);
+        Synchronization completion = new Completion(transaction, joined);
         try {
             registry.registerInterposedSynchronization(completion);
         } catch (RuntimeException timedOutMeanwhile) {
@@ -95,23 +103,23 @@ final class TransactionHolds {
 
     private final class Completion implements Synchronization {
         private final Object transaction;
-        private final CountedHold hold;
+        private final List<CountedHold> joined;
 
-        Completion(Object transaction, CountedHold hold) {
+        Completion(Object transaction, List<CountedHold> joined) {
             this.transaction = transaction;
-            this.hold = hold;
+            this.joined = joined;
         }
 
         /** An exception from this method makes the transaction manager roll back. */
         @Override
         public void beforeCompletion() {
-            hold.check();
+            joined.forEach(CountedHold::check);
         }
 
         @Override
         public void afterCompletion(int status) {
-            holds.remove(transaction, hold);
-            hold.leave();
+            joined.forEach(hold -> holds.remove(transaction, hold));
+            CountedHold.leave(joined);
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.LockName;
 import io.locker.quarkus.base.InheritedMethods;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.SubmissionPublisher;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class LockedDeclarationTest {
 
     record Order(long id, Customer customer) {}
+
+    record Shirt(int size) {}
 
     static class Customer {
         public String name = "not loaded";
@@ -56,13 +59,30 @@ final class LockedDeclarationTest {
 
         @Locked("order/#{#id}")
         void springSyntax(long id) {}
+
+        @Locked
+        void unnamed() {}
+
+        @Locked(value = "a", all = "b")
+        void namedTwice() {}
+
+        @Locked(all = "order/{orders.total}")
+        void unknownOfEach(List<Order> orders) {}
+
+        @Locked("order/{orders.id}")
+        void ofEachInOneName(List<Order> orders) {}
+
+        @Locked(all = "shirt/{shirts.size}")
+        void ambiguous(List<Shirt> shirts) {}
     }
 
     @Locked("a")
     interface Api {}
 
     private static LockName expand(String template, @Nullable Object... arguments) {
-        return new NameTemplate(template, Calls.method(Bean.class, "valid")).expand(arguments);
+        return new NameTemplate(template, Calls.method(Bean.class, "valid"), false)
+                .expand(arguments)
+                .get(0);
     }
 
     @ParameterizedTest
@@ -110,6 +130,11 @@ final class LockedDeclarationTest {
         "badTime, setting=waitTime found=soon",
         "contradiction, must not be shorter",
         "springSyntax, write {name}",
+        "unnamed, must not be blank",
+        "namedTwice, must not both be set",
+        "unknownOfEach, no public getter",
+        "ofEachInOneName, no public getter",
+        "ambiguous, Both a collection and its elements",
     })
     void aMethodThatCannotBeLockedFailsTheBuild(String method, String problem) {
         assertThat(LockerExtension.problemsOf(Bean.class))

@@ -76,6 +76,9 @@ final class LockedTest {
 
         @Locked(value = "order", holdAtLeast = "1h", maxHold = "2h")
         void job() {}
+
+        @Locked(all = "order/{ids}", joinTransaction = true)
+        void several(long[] ids) {}
     }
 
     @AfterEach
@@ -120,6 +123,32 @@ final class LockedTest {
         assertThat(result).isEqualTo("result");
         assertThat(test.isLocked("order/7")).isFalse();
         assertThatThrownBy(calls.holds::get).hasMessage("The thread is not inside a @Locked method.");
+    }
+
+    @Test
+    void aMethodWithSeveralLocksMustNameTheHoldThatItWants() throws Exception {
+        Callable<?> asksForBoth = () -> {
+            assertThat(calls.call("byId", () -> calls.holds.get().name().value(), 1L))
+                    .isEqualTo("order/1");
+            return assertThatThrownBy(calls.holds::get).hasMessageContaining("several locks");
+        };
+
+        calls.call("plain", () -> {
+            calls.call("several", asksForBoth, new long[] {1, 2});
+            calls.call("several", asksForBoth, new long[0]);
+            return assertThat(calls.holds.get().name().value()).isEqualTo("order");
+        });
+    }
+
+    @Test
+    void theCallersTransactionKeepsAllLocksOfACall() throws Exception {
+        calls.inNewTransaction(() -> {
+            calls.call("several", () -> "first", new long[] {1, 2});
+            calls.call("several", () -> "second", new long[] {2, 3});
+            return assertThat(List.of("order/1", "order/2", "order/3")).allMatch(test::isLocked);
+        });
+
+        assertThat(List.of("order/1", "order/2", "order/3")).noneMatch(test::isLocked);
     }
 
     @Test

@@ -2,12 +2,14 @@ package io.locker.quarkus;
 
 import io.agroal.api.AgroalDataSource;
 import io.locker.Locker;
+import io.locker.api.LockMode;
 import io.locker.testsupport.annotations.AnnotationContract;
 import io.locker.testsupport.annotations.Bank;
 import jakarta.transaction.Transactional;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
@@ -16,7 +18,7 @@ import java.util.concurrent.Executors;
 final class SharedScenariosTest extends AnnotationContract {
 
     /** Has the annotations; {@link Calls} runs the work. */
-    static class LockedBank implements Bank {
+    abstract static class LockedBank implements Bank {
         @Override
         @Locked("account/{id}")
         public void reserve(int id, Runnable work) {}
@@ -31,7 +33,27 @@ final class SharedScenariosTest extends AnnotationContract {
         public void payInCallersTransaction(int id, Runnable work) {}
 
         @Override
-        public void inTransaction(Runnable work) {}
+        @Locked(
+                all = {"account/{from}", "account/{to}"},
+                guard = true)
+        @Transactional
+        public void transfer(int from, int to, Runnable work) {}
+
+        @Override
+        @Locked(all = "account/{ids}", guard = true, waitTime = "0s")
+        @Transactional
+        public void payAll(List<Integer> ids, Runnable work) {}
+
+        @Override
+        @Locked(
+                all = {"ledger", "account/{payments.account.id}"},
+                mode = LockMode.SHARED,
+                onBusy = OnBusy.SKIP)
+        public void audit(List<Payment> payments, Runnable work) {}
+
+        @Override
+        @Locked("account/{ids}")
+        public void reserveList(List<Integer> ids, Runnable work) {}
     }
 
     @Override
@@ -39,6 +61,9 @@ final class SharedScenariosTest extends AnnotationContract {
         AgroalDataSource pool = Narayana.pool(jdbcUrl);
         Calls calls = new Calls(LockedBank.class, locker, Map.of(), name -> pool);
         InvocationHandler container = (proxy, method, arguments) -> {
+            if (method.getName().equals("holdOf")) {
+                return calls.holds.get((String) arguments[0]);
+            }
             Callable<?> work = Executors.callable((Runnable) arguments[arguments.length - 1]);
             return method.getName().equals("inTransaction")
                     ? calls.inNewTransaction(work)

@@ -61,7 +61,11 @@ public @interface Locked {
      * lock for each element. The locks are acquired and released together, as by a {@link io.locker.api.MultiLock},
      * within one {@link #waitTime()}. Those that the caller holds are re-entered.
      *
-     * @return the templates of the names
+     * <p>Write <code>stock/#{#ids}</code> for a list of ids, and <code>stock/#{#lines.sku}</code> for a property of
+     * each element. Several lists in one template yield each combination. If they are empty, the method runs without a
+     * lock.
+     *
+     * @return the templates of the names, which are also their labels in metrics
      */
     String[] all() default {};
 

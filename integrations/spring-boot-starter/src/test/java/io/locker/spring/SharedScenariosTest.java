@@ -2,9 +2,12 @@ package io.locker.spring;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.locker.Locker;
+import io.locker.api.Hold;
+import io.locker.api.LockMode;
 import io.locker.spring.boot.LockerAutoConfiguration;
 import io.locker.testsupport.annotations.AnnotationContract;
 import io.locker.testsupport.annotations.Bank;
+import java.util.List;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
@@ -18,6 +21,17 @@ class SharedScenariosTest extends AnnotationContract {
     static class Transactions {}
 
     static class LockedBank implements Bank {
+        private final CurrentHolds holds;
+
+        LockedBank(CurrentHolds holds) {
+            this.holds = holds;
+        }
+
+        @Override
+        public Hold holdOf(String name) {
+            return holds.get(name);
+        }
+
         @Override
         @Locked("account/#{#id}")
         public void reserve(int id, Runnable work) {
@@ -34,6 +48,37 @@ class SharedScenariosTest extends AnnotationContract {
         @Override
         @Locked(value = "account/#{#id}", guard = true)
         public void payInCallersTransaction(int id, Runnable work) {
+            work.run();
+        }
+
+        @Override
+        @Locked(
+                all = {"account/#{#from}", "account/#{#to}"},
+                guard = true)
+        @Transactional
+        public void transfer(int from, int to, Runnable work) {
+            work.run();
+        }
+
+        @Override
+        @Locked(all = "account/#{#ids}", guard = true, waitTime = "0s")
+        @Transactional
+        public void payAll(List<Integer> ids, Runnable work) {
+            work.run();
+        }
+
+        @Override
+        @Locked(
+                all = {"ledger", "account/#{#payments.account.id}"},
+                mode = LockMode.SHARED,
+                onBusy = OnBusy.SKIP)
+        public void audit(List<Payment> payments, Runnable work) {
+            work.run();
+        }
+
+        @Override
+        @Locked("account/#{#ids}")
+        public void reserveList(List<Integer> ids, Runnable work) {
             work.run();
         }
 

@@ -36,6 +36,12 @@ final class QuarkusApplications {
                     .forEach(libraries::add);
             Path project = maven.add(style.name(), new Library("io.quarkus", "quarkus-bom", VERSION), libraries);
             projects.put(style, project);
+            if (style.artifacts().contains("quarkus-agroal")) {
+                Files.writeString(
+                        Files.createDirectories(project.resolve("target/classes"))
+                                .resolve("application.properties"),
+                        "quarkus.datasource.jdbc.url=jdbc:h2:mem:stock");
+            }
             Path sources = Files.createDirectories(project.resolve("src/main/java/program"));
             Files.copy(Linkage.SOURCES.resolve("common/program/Expect.java"), sources.resolve("Expect.java"));
             for (String name : Stream.concat(Stream.of("Main"), namesFor(style)).toList()) {

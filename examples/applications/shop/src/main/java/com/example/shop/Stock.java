@@ -1,6 +1,7 @@
 package com.example.shop;
 
 import io.locker.spring.Locked;
+import java.util.List;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -29,6 +30,14 @@ public class Stock {
     public void moveOne(String from, String to) {
         items.findById(from).orElseThrow().add(-1);
         items.findById(to).orElseThrow().add(1);
+    }
+    // endregion
+
+    // region locked-list
+    @Locked(all = "stock/#{#names}", guard = true)
+    @Transactional
+    public void takeOneOfEach(List<String> names) {
+        items.findAllById(names).forEach(item -> item.add(-1));
     }
     // endregion
 }

@@ -12,6 +12,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import java.time.Duration;
+import java.util.List;
 import javax.sql.DataSource;
 import org.jboss.resteasy.reactive.RestResponse;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
@@ -50,6 +51,18 @@ public class Routes {
     @Path("stock/{name}/add")
     public void add(String name) {
         stock.add(name);
+    }
+
+    @POST
+    @Path("stock/{from}/move/{to}")
+    public void move(String from, String to) {
+        stock.moveOne(from, to);
+    }
+
+    @POST
+    @Path("orders/{names}")
+    public void order(String names) {
+        stock.takeOneOfEach(List.of(names.split(",", -1)));
     }
 
     @POST

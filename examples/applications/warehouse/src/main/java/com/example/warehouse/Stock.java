@@ -6,6 +6,7 @@ import io.locker.quarkus.Locked;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.persistence.EntityManager;
 import jakarta.transaction.Transactional;
+import java.util.List;
 
 /** Changes items by reading and then writing them. */
 @ApplicationScoped
@@ -27,6 +28,23 @@ public class Stock {
         Item item = entities.find(Item.class, name);
         item.quantity++;
         item.token = holds.get().token().value();
+    }
+    // endregion
+
+    // region quarkus-several
+    @Locked(
+            all = {"stock/{from}", "stock/{to}"},
+            guard = true)
+    @Transactional
+    public void moveOne(String from, String to) {
+        entities.find(Item.class, from).quantity--;
+        entities.find(Item.class, to).quantity++;
+    }
+
+    @Locked(all = "stock/{names}", guard = true)
+    @Transactional
+    public void takeOneOfEach(List<String> names) {
+        names.forEach(name -> entities.find(Item.class, name).quantity--);
     }
     // endregion
 

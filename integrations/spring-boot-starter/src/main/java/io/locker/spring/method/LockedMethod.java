@@ -92,7 +92,7 @@ public final class LockedMethod {
             // The expressions in the name of a job refer to its bean, and not to arguments.
             names = jobName != null && jobName.contains("#{")
                     ? List.of()
-                    : (locked.all().length == 0 ? Stream.of(locked.value()) : Stream.of(locked.all()))
+                    : LockedRules.templates(locked.value(), locked.all()).stream()
                             .map(text -> new NameTemplate(environment.resolveRequiredPlaceholders(text), method, beans))
                             .toList();
             // Rejects a template that is too long now, rather than at the first call.
@@ -122,7 +122,6 @@ public final class LockedMethod {
         boolean several = locked.all().length > 0;
         checkSkipping();
         require(!isJob(method) || locked.onBusy() != OnBusy.FALLBACK, "A job has no fallback; use THROW or SKIP.");
-        require(!several || locked.value().isEmpty(), "The attributes value and all must not both be set.");
         require(
                 !several
                         || Stream.of(method.getParameterTypes())

@@ -1,12 +1,12 @@
 package io.locker.spring.method;
 
 import io.locker.api.LockName;
-import io.locker.internal.framework.NamePart;
+import io.locker.internal.framework.NameComposer;
 import io.locker.spring.Locked;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,13 +14,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.context.expression.BeanFactoryResolver;
 import org.springframework.core.DefaultParameterNameDiscoverer;
-import org.springframework.core.ResolvableType;
 import org.springframework.expression.Expression;
 import org.springframework.expression.ParserContext;
 import org.springframework.expression.common.CompositeStringExpression;
@@ -30,13 +27,20 @@ import org.springframework.expression.spel.ast.VariableReference;
 import org.springframework.expression.spel.standard.SpelExpression;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.expression.spel.support.StandardEvaluationContext;
-import org.springframework.util.ObjectUtils;
 
 /** The name of a lock with expressions over the arguments of a method. */
 final class NameTemplate {
     private static final Logger LOG = System.getLogger(Locked.class.getName());
     private static final Pattern LIKE_A_VARIABLE = Pattern.compile("#(\\p{javaJavaIdentifierStart}\\w*)");
 
+    /** In any other expression, an operator or a method would take the values of all elements for one value. */
+    private static final Pattern PATH = Pattern.compile("#\\w++(?:\\??\\.\\w++)++");
+
+    private static final String ADVICE_ON_NULL =
+            "Use an argument that is always set, such as a @PathVariable instead of an entity's id, or give a default"
+                    + " with the operator ?: in the expression.";
+
+    private final ElementProperties properties = new ElementProperties();
     private final BeanFactory beans;
     private final Method method;
     private final Expression template;
@@ -126,39 +130,12 @@ final class NameTemplate {
         StandardEvaluationContext context = new StandardEvaluationContext();
         context.setBeanResolver(new BeanFactoryResolver(beans));
         positions.forEach((name, at) -> context.setVariable(name, arguments[at]));
-        Stream<String> names = Stream.of("");
+        List<@Nullable Object> values = new ArrayList<>();
         for (Expression part : parts) {
-            Object value = part.getValue(context);
-            List<String> texts = perElement ? textsOfElements(value) : List.of(textOf(value));
-            names = names.flatMap(prefix -> texts.stream().map(prefix::concat));
+            context.setPropertyAccessors(properties.accessors(
+                    perElement && PATH.matcher(part.getExpressionString()).matches()));
+            values.add(part.getValue(context));
         }
-        return names.map(LockName::encode).toList();
-    }
-
-    private List<String> textsOfElements(@Nullable Object value) {
-        Object elements = ObjectUtils.isArray(value) ? Arrays.asList(ObjectUtils.toObjectArray(value)) : value;
-        return elements instanceof Iterable<?> many && !isSingleValue(many)
-                ? StreamSupport.stream(many.spliterator(), false)
-                        .map(this::textOf)
-                        .toList()
-                : List.of(textOf(value));
-    }
-
-    /** A type that iterates over its own kind, such as {@code Path} or a JSON node, names one thing. */
-    private static boolean isSingleValue(Iterable<?> value) {
-        Class<?> element = ResolvableType.forClass(Iterable.class, value.getClass())
-                .getGeneric()
-                .toClass();
-        return Iterable.class.isAssignableFrom(element) && element.isInstance(value);
-    }
-
-    private String textOf(@Nullable Object value) {
-        if (value == null) {
-            throw new IllegalArgumentException(
-                    "A part of the lock's name is null. Use an argument that is always set, such as a @PathVariable"
-                            + " instead of an entity's id, or give a default with the operator ?: in the expression."
-                            + " template=" + template.getExpressionString());
-        }
-        return NamePart.textOf(value, text(), method);
+        return new NameComposer(text(), method, perElement, ADVICE_ON_NULL).namesOf(values);
     }
 }

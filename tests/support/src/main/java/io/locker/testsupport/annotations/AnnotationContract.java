@@ -5,7 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
+import io.locker.api.ClaimObserver;
+import io.locker.api.Hold;
+import io.locker.api.LockLostException;
+import io.locker.api.LockMode;
+import io.locker.api.LockTimeoutException;
 import io.locker.testkit.Await;
+import io.locker.testsupport.RecordedWarnings;
+import io.locker.testsupport.annotations.Bank.Account;
+import io.locker.testsupport.annotations.Bank.Payment;
 import io.locker.testsupport.server.PostgresLaunchConfig;
 import io.locker.testsupport.server.TestServers;
 import java.sql.Connection;
@@ -15,12 +23,18 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,7 +97,11 @@ public abstract class AnnotationContract {
     }
 
     private Instance start() throws Exception {
-        Instance instance = start(open(), url);
+        return start(open());
+    }
+
+    private Instance start(Locker locker) throws Exception {
+        Instance instance = start(locker, url);
         opened.push(instance.resources());
         return instance;
     }
@@ -212,5 +230,152 @@ public abstract class AnnotationContract {
                     one.bank().payInCallersTransaction(1, NEVER);
                 }))
                 .hasMessageContaining("snapshot is older than the previous holder's commit");
+    }
+
+    private Future<?> repeat(Runnable call) {
+        return threads.submit(() -> IntStream.range(0, 40).forEach(round -> call.run()));
+    }
+
+    private static Runnable moving(Instance instance, int from, int to, int amount) {
+        return () -> {
+            instance.add(from, -amount);
+            instance.add(to, amount);
+        };
+    }
+
+    @Test
+    void transfersInBothDirectionsEndAndLoseNoUpdate() throws Exception {
+        Instance one = start();
+        Instance other = start();
+
+        for (Future<?> caller : List.of(
+                repeat(() -> one.bank().transfer(1, 2, moving(one, 1, 2, 1))),
+                repeat(() -> one.bank().transfer(2, 1, moving(one, 2, 1, 10))),
+                repeat(() -> other.bank().transfer(2, 1, moving(other, 2, 1, 100))),
+                repeat(() -> other.bank()
+                        .reserve(1, () -> other.bank().reserve(2, moving(other, 1, 2, 1000)))))) {
+            Await.get(caller);
+        }
+
+        assertThat(one.balance(2)).isEqualTo(40 * (1 - 10 - 100 + 1000));
+        assertThat(one.balance(1)).isEqualTo(-one.balance(2));
+    }
+
+    @Test
+    void aListOfIdsHasOneGuardedLockEachAndOneLabel() throws Exception {
+        Locker locker = open();
+        Set<String> labels = ConcurrentHashMap.newKeySet();
+        locker.addObserver((template, mode) -> {
+            labels.add(template.replace("#", ""));
+            return new ClaimObserver() {};
+        });
+        Instance one = start(locker);
+        List<Integer> ids = IntStream.range(0, 300).boxed().toList();
+
+        one.bank().payAll(ids, () -> {
+            assertThat(ids).allMatch(this::isLocked);
+            assertThat(one.bank().holdOf("account/299").isValid()).isTrue();
+        });
+
+        assertThat(ids).noneMatch(this::isLocked);
+        assertThat(one.run("select count(*) from locker_guard where resource like '%account/%'"))
+                .isEqualTo(300);
+        Await.until("a claim is observed", () -> !labels.isEmpty());
+        assertThat(labels).containsExactly("account/{ids}");
+    }
+
+    @Test
+    void aCallTakesAllItsLocksOrNone() throws Exception {
+        Instance one = start();
+        locks.lock("account/2").acquire();
+
+        assertThatThrownBy(() -> one.bank().payAll(List.of(3, 2, 1), NEVER))
+                .isInstanceOf(LockTimeoutException.class)
+                .hasMessageContaining("account/2");
+        one.bank().audit(payments(1, 2), NEVER);
+
+        Await.until("the others are free", () -> !isLocked(1) && !isLocked(3));
+    }
+
+    private static List<Payment> payments(Integer... ids) {
+        return Stream.of(ids).map(id -> new Payment(new Account(id))).toList();
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // an application may pass null
+    void aPropertyOfEachElementNamesALockInTheGivenMode() throws Exception {
+        Bank bank = start().bank();
+        AtomicBoolean ran = new AtomicBoolean();
+
+        bank.audit(payments(2, 1, 2), () -> {
+            assertThat(Stream.of("account/1", "account/2", "ledger").map(bank::holdOf))
+                    .allMatch(hold -> hold.mode() == LockMode.SHARED);
+            ran.set(true);
+        });
+
+        assertThat(ran).isTrue();
+        assertThatThrownBy(() -> bank.audit(List.of(new Payment(null)), NEVER)).hasMessageContaining("is null");
+    }
+
+    @Test
+    void anEmptyListAndARepeatedIdNeedNoSpecialCare() throws Exception {
+        Instance one = start();
+
+        one.bank().payAll(List.of(), () -> one.add(1, 1));
+        one.bank().transfer(1, 1, () -> one.add(1, 1));
+
+        assertThat(one.balance(1)).isEqualTo(2);
+    }
+
+    @Test
+    void aNestedCallSharesItsCallersHoldAndLeavesItHeld() throws Exception {
+        Bank bank = start().bank();
+
+        bank.reserve(1, () -> {
+            Hold outer = bank.holdOf("account/1");
+            bank.transfer(2, 1, () -> assertThat(bank.holdOf("account/1").token()).isEqualTo(outer.token()));
+            assertThat(isLocked(1)).isTrue();
+            assertThat(isLocked(2)).isFalse();
+        });
+
+        assertThat(isLocked(1)).isFalse();
+    }
+
+    @Test
+    void theLossOfAnyLockRollsTheTransferBack() throws Exception {
+        Instance one = start();
+
+        assertThatThrownBy(() -> one.bank().transfer(1, 2, () -> {
+                    moving(one, 1, 2, 5).run();
+                    Hold last = one.bank().holdOf("account/2");
+                    CompletableFuture.runAsync(() -> locks.lock("account/2").breakHolds("a test"), threads)
+                            .join();
+                    last.lost().join();
+                }))
+                .isInstanceOf(LockLostException.class);
+
+        assertThat(one.balance(1)).isZero();
+        assertThat(isLocked(1)).isFalse();
+    }
+
+    @Test
+    void oneStaleTokenKeepsTheTransferFromRunning() throws Exception {
+        Instance one = start();
+        one.bank().pay(2, () -> {});
+        recordLaterHolder(2);
+
+        assertThatThrownBy(() -> one.bank().transfer(1, 2, NEVER)).hasStackTraceContaining("StaleTokenException");
+    }
+
+    @Test
+    void aListInTheNameOfASingleLockIsWarnedOf() throws Exception {
+        Bank bank = start().bank();
+
+        try (RecordedWarnings warnings = RecordedWarnings.containing("reserveList")) {
+            bank.reserveList(List.of(1, 2), () -> bank.holdOf("account/[1, 2]").check());
+            bank.reserveList(List.of(2), () -> {});
+
+            assertThat(warnings.all()).singleElement().asString().contains("attribute all");
+        }
     }
 }

@@ -1,0 +1,53 @@
+package io.locker.internal.framework;
+
+import io.locker.api.LockName;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins the values that a framework has computed for the parts of a template into the names of locks.
+ *
+ * @param perElement whether the template is in the attribute {@code all}, where each element of a value names a lock
+ * @param adviceOnNull what to tell the user whose value is null
+ */
+public record NameComposer(String template, Method method, boolean perElement, String adviceOnNull) {
+    private static final Logger LOG = System.getLogger(NameComposer.class.getName());
+
+    /** Static, because a framework may parse a method anew for each instance of its bean. */
+    private static final Set<String> WARNED_METHODS = ConcurrentHashMap.newKeySet();
+
+    /** Returns one name, or with {@link #perElement} one for each combination of the values' elements. */
+    public List<LockName> namesOf(List<@Nullable Object> values) {
+        Stream<String> names = Stream.of("");
+        for (Object value : values) {
+            List<String> texts = perElement
+                    ? Elements.of(value).stream().map(this::textOf).distinct().toList()
+                    : List.of(textOf(value));
+            names = names.flatMap(prefix -> texts.stream().map(prefix::concat));
+        }
+        return names.map(LockName::encode).toList();
+    }
+
+    private String textOf(@Nullable Object value) {
+        if (value == null) {
+            throw new IllegalArgumentException(
+                    "A part of the lock's name is null. " + adviceOnNull + " template=" + template);
+        }
+        String text = NamePart.textOf(value, template, method);
+        if (!perElement && value instanceof Collection<?> && WARNED_METHODS.add(method.toString())) {
+            LOG.log(
+                    Level.WARNING,
+                    "A whole collection names one lock, so calls whose collections merely overlap do not exclude each"
+                            + " other; to lock each element, write the name in the attribute all. template=" + template
+                            + " method=" + method.getDeclaringClass().getName() + "." + method.getName());
+        }
+        return text;
+    }
+}
