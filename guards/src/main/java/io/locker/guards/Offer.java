@@ -29,6 +29,16 @@ public record Offer(String resource, FencingToken token) {
     }
 
     /**
+     * Creates an offer for a resource that is named by a {@link LockName}.
+     *
+     * @param resource the name of the resource to change
+     * @param token the token of the hold
+     */
+    public Offer(LockName resource, FencingToken token) {
+        this(resource.value(), token);
+    }
+
+    /**
      * Creates an offer from a hold, for the resource that has the same name as the lock.
      *
      * @param hold the hold; it need not be valid, because the guard checks only its token
@@ -36,7 +46,18 @@ public record Offer(String resource, FencingToken token) {
      * @throws IllegalArgumentException if the hold is shared; see {@link #of(String, Hold)}
      */
     public static Offer of(Hold hold) {
-        return of(hold.name().value(), hold);
+        return of(hold.name(), hold);
+    }
+
+    /**
+     * Does what {@link #of(String, Hold)} does, for a resource that is named by a {@link LockName}.
+     *
+     * @param resource the name of the resource
+     * @param hold the hold of the lock; must not be shared
+     * @return the offer
+     */
+    public static Offer of(LockName resource, Hold hold) {
+        return of(resource.value(), hold);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.locker.guards.file;
 
 import io.locker.api.Hold;
+import io.locker.api.LockName;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import java.io.IOException;
@@ -92,6 +93,18 @@ public final class FileGuard {
     }
 
     /**
+     * Does what {@link #write(String, Hold, Content)} does, for a resource that is named by a {@link LockName}.
+     *
+     * @param file the name of the file in the directory
+     * @param hold the hold of the lock; must not be shared
+     * @param content the callback that writes the content
+     * @throws IOException if an I/O error occurs, or {@code content} throws it
+     */
+    public void write(LockName file, Hold hold, Content content) throws IOException {
+        write(file.value(), hold, content);
+    }
+
+    /**
      * Replaces or creates a file, using a token that was received from elsewhere.
      *
      * @param offer the name of the file, and the token
@@ -150,6 +163,18 @@ public final class FileGuard {
     }
 
     /**
+     * Does what {@link #delete(String, Hold)} does, for a resource that is named by a {@link LockName}.
+     *
+     * @param file the name of the file in the directory
+     * @param hold the hold of the lock; must not be shared
+     * @return whether the file existed
+     * @throws IOException if an I/O error occurs
+     */
+    public boolean delete(LockName file, Hold hold) throws IOException {
+        return delete(file.value(), hold);
+    }
+
+    /**
      * Reads a file on behalf of a holder. Records the token first, so that no earlier holder can change the file after
      * it was read.
      *
@@ -172,6 +197,18 @@ public final class FileGuard {
                 return Optional.empty();
             }
         });
+    }
+
+    /**
+     * Does what {@link #read(String, Hold)} does, for a resource that is named by a {@link LockName}.
+     *
+     * @param file the name of the file in the directory
+     * @param hold the hold of the lock; must not be shared
+     * @return the content; empty if there is no such file
+     * @throws IOException if an I/O error occurs
+     */
+    public Optional<byte[]> read(LockName file, Hold hold) throws IOException {
+        return read(file.value(), hold);
     }
 
     /**

@@ -142,14 +142,27 @@ record Dialect(SqlProduct product) {
      *     and if the floor is missing or a clean-up is raising it
      */
     String addIfFree(String table, boolean readsFloor) {
-        String marks = "current_setting('locker.marks', true)";
         String floor = readsFloor ? "coalesce((" + floor(table) + " skip locked), -1)" : "-1";
         String add = "insert into $t (resource, token, seen_at) select ?, ?, $s"
-                + " where case when exists (select 1 from $t where resource = ?) then false"
-                + " when length(" + marks + ") >= 16 then true"
-                + " else set_config('locker.marks', concat(" + marks + ", '.'), true) <> ''"
-                + " and pg_try_advisory_xact_lock($k) end on conflict (resource) do nothing";
+                + " where case when exists (select 1 from $t where resource = ?) then false "
+                + whenMarked("?") + " then true else false end on conflict (resource) do nothing";
         return fill(add + telling(), table) + ", " + floor;
+    }
+
+    /** The last conditions of a {@code case}, which hold unless another transaction is known to be adding a row. */
+    static String whenMarked(String resource) {
+        String marks = "current_setting('locker.marks', true)";
+        return "when length(" + marks + ") >= 16 then true when set_config('locker.marks', concat(" + marks
+                + ", '.'), true) <> '' and pg_try_advisory_xact_lock(" + keyOf(resource) + ")";
+    }
+
+    private static String keyOf(String resource) {
+        return "hashtextextended(" + resource + ", '$t'::regclass::oid::bigint)";
+    }
+
+    /** Raises the token of a row that was added below the floor, and shows it to no trigger; token, resource, token. */
+    String raiseToFloor(String table) {
+        return fill("update $t set token = ? where resource = ? and token < ?", table);
     }
 
     /** Whether {@link #add} does nothing for a resource that is there. */
@@ -159,9 +172,7 @@ record Dialect(SqlProduct product) {
 
     /** Where the same statement can tell the trigger which token was let in, it does. */
     private String telling() {
-        return product == SqlProduct.POSTGRESQL
-                ? " returning set_config('" + PostgresTrigger.SETTING + "', token::text, true)"
-                : "";
+        return product == SqlProduct.POSTGRESQL ? " returning " + PostgresTrigger.SHOW : "";
     }
 
     /** Whether {@link #raise} and {@link #add} answer with a row instead of a count. */
@@ -279,7 +290,7 @@ record Dialect(SqlProduct product) {
         String own = product == SqlProduct.ORACLE
                 ? sql.replace("resource", "\"RESOURCE\"").replace("bigint", "number(19)")
                 : sql;
-        return own.replace("$k", "hashtextextended(?, '$t'::regclass::oid::bigint)")
+        return own.replace("$k", keyOf("?"))
                 .replace("$n", product.nameType())
                 .replace("$t", table)
                 .replace("$s", product.epochSeconds());

@@ -7,6 +7,7 @@ import io.locker.internal.holding.HoldOrigin;
 import io.locker.internal.sql.SqlProduct;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -54,7 +55,7 @@ public final class GuardTable {
      * Accepts holds of one client for the resources that are named after their locks. Each store in memory has rows of
      * its own, which neither obey nor raise the floor, so that a test can share the table with an application.
      *
-     * @param holds in the order in which to check them
+     * @param holds which are checked in the order of their names
      * @param waitTime what is left of the call's wait time; null for the wait time with which the holds were acquired
      * @throws SQLException if the database fails
      */
@@ -62,54 +63,75 @@ public final class GuardTable {
         if (table == null) {
             return; // the guard is a mock
         }
-        String id = holds.stream()
-                .findFirst()
-                .flatMap(HoldOrigin::of)
-                .flatMap(HoldOrigin::memoryId)
-                .orElse(null);
+        String id = memoryIdOf(holds);
         if (id != null) {
             WITH_OWN_ROWS.add(List.of(table, id));
         }
+        List<Offer> offers = offersOf(holds);
         try (LimitedStatements limited = LimitedStatements.open(statements, WaitLimit.of(holds, waitTime))) {
-            check(limited, id).admitWithSnapshot(holds.stream().map(Offer::of).toList());
+            check(limited, id, true).admit(offers);
         } catch (StaleTokenException e) {
-            throw holds.stream()
-                    .filter(hold -> hold.name().value().equals(e.resource()))
-                    .findFirst()
-                    .map(hold -> explain(e, hold, table))
-                    .orElse(e);
+            throw explain(e, holds, table);
         }
+        if (id != null && dialect.product() == SqlProduct.POSTGRESQL) {
+            // The trigger knows a resource by its name, which the rows of a store in memory do not have.
+            PostgresTrigger.show(statements, offers);
+        }
+    }
+
+    /** Returns the offers for the resources that are named after the locks, in the order of the names. */
+    static List<Offer> offersOf(List<Hold> holds) {
+        return holds.stream()
+                .sorted(Comparator.comparing(Hold::name))
+                .map(Offer::of)
+                .toList();
+    }
+
+    private static @Nullable String memoryIdOf(List<Hold> holds) {
+        return holds.isEmpty()
+                ? null
+                : HoldOrigin.of(holds.get(0)).flatMap(HoldOrigin::memoryId).orElse(null);
     }
 
     /** Accepts an offer and records its token, or rejects it. */
     void admit(Offer offer, WaitLimit limit) throws SQLException {
         try (LimitedStatements limited = LimitedStatements.open(statements, limit)) {
-            check(limited, null).admit(offer);
+            check(limited, null, false).admit(List.of(offer));
         }
     }
 
     /**
-     * Also accepts a hold in memory at the row that {@link #admitHolds} uses, if that has ever got one of its store.
+     * Also accepts holds in memory at the rows that {@link #admitHolds} uses, if that has ever got one of their store.
      */
-    void admit(Offer offer, Hold hold) throws SQLException {
-        String id = HoldOrigin.of(hold).flatMap(HoldOrigin::memoryId).orElse(null);
-        try (LimitedStatements limited = LimitedStatements.open(statements, WaitLimit.of(List.of(hold), null))) {
+    void admit(List<Offer> offers, List<Hold> holds) throws SQLException {
+        String id = memoryIdOf(holds);
+        try (LimitedStatements limited = LimitedStatements.open(statements, WaitLimit.of(holds, null))) {
             if (id != null && WITH_OWN_ROWS.contains(List.of(table, id))) {
-                check(limited, id).admit(offer);
+                check(limited, id, false).admit(offers);
             }
-            check(limited, null).admit(offer);
+            check(limited, null, false).admit(offers);
         }
     }
 
     /** Accepts offers only if the transaction's snapshot contains the last check of each resource. */
     void admitWithSnapshot(List<Offer> offers) throws SQLException {
         try (LimitedStatements limited = LimitedStatements.open(statements, WaitLimit.DEFAULT)) {
-            check(limited, null).admitWithSnapshot(offers);
+            check(limited, null, true).admit(offers);
         }
     }
 
-    private TokenCheck check(LimitedStatements limited, @Nullable String memoryId) {
-        return new TokenCheck(statements, limited, dialect, table, memoryId);
+    private BatchCheck check(LimitedStatements limited, @Nullable String memoryId, boolean checksSnapshot) {
+        TokenCheck single = new TokenCheck(statements, limited, dialect, table, memoryId);
+        return new BatchCheck(single, limited, new BatchSql(dialect, table), checksSnapshot);
+    }
+
+    /** Explains a refusal with the hold whose lock has the name of the resource. */
+    static StaleTokenException explain(StaleTokenException refusal, List<Hold> holds, String table) {
+        return holds.stream()
+                .filter(hold -> hold.name().value().equals(refusal.resource()))
+                .findFirst()
+                .map(hold -> explain(refusal, hold, table))
+                .orElse(refusal);
     }
 
     /** Returns a refusal unchanged, unless the hold's backend confirms that there has been no later holder. */

@@ -19,7 +19,7 @@ public final class HoldOffers extends AbstractList<Offer> {
     /**
      * Creates the offers of a call.
      *
-     * @param holds of one client, in the order in which to check them
+     * @param holds of one client, which are checked in the order of their names
      * @param waitTime what is left of the call's wait time; null for the wait time with which the holds were acquired
      */
     public HoldOffers(List<Hold> holds, @Nullable Duration waitTime) {

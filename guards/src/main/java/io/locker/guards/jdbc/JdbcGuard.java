@@ -2,6 +2,8 @@ package io.locker.guards.jdbc;
 
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
+import io.locker.api.LockName;
+import io.locker.api.MultiHold;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import java.sql.Connection;
@@ -40,8 +42,8 @@ import javax.sql.DataSource;
  *
  * <p>This requires that every writer of the resource performs the check in the same database, and that a resource is
  * always checked with holds of the same lock. A transaction may check several resources; such transactions should check
- * them in the same order, or the database will report deadlocks. All locks of one table must come from one store,
- * because all rows share one floor.
+ * them in the same order, or the database will report deadlocks. {@link #check(Connection, MultiHold)} uses the order
+ * of the names. All locks of one table must come from one store, because all rows share one floor.
  *
  * <h2>Databases and isolation</h2>
  *
@@ -162,9 +164,48 @@ public final class JdbcGuard {
         Offer offer = Offer.of(resource, hold);
         requireTransaction(connection, offer);
         try {
-            tableOn(connection).admit(offer, hold);
+            tableOn(connection).admit(List.of(offer), List.of(hold));
         } catch (StaleTokenException e) {
             throw GuardTable.explain(e, hold, table);
+        }
+    }
+
+    /**
+     * Does what {@link #check(Connection, String, Hold)} does, for a resource that is named by a {@link LockName}.
+     *
+     * @param connection a connection with auto-commit disabled
+     * @param resource the name of the resource
+     * @param hold the hold of the lock; must not be shared
+     * @throws SQLException if a database error occurs; the caller must roll back, and may retry the transaction
+     */
+    public void check(Connection connection, LockName resource, Hold hold) throws SQLException {
+        check(connection, resource.value(), hold);
+    }
+
+    /**
+     * Checks each hold of a multi-lock as {@link #check(Connection, String, Hold)} does, for the resource that has the
+     * name of its lock, in the order of the names. It takes a few statements for every 500 names, and has one limit on
+     * all of its waits.
+     *
+     * <p>If the database does not say at which row a statement has failed, the message gives the {@code first} and the
+     * {@code last} resource of that statement.
+     *
+     * @param connection a connection with auto-commit disabled
+     * @param holds the holds, which must not be shared. The guard checks only their tokens, not their validity
+     * @throws StaleTokenException if a later holder has accessed one of the resources; the caller must roll back,
+     *     because other tokens may have been recorded
+     * @throws IllegalStateException if the connection is in auto-commit mode; nothing was changed
+     * @throws IllegalArgumentException if the holds are shared
+     * @throws GuardTimeoutException if another transaction has kept a resource for too long; the caller must roll back
+     * @throws SQLException if a database error occurs; the caller must roll back, and may retry the transaction
+     */
+    public void check(Connection connection, MultiHold holds) throws SQLException {
+        List<Offer> offers = GuardTable.offersOf(holds.holds());
+        requireTransaction(connection, offers.get(0));
+        try {
+            tableOn(connection).admit(offers, holds.holds());
+        } catch (StaleTokenException e) {
+            throw GuardTable.explain(e, holds.holds(), table);
         }
     }
 
@@ -193,8 +234,8 @@ public final class JdbcGuard {
      * With {@code REPEATABLE READ}, such a transaction keeps reading from the snapshot of its first read. This method
      * therefore also verifies that the snapshot contains every commit that checked one of the resources.
      *
-     * <p>On MariaDB and MySQL, it takes four statements per resource instead of two, and starts the transaction's
-     * snapshot if there is none yet.
+     * <p>Many offers are checked together, as by {@link #check(Connection, MultiHold)}. On MariaDB and MySQL, the check
+     * takes four statements instead of two, and starts the transaction's snapshot if there is none yet.
      *
      * <p>On H2, use {@code SNAPSHOT} or {@code SERIALIZABLE}. Its {@code REPEATABLE READ} takes the snapshot of each
      * table at that table's first use, so the guard's table does not show whether another is out of date.
@@ -208,8 +249,8 @@ public final class JdbcGuard {
      * @throws SQLException if a database error occurs; the caller must roll back, and may retry the transaction
      */
     public void checkWithSnapshot(Connection connection, List<Offer> offers) throws SQLException {
-        for (Offer offer : offers) {
-            requireTransaction(connection, offer);
+        if (!offers.isEmpty()) {
+            requireTransaction(connection, offers.get(0));
         }
         if (offers instanceof HoldOffers of) {
             tableOn(connection).admitHolds(of.holds, of.waitTime);
@@ -240,6 +281,18 @@ public final class JdbcGuard {
     }
 
     /**
+     * Does what {@link #seen(Connection, String)} does, for a resource that is named by a {@link LockName}.
+     *
+     * @param connection a connection
+     * @param resource the name of the resource
+     * @return the token; empty if the resource is not known
+     * @throws SQLException if a database error occurs
+     */
+    public Optional<FencingToken> seen(Connection connection, LockName resource) throws SQLException {
+        return seen(connection, resource.value());
+    }
+
+    /**
      * Returns a data source whose connections check the token of a hold automatically.
      *
      * <p>The token is checked before the first statement of each transaction, so that it reads no data that could still
@@ -263,6 +316,29 @@ public final class JdbcGuard {
     }
 
     /**
+     * Does what {@link #guard(DataSource, String, Hold)} does, for a resource that is named by a {@link LockName}.
+     *
+     * @param connections the source of connections
+     * @param resource the name of the resource
+     * @param hold the hold of the lock; must not be shared
+     * @return a view for this hold alone
+     */
+    public DataSource guard(DataSource connections, LockName resource, Hold hold) {
+        return guard(connections, resource.value(), hold);
+    }
+
+    /**
+     * Does what {@link #guard(DataSource, String, Hold)} does, with {@link #check(Connection, MultiHold)} as its check.
+     *
+     * @param connections the source of connections
+     * @param holds the holds of a multi-lock; must not be shared
+     * @return a view for these holds alone
+     */
+    public DataSource guard(DataSource connections, MultiHold holds) {
+        return new GuardedDataSource(connections, guarding(holds));
+    }
+
+    /**
      * Returns a view of one connection that checks the token automatically, like {@link #guard(DataSource, String,
      * Hold)}.
      *
@@ -275,6 +351,34 @@ public final class JdbcGuard {
      */
     public Connection guard(Connection connection, String resource, Hold hold) {
         return guarding(resource, hold).apply(connection);
+    }
+
+    /**
+     * Does what {@link #guard(Connection, String, Hold)} does, for a resource that is named by a {@link LockName}.
+     *
+     * @param connection the connection; closed by closing the view
+     * @param resource the name of the resource
+     * @param hold the hold of the lock; must not be shared
+     * @return the guarded view of the connection
+     */
+    public Connection guard(Connection connection, LockName resource, Hold hold) {
+        return guard(connection, resource.value(), hold);
+    }
+
+    /**
+     * Does what {@link #guard(Connection, String, Hold)} does, with {@link #check(Connection, MultiHold)} as its check.
+     *
+     * @param connection the connection; closed by closing the view
+     * @param holds the holds of a multi-lock; must not be shared
+     * @return the guarded view of the connection
+     */
+    public Connection guard(Connection connection, MultiHold holds) {
+        return guarding(holds).apply(connection);
+    }
+
+    private UnaryOperator<Connection> guarding(MultiHold holds) {
+        String first = Offer.of(holds.holds().get(0)).resource();
+        return connection -> GuardedConnection.of(connection, first, inner -> check(inner, holds));
     }
 
     private UnaryOperator<Connection> guarding(String resource, Hold hold) {

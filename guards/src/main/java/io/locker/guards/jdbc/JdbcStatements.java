@@ -2,6 +2,7 @@ package io.locker.guards.jdbc;
 
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
+import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -9,8 +10,10 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -32,6 +35,8 @@ final class JdbcStatements implements Statements {
     private @Nullable Thread runner;
     private boolean interrupted;
     private boolean cancellable = true;
+
+    private volatile long runningSince;
 
     JdbcStatements(Connection connection) {
         this.connection = connection;
@@ -78,6 +83,11 @@ final class JdbcStatements implements Statements {
         }
     }
 
+    /** Returns the time since a statement last began or ended. */
+    long runningNanos() {
+        return System.nanoTime() - runningSince;
+    }
+
     void stopCancelling() {
         cancelling.lock();
         try {
@@ -94,6 +104,7 @@ final class JdbcStatements implements Statements {
         cancelling.lock();
         try {
             running = statement;
+            runningSince = System.nanoTime();
             runner = Thread.currentThread();
             if (interrupted) {
                 interrupted = false;
@@ -200,6 +211,24 @@ final class JdbcStatements implements Statements {
             setRunning(bind(statement, parameters));
             try {
                 return statement.executeUpdate();
+            } finally {
+                setRunning(null);
+            }
+        }
+    }
+
+    /** Runs an update for each set of parameters in one batch, and returns whether each has counted one row. */
+    boolean updateEach(String sql, List<Object[]> parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (Object[] values : parameters) {
+                bind(statement, values).addBatch();
+            }
+            setRunning(statement);
+            try {
+                return Arrays.stream(statement.executeBatch()).allMatch(count -> count == 1);
+            } catch (BatchUpdateException e) {
+                // Derby and Db2 give the batch a state of its own.
+                throw Objects.requireNonNullElse(e.getNextException(), e);
             } finally {
                 setRunning(null);
             }

@@ -5,6 +5,7 @@ import io.locker.internal.sql.SqlProduct;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ final class LimitedStatements implements AutoCloseable {
     /** A call without wait time still waits this long, because the previous holder may just be rolling back. */
     private static final long SHORTEST_MILLIS = 200;
 
-    /** A cancellation also hits a statement that is merely slow, so a check first gets this long. */
+    /** A cancellation also hits a statement that is merely slow, so each statement first gets this long. */
     private static final long UNCANCELLED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** How a database limits the wait of a statement. */
@@ -136,6 +137,12 @@ final class LimitedStatements implements AutoCloseable {
         return run(sql, 0, parameters, statements::update);
     }
 
+    /** Does what {@link JdbcStatements#updateEach} does, on a database that the guard reaches only through JDBC. */
+    boolean updateEach(String sql, List<Object[]> parameters) throws SQLException {
+        JdbcStatements batches = Objects.requireNonNull(jdbc);
+        return run(sql, 0, new Object[0], (text, none) -> batches.updateEach(text, parameters));
+    }
+
     /** Reads or changes rows, and returns the columns of each row as text. */
     List<List<String>> query(int columns, String sql, Object... parameters) throws SQLException {
         return run(sql, columns, parameters, (text, values) -> statements.query(columns, text, values));
@@ -208,6 +215,7 @@ final class LimitedStatements implements AutoCloseable {
         long elapsed = elapsedNanos();
         long grace = jdbc != null && jdbc.isDerby() ? 0 : UNCANCELLED_NANOS;
         return elapsed >= UNCANCELLED_NANOS
+                && (jdbc == null || jdbc.runningNanos() >= UNCANCELLED_NANOS)
                 && (elapsed - grace >= Math.max(limit.nanos(), UNCANCELLED_NANOS) || limit.hasHoldEnded());
     }
 

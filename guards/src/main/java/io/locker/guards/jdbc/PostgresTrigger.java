@@ -2,6 +2,8 @@ package io.locker.guards.jdbc;
 
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
+import io.locker.api.MultiHold;
+import io.locker.guards.Offer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -23,9 +25,11 @@ import java.util.regex.Pattern;
  * set local locker.token = '1838548192777216000';
  * }</pre>
  *
- * <p>The trigger uses the token that was presented last. A transaction under several locks must present the matching
- * token again before it changes the rows that each lock protects. Otherwise a resource gets the token of another lock,
- * and rejects its rightful holder.
+ * <p>The trigger compares each row with the token that the transaction has presented for that row's resource. A check
+ * presents a token for the resource that it checks, and a hold for the resource that has the name of its lock. For any
+ * other resource, the trigger uses the token that was presented last. So a transaction under several locks must check
+ * each resource under the name that the trigger uses. Otherwise that resource gets the token of another lock, and
+ * rejects its rightful holder.
  *
  * <p>The trigger compares and raises the same rows as {@link JdbcGuard}. It does not replace the check at the beginning
  * of a transaction: it fires only with the first change, so what was read before may be out of date. Only the owner of
@@ -54,9 +58,32 @@ public final class PostgresTrigger {
 
     private static final String WAIT = "locker.wait_millis";
 
+    /** The table {@code o} of some offers; the lines of their resources, and of their tokens. */
+    static final String OFFERS =
+            "unnest(string_to_array(?, chr(10)), string_to_array(?, chr(10))::bigint[]) as o (resource, token)";
+
+    /** An expression that presents the column {@code token} for the column {@code resource}, and yields a number. */
+    static final String SHOW = showExpression();
+
     private static final Pattern NAME = Pattern.compile("[a-z_][a-z0-9_]{0,40}");
 
     private PostgresTrigger() {}
+
+    /** The setting has a line for each resource and token, the latest first. No name contains a control character. */
+    private static String showExpression() {
+        String line = "concat(chr(10), resource, chr(9), token, chr(9))";
+        String setting = settingOf("resource");
+        return "length(set_config('" + SETTING + "', token::text, true)) + length(set_config(" + setting + ", concat("
+                + line + ", replace(current_setting(" + setting + ", true), " + line + ", '')), true))";
+    }
+
+    /**
+     * Returns an expression for the name of the setting that has a resource's token. A single setting would be copied
+     * and searched for each row, and one for each resource would stay in the session's memory.
+     */
+    private static String settingOf(String resource) {
+        return "concat('locker.tokens_', abs(hashtext(" + resource + ") % 64))";
+    }
 
     /**
      * Returns the statements that install the trigger on a table. They may be run again, even with another resource,
@@ -83,6 +110,7 @@ public final class PostgresTrigger {
                 .replace("$guard", JdbcGuard.TABLE)
                 .replace("$setting", SETTING)
                 .replace("$wait", WAIT)
+                .replace("$tokens", settingOf("wanted"))
                 .replace("$resource", resource);
     }
 
@@ -97,7 +125,8 @@ public final class PostgresTrigger {
 
     /**
      * Presents a token to the triggers for the rest of the current transaction, without checking it first. This is for
-     * a role that may not use the guard's table. A token presented later replaces an earlier one.
+     * a role that may not use the guard's table. It applies to the resources that have no token of their own, until
+     * another token is presented.
      *
      * @param connection a connection with auto-commit disabled
      * @param token the token of the hold
@@ -105,16 +134,13 @@ public final class PostgresTrigger {
      * @throws SQLException if a database error occurs; nothing was changed
      */
     public static void show(Connection connection, FencingToken token) throws SQLException {
-        if (connection.getAutoCommit()) {
-            throw new IllegalStateException(
-                    "A token must be presented inside a transaction; call setAutoCommit(false) first. token=" + token);
-        }
+        requireTransaction(connection, token);
         set(connection, SETTING, token.toString());
     }
 
     /**
-     * Presents the token of a hold as {@link #show(Connection, FencingToken)} does, and gives the triggers the limit on
-     * their wait that {@link JdbcGuard} would have now.
+     * Presents the token of a hold as {@link #show(Connection, FencingToken)} does, and also for the resource that has
+     * the name of its lock. It gives the triggers the limit on their wait that {@link JdbcGuard} would have now.
      *
      * @param connection a connection with auto-commit disabled
      * @param hold the hold of the lock
@@ -122,8 +148,40 @@ public final class PostgresTrigger {
      * @throws SQLException if a database error occurs; nothing was changed
      */
     public static void show(Connection connection, Hold hold) throws SQLException {
-        show(connection, hold.token());
-        set(connection, WAIT, Long.toString(WaitLimit.of(List.of(hold), null).nanos() / 1_000_000));
+        showHolds(connection, List.of(hold));
+    }
+
+    /**
+     * Presents each hold of a multi-lock as {@link #show(Connection, Hold)} does.
+     *
+     * @param connection a connection with auto-commit disabled
+     * @param holds the holds of the locks
+     * @throws IllegalStateException if the connection is in auto-commit mode; nothing was changed
+     * @throws SQLException if a database error occurs; nothing was changed
+     */
+    public static void show(Connection connection, MultiHold holds) throws SQLException {
+        showHolds(connection, holds.holds());
+    }
+
+    static void show(Statements statements, List<Offer> offers) throws SQLException {
+        for (Batch batch : Batch.split(offers)) {
+            statements.query(1, "select " + SHOW + " from " + OFFERS, batch.lines(Offer::resource), batch.tokenLines());
+        }
+    }
+
+    private static void showHolds(Connection connection, List<Hold> holds) throws SQLException {
+        requireTransaction(connection, holds.get(0).token());
+        show(
+                Statements.of(connection),
+                holds.stream().map(hold -> new Offer(hold.name(), hold.token())).toList());
+        set(connection, WAIT, Long.toString(WaitLimit.of(holds, null).nanos() / 1_000_000));
+    }
+
+    private static void requireTransaction(Connection connection, FencingToken token) throws SQLException {
+        if (connection.getAutoCommit()) {
+            throw new IllegalStateException(
+                    "A token must be presented inside a transaction; call setAutoCommit(false) first. token=" + token);
+        }
     }
 
     private static void set(Connection connection, String setting, String value) throws SQLException {

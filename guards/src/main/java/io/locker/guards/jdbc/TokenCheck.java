@@ -79,27 +79,36 @@ final class TokenCheck {
                 admitByRaising(offer);
             }
         } catch (SQLException e) {
-            throw SqlFailure.isSnapshotConflict(e)
-                    ? new SQLTransactionRollbackException(e.getMessage(), "40001", e.getErrorCode(), e)
-                    : explainTimeout(e, offer);
+            throw explain(e, new Batch(List.of(offer)), false);
         }
+        blocker = "";
+    }
+
+    /** Returns the exception for a statement that has failed while it checked some offers. */
+    SQLException explain(SQLException e, Batch offers, boolean checksSnapshot) throws SQLException {
+        if (checksSnapshot && showsStaleSnapshot(e)) {
+            return new StaleSnapshotException(offers, e);
+        }
+        return SqlFailure.isSnapshotConflict(e)
+                ? new SQLTransactionRollbackException(e.getMessage(), "40001", e.getErrorCode(), e)
+                : explainTimeout(e, offers);
     }
 
     /** Returns a failure unchanged, unless it has ended a wait. */
-    private SQLException explainTimeout(SQLException e, Offer offer) {
+    private SQLException explainTimeout(SQLException e, Batch offers) {
         if (!limited.hasTimedOut(e)) {
             return e;
         }
         limited.stopWatching();
         long waited = limited.elapsedNanos();
         return new GuardTimeoutException(
-                "resource=" + offer.resource() + " waited=" + waited / 1_000_000 + "ms"
+                offers.fields() + " waited=" + waited / 1_000_000 + "ms"
                         + (blocker.isEmpty() ? BlockingSession.afterWait(statements, dialect, waited) : blocker),
                 e);
     }
 
     /** A long name is hashed, because a resource may already fill the column. */
-    private String rowOf(Offer offer) {
+    String rowOf(Offer offer) {
         String name = offer.resource();
         if (memoryId == null) {
             return name;
@@ -132,10 +141,9 @@ final class TokenCheck {
             try {
                 step.apply(offer);
             } catch (SQLException e) {
-                throw showsStaleSnapshot(e)
-                        ? new StaleSnapshotException(offer.resource(), e)
-                        : explainTimeout(e, offer);
+                throw explain(e, new Batch(List.of(offer)), true);
             }
+            blocker = "";
         }
     }
 
@@ -169,24 +177,38 @@ final class TokenCheck {
         if (row == null || (floor == null && memoryId == null)) {
             throw incomplete();
         }
-        long greatest = floor == null ? row.token() : Math.max(row.token(), floor.token());
+        long greatest = row.greatest(floor);
         if (token < greatest) {
             throw new StaleTokenException(offer, new FencingToken(greatest));
         }
         if (!row.equals(rows(rowOf(offer), false).resource())) {
-            throw new StaleSnapshotException(offer.resource(), null);
+            throw new StaleSnapshotException(new Batch(List.of(offer)), null);
         }
         limited.update(dialect.advance(table), token, token, rowOf(offer));
     }
 
-    private record Row(long token, long seenAt) {}
+    boolean obeysFloor() {
+        return memoryId == null;
+    }
+
+    record Row(long token, long seenAt) {
+        /** Reads the columns that follow the resource. */
+        static Row of(List<String> columns) {
+            return new Row(Long.parseLong(columns.get(1)), Long.parseLong(columns.get(2)));
+        }
+
+        /** Returns the least token that MySQL admits at this row. */
+        long greatest(@Nullable Row floor) {
+            return floor == null ? token : Math.max(token, floor.token);
+        }
+    }
 
     private record Rows(@Nullable Row resource, @Nullable Row floor) {}
 
     private Rows rows(String resource, boolean committedNow) throws SQLException {
         Rows rows = new Rows(null, null);
-        for (List<String> columns : limited.query(3, dialect.rows(table, committedNow, memoryId == null), resource)) {
-            Row row = new Row(Long.parseLong(columns.get(1)), Long.parseLong(columns.get(2)));
+        for (List<String> columns : limited.query(3, dialect.rows(table, committedNow, obeysFloor()), resource)) {
+            Row row = Row.of(columns);
             rows = Dialect.FLOOR.equals(columns.get(0)) ? new Rows(rows.resource(), row) : new Rows(row, rows.floor());
         }
         return rows;
@@ -203,9 +225,7 @@ final class TokenCheck {
             OptionalLong seen = look(offer, tries == TRIES - 1);
             refuseIfSeenLater(seen, offer);
             if (seen.isEmpty() && add(offer)) {
-                if (memoryId == null) {
-                    refuseBelow(floor(), offer);
-                }
+                refuseBelow(least(), List.of(offer));
                 return;
             }
         }
@@ -216,7 +236,6 @@ final class TokenCheck {
     /** Takes one statement for a known row of PostgreSQL, and two for a new one. Returns false if it has to wait. */
     private boolean admitIfFree(Offer offer) throws SQLException {
         long token = offer.token().value();
-        blocker = "";
         List<List<String>> raised = statements.query(1, dialect.raiseIfFree(table), token, rowOf(offer), token);
         if (!raised.isEmpty() || admitNewIfFree(offer)) {
             return true;
@@ -239,7 +258,7 @@ final class TokenCheck {
         }
         if (!added.isEmpty() && memoryId == null) {
             long floor = Long.parseLong(added.get(0).get(1));
-            refuseBelow(floor < 0 ? floor() : OptionalLong.of(floor), offer);
+            refuseBelow(floor < 0 ? least() : floor, List.of(offer));
         }
         return !added.isEmpty();
     }
@@ -266,39 +285,49 @@ final class TokenCheck {
                 : first(statements.query(1, sql.look(), rowOf(offer)));
     }
 
-    private OptionalLong floor() throws SQLException {
+    /** Reads the least token that a new row may have. */
+    long least() throws SQLException {
         blocker = "";
-        return find(sql.floor());
+        return memoryId == null ? find(sql.floor()).orElseThrow(this::incomplete) : 0;
     }
 
     private boolean add(Offer offer) throws SQLException {
         try {
             return change(sql.add(), rowOf(offer), offer.token().value());
         } catch (SQLException e) {
-            boolean isThere = !dialect.ignoresDuplicates() && SqlFailure.of(e) == SqlFailure.DUPLICATE_KEY;
-            if (!isThere) {
-                throw e;
-            }
-            if (dialect.product() == SqlProduct.SQLSERVER
-                    && find("select @@trancount").orElse(0) == 0) {
-                // With XACT_ABORT, the error has also undone the transaction's earlier checks and work.
-                throw new SQLTransactionRollbackException(
-                        "Another transaction added the guard's row, and the database rolled this one back; retry it."
-                                + " resource=" + offer.resource(),
-                        "40001",
-                        e.getErrorCode(),
-                        e);
-            }
+            requireDuplicate(e, new Batch(List.of(offer)));
             return false;
         }
     }
 
-    /** Also raises the added row to the floor, in case the writer commits despite the rejection. */
-    private void refuseBelow(OptionalLong floor, Offer offer) throws SQLException {
-        long least = floor.orElseThrow(this::incomplete);
-        if (offer.token().value() < least) {
-            change(sql.raise(), least, offer.resource(), least);
-            throw new StaleTokenException(offer, new FencingToken(least));
+    /** Throws unless a statement has failed only because another transaction added a row first. */
+    void requireDuplicate(SQLException e, Batch offers) throws SQLException {
+        if (dialect.ignoresDuplicates() || SqlFailure.of(e) != SqlFailure.DUPLICATE_KEY) {
+            throw e;
+        }
+        if (dialect.product() == SqlProduct.SQLSERVER
+                && find("select @@trancount").orElse(0) == 0) {
+            // With XACT_ABORT, the error has also undone the transaction's earlier checks and work.
+            throw new SQLTransactionRollbackException(
+                    "Another transaction added the guard's row, and the database rolled this one back; retry it. "
+                            + offers.fields(),
+                    "40001",
+                    e.getErrorCode(),
+                    e);
+        }
+    }
+
+    /** Also raises the added rows to the floor, in case the writer commits despite the rejection. */
+    void refuseBelow(long least, List<Offer> added) throws SQLException {
+        Offer refused = null;
+        for (Offer offer : added) {
+            if (offer.token().value() < least) {
+                limited.update(dialect.raiseToFloor(table), least, offer.resource(), least);
+                refused = refused == null ? offer : refused;
+            }
+        }
+        if (refused != null) {
+            throw new StaleTokenException(refused, new FencingToken(least));
         }
     }
 

@@ -2,6 +2,7 @@ package io.locker.guards.redis;
 
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
+import io.locker.api.LockName;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import java.nio.charset.StandardCharsets;
@@ -123,6 +124,18 @@ public final class RedisGuard {
     }
 
     /**
+     * Does what {@link #run(String, Hold, RedisCommand)} does, for a resource that is named by a {@link LockName}.
+     *
+     * @param resource the name of the resource
+     * @param hold the hold of the lock; must not be shared
+     * @param command the command to run
+     * @return the result of the command; null if it is nil
+     */
+    public @Nullable Object run(LockName resource, Hold hold, RedisCommand command) {
+        return run(resource.value(), hold, command);
+    }
+
+    /**
      * Runs a command if no later holder has accessed the resource, using a token that was received from elsewhere.
      *
      * @param offer the resource and the token
@@ -145,6 +158,16 @@ public final class RedisGuard {
      */
     public void show(String resource, Hold hold) {
         run(Offer.of(resource, hold), NOTHING);
+    }
+
+    /**
+     * Does what {@link #show(String, Hold)} does, for a resource that is named by a {@link LockName}.
+     *
+     * @param resource the name of the resource
+     * @param hold the hold of the lock; must not be shared
+     */
+    public void show(LockName resource, Hold hold) {
+        show(resource.value(), hold);
     }
 
     /**

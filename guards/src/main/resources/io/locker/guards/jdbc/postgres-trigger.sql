@@ -47,6 +47,9 @@ declare
   unused text;
   added boolean := false;
 begin
+  -- A token that was shown for this resource takes precedence over the one that was shown last.
+  offered := coalesce(nullif(split_part(split_part(
+    current_setting($tokens, true), chr(10) || wanted || chr(9), 2), chr(9), 1), '')::bigint, offered);
   select token into seen from $guard where resource = wanted for update skip locked;
   if not found then
     own_timeout := current_setting('lock_timeout');

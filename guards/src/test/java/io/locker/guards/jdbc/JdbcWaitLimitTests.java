@@ -147,7 +147,7 @@ abstract class JdbcWaitLimitTests extends JdbcOtherStoreTests {
     }
 
     /** Returns a view that notes each statement that is created, and may refuse to be unwrapped. */
-    private static Connection observed(Connection connection, List<String> created, boolean hidesDriver) {
+    static Connection observed(Connection connection, List<String> created, boolean hidesDriver) {
         InvocationHandler handler = (self, method, arguments) -> {
             if (method.getName().endsWith("Statement")) {
                 created.add(method.getName());
