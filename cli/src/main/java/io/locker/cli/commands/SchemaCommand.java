@@ -33,6 +33,9 @@ final class SchemaCommand implements Callable<Integer> {
             description = "Print the script for MySQL and MariaDB.")
     boolean mysql;
 
+    @Option(names = "--spring", description = "Print the form for Spring's schema.sql, which differs only for MySQL.")
+    boolean spring;
+
     @Option(
             names = "--jdbc",
             paramLabel = "DATABASE",
@@ -57,8 +60,10 @@ final class SchemaCommand implements Callable<Integer> {
         if (jdbc != null) {
             return JdbcOptions.defaults().withPrefix(schema).script(jdbc);
         }
-        return mysql
-                ? MysqlOptions.defaults().withPrefix(schema).script()
-                : PostgresOptions.defaults().withSchema(schema).script();
+        if (mysql) {
+            MysqlOptions options = MysqlOptions.defaults().withPrefix(schema);
+            return spring ? options.springScript() : options.script();
+        }
+        return PostgresOptions.defaults().withSchema(schema).script();
     }
 }

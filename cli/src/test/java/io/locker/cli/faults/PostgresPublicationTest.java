@@ -1,6 +1,7 @@
 package io.locker.cli.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.cli.faults.Commands.Result;
 import io.locker.guards.jdbc.JdbcGuard;
@@ -173,6 +174,19 @@ final class PostgresPublicationTest {
 
             assertThat(shop.subscriber.run("select is_called from locker.locker_revision"))
                     .containsExactly("f");
+        }
+    }
+
+    @Test
+    void theRemedyEmptiesNoTablesThatExist() {
+        try (Shop shop = shop("all tables")) {
+            String advice = commands.run(shop.publisher.address(), "doctor").output();
+            PostgresDatabase.token(shop.subscriber.address());
+
+            assertThatThrownBy(() -> applyRemedy(advice, shop.subscriber)).hasMessageContaining("exist already");
+
+            assertThat(shop.subscriber.number("select count(*) from locker.locker_epoch"))
+                    .isOne();
         }
     }
 

@@ -40,6 +40,7 @@ final class H2CommandTest extends VersionedStoreCommandTest {
         try (Connection connection = DriverManager.getConnection(at());
                 Statement statement = connection.createStatement()) {
             statement.execute(printed.out());
+            statement.execute(printed.out()); // the script is repeatable
             Locker.open(at() + ";locker.prefix=shop", LockerOptions.defaults().withRequestTimeout(Await.SOON))
                     .close();
             try (ResultSet items = statement.executeQuery("select 1 from shop_item")) {

@@ -27,6 +27,14 @@ final class MariaDbCommandTest extends ServerBackendCommandTest {
         TestProcess printed = locker("schema", "--mysql", "--prefix", "app");
 
         assertThat(printed.exitCode()).isZero();
-        assertThat(printed.out()).startsWith("delimiter $$").contains("procedure if not exists app_swap(");
+        assertThat(printed.out()).contains("\ndelimiter $$\n", "procedure if not exists app_swap(");
+    }
+
+    @Test
+    void theSchemaForSpringHasNoDelimiter() {
+        TestProcess printed = locker("schema", "--mysql", "--spring", "--prefix", "app");
+
+        assertThat(printed.exitCode()).isZero();
+        assertThat(printed.out()).contains("procedure if not exists app_swap(").doesNotContain("delimiter", "$$");
     }
 }

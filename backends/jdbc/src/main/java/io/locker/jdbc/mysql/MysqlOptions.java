@@ -115,11 +115,22 @@ public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
     }
 
     /**
-     * Returns the SQL that creates the tables and procedures in the current database.
+     * Returns the SQL that creates the tables and procedures that the current database lacks. Running it again changes
+     * nothing. No I/O.
      *
-     * @return a script for the programs {@code mysql} and {@code mariadb}
+     * @return a script for the programs {@code mysql} and {@code mariadb}, for Flyway, and for Liquibase's
+     *     {@code include}
      */
     public String script() {
-        return MysqlSchema.script(prefix);
+        return MysqlScripts.withDelimiter(prefix);
+    }
+
+    /**
+     * Returns the statements of {@link #script} in the form that Spring needs, which knows no {@code delimiter}.
+     *
+     * @return a script for {@code schema.sql}, with Spring's default separator and comment prefix
+     */
+    public String springScript() {
+        return MysqlScripts.forSpring(prefix);
     }
 }

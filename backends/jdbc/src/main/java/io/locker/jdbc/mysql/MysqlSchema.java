@@ -84,12 +84,6 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
               end;\
             """;
 
-    private static final String GRANTS = """
-
-            -- Privileges for a user that does not run this script. Replace app and app_user with your own names.
-            -- grant select, insert, update, delete, execute on app.* to app_user;
-            """;
-
     private final MysqlRequestSender sender;
     private final String prefix;
     private final String database;
@@ -133,10 +127,10 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
         return qualifier + prefix + "_" + object;
     }
 
-    /** Returns the script for the programs {@code mysql} and {@code mariadb}. */
-    static String script(String prefix) {
-        String all = definitions("schema.sql", prefix) + "\n" + definitions("optional.sql", prefix);
-        return "delimiter $$\n\n" + all.replace("@database@", "") + "\ndelimiter ;\n" + GRANTS;
+    /** Returns all statements with their comments, for the current database. Each ends with two dollar signs. */
+    static String allDefinitions(String prefix) {
+        return (definitions("schema.sql", prefix) + "\n" + definitions("optional.sql", prefix))
+                .replace("@database@", "");
     }
 
     private static String definitions(String resource, String prefix) {

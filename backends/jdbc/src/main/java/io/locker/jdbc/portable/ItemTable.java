@@ -127,6 +127,17 @@ record ItemTable(SqlRequests requests, Database database, StoreName store, Durat
                 + product.tableOptions();
     }
 
+    /** Returns the definition with a condition that the table is missing, if every version of the product has one. */
+    static String repeatableDefinition(SqlProduct product, String prefix) {
+        String definition = definition(product, prefix);
+        return switch (product) {
+            case H2, HSQLDB, MYSQL, POSTGRESQL, SQLITE ->
+                definition.replaceFirst("create table", "create table if not exists");
+            case SQLSERVER -> "if object_id('" + prefix + SUFFIX + "') is null " + definition;
+            default -> definition;
+        };
+    }
+
     /** Returns whether the table exists. Refuses one that was created with other types. */
     boolean exists() {
         SqlStatement query =

@@ -143,14 +143,15 @@ public final class JdbcOptions {
      * @param database {@code h2}, {@code hsqldb}, {@code derby}, {@code sqlserver}, {@code oracle}, {@code db2},
      *     {@code firebird}, {@code postgresql}, {@code mysql} or {@code sqlite}; or {@code other} for the types of the
      *     SQL standard
-     * @return one statement, with a semicolon and a line break
+     * @return one statement, with a semicolon and a line break. If the table exists, it does nothing, or fails on
+     *     Derby, Oracle, Db2, Firebird and {@code other}
      * @throws IllegalArgumentException if the database is none of these
      */
     public String script(String database) {
         Objects.requireNonNull(database, "database");
         for (SqlProduct product : SqlProduct.values()) {
             if (product.id().equals(database)) {
-                return ItemTable.definition(product, prefix) + ";\n";
+                return ItemTable.repeatableDefinition(product, prefix) + ";\n";
             }
         }
         throw new IllegalArgumentException("Locker has no script for this database. database=" + database + " known="

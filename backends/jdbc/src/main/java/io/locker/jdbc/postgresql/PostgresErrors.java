@@ -38,7 +38,7 @@ final class PostgresErrors implements RequestRunner.Errors {
     private static final String NO_RIGHT = "42501";
 
     private static final String MISSING =
-            "Locker's tables are missing from this schema; drop any that remain, and Locker will create them again.";
+            "Locker's tables are missing from this schema, or some of its functions; run locker setup.";
     private static final String EMPTY = "Locker's tables are empty, as after a copy without rows; run locker setup.";
     private static final String REFUSED =
             "The PostgreSQL server denied access; check the user, the password and the server's pg_hba.conf.";

@@ -135,11 +135,11 @@ public record PostgresOptions(String schema, @Nullable Duration lookAgain, boole
     }
 
     /**
-     * Returns the SQL that creates the schema in one transaction, for an administrator to run.
+     * Returns the SQL that creates whatever the schema lacks. Running it again changes nothing. No I/O.
      *
-     * @return statements for {@code psql}
+     * @return one statement, for {@code psql}, Flyway, Liquibase or Spring's {@code schema.sql}
      */
     public String script() {
-        return PostgresSchema.script(schema);
+        return PostgresInstallation.script(schema);
     }
 }

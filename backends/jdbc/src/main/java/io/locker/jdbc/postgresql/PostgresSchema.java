@@ -1,11 +1,18 @@
 package io.locker.jdbc.postgresql;
 
+import static io.locker.jdbc.postgresql.PostgresInstallation.HAS_KEYS;
+import static io.locker.jdbc.postgresql.PostgresInstallation.HAS_PLANNER_SETTINGS;
+import static io.locker.jdbc.postgresql.PostgresInstallation.HAS_REMAINS;
+import static io.locker.jdbc.postgresql.PostgresInstallation.HAS_SIGNED_WAKE_UPS;
+import static io.locker.jdbc.postgresql.PostgresInstallation.IS_COMPLETE;
+import static io.locker.jdbc.postgresql.PostgresInstallation.VERSION;
+import static io.locker.jdbc.postgresql.PostgresInstallation.resource;
+
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.setup.NotSetUp;
 import io.locker.internal.setup.UpgradableSchema;
 import io.locker.internal.sql.Publications;
-import io.locker.internal.text.ResourceText;
 import io.locker.jdbc.choice.FirstTable;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.choice.StoreName;
@@ -24,23 +31,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the tables of a new schema, and refuses a schema that this version cannot use.
+ * Creates what a schema lacks, and refuses a schema that this version cannot use.
  *
  * <p>Installed functions keep their behaviour, so that several releases can share the tables. New checks go into the
  * calling statement.
  */
 final class PostgresSchema implements UpgradableSchema {
     private static final System.Logger LOG = System.getLogger(PostgresSchema.class.getName());
-    private static final int VERSION = 1;
-
-    private static final String GRANTS = """
-
-            -- Privileges for a user other than the owner. Replace app_user with the user's name.
-            -- grant usage on schema @schema@ to app_user;
-            -- grant select, insert, update, delete on all tables in schema @schema@ to app_user;
-            -- grant usage on all sequences in schema @schema@ to app_user;
-            -- grant execute on all functions in schema @schema@ to app_user;
-            """;
 
     /**
      * Checks for the functions of optional.sql. A function that changes gets a new name, because installed ones stay as
@@ -51,20 +48,7 @@ final class PostgresSchema implements UpgradableSchema {
               and proname in ('locker_swap_batch', 'locker_swap_uncontended', 'locker_delta', 'locker_splice')
               and has_function_privilege(oid, 'execute'))""";
 
-    /** Checks for the settings of planner.sql. Replacing a function drops its settings, so each one counts. */
-    private static final String HAS_PLANNER_SETTINGS = """
-            (select count(*) = 4 from pg_proc where pronamespace = to_regnamespace('@schema@')
-              and proname in ('locker_read', 'locker_swap', 'locker_swap_uncontended', 'locker_splice')
-              and 'enable_bitmapscan=off' = any (proconfig))""";
-
     private static final String HAS_EPOCH = "exists (select from @schema@.locker_epoch)";
-
-    /** Checks for the objects of signed.sql. Logical replication does not copy the key. */
-    private static final String HAS_SIGNED_WAKE_UPS =
-            """
-            (to_regclass('@schema@.locker_wake_key') is not null
-              and to_regproc('@schema@.locker_tell_signed') is not null
-              and not @keyless@)""".replace("@keyless@", PostgresNewEpoch.isUnused("locker_wake_key"));
 
     /**
      * Times out quickly behind an open transaction, because the server would keep waiting after the client has gone.
@@ -81,23 +65,6 @@ final class PostgresSchema implements UpgradableSchema {
             end if;
             end $locker$""";
 
-    /** Does for an administrator's script what {@link Publications#warn} does for a client. */
-    private static final String WARN_OF_PUBLICATIONS = """
-
-            -- Warns if the tables have joined a publication.
-            do $published$
-            declare
-              names text;
-            begin
-              select string_agg(pubname, ', ' order by pubname) into names from pg_catalog.pg_publication_tables
-                where '"' || schemaname || '"' = '@schema@' and tablename = 'locker_schema';
-              if names is not null then
-                raise warning $text$@advice@$text$, names;
-              end if;
-            exception when insufficient_privilege then null;
-            end $published$;
-            """;
-
     /** Reads {@link FixedRows}. */
     private static final String FIXED_ROWS = """
             select (select version from @schema@.locker_schema), exists (select from @schema@.locker_epoch),
@@ -105,12 +72,6 @@ final class PostgresSchema implements UpgradableSchema {
             """ + PostgresNewEpoch.SEQUENCE_IS_UNUSED;
 
     private static final String QUIET_SECONDS = Long.toString(SchemaRepair.QUIET_PERIOD.toSeconds());
-
-    /** A restore adds the five primary keys after all rows, and drops them first. */
-    private static final String HAS_KEYS = """
-            (select count(*) = 5 from pg_catalog.pg_constraint k join pg_catalog.pg_class t on t.oid = k.conrelid
-              where connamespace = to_regnamespace('@schema@') and contype = 'p' and relname in
-                ('locker_schema', 'locker_epoch', 'locker_lock', 'locker_inbox', 'locker_session'))""";
 
     /**
      * Finds a psql or pg_restore that has just sent a definition, in the upper case of pg_dump. Another user's
@@ -124,10 +85,24 @@ final class PostgresSchema implements UpgradableSchema {
                 application_name = 'pg_restore'))""".replace("@quiet@", QUIET_SECONDS);
 
     /**
+     * Finds a session that may be the reason for an incomplete schema: a psql or pg_restore that is not known to be
+     * idle, or any other that has just sent a statement in the style of pg_dump.
+     */
+    private static final String MAY_RUN_DUMP = """
+            exists (select from pg_catalog.pg_stat_activity,
+                lateral (select state = 'active' or state_change > clock_timestamp() - interval '@quiet@ seconds')
+                  activity (is_recent)
+              where datname = current_database() and case when application_name in ('psql', 'pg_restore')
+                then coalesce(is_recent, true)
+                else is_recent and query ~
+                  '^[[:space:]]*((CREATE|ALTER|DROP|COMMENT|COPY|INSERT) |SELECT pg_catalog|SET default_table)'
+              end)""".replace("@quiet@", QUIET_SECONDS);
+
+    /**
      * Reads the components of a {@link Catalog}, without locking Locker's tables. The command of another user's COPY is
      * hidden.
      */
-    private static final String CATALOG = "select " + HAS_KEYS + """
+    private static final String CATALOG = "select " + IS_COMPLETE + """
             , concat_ws(' ',
                 (select count(*) || ' ' || max(oid) from pg_catalog.pg_class where relpersistence <> 't'),
                 (select count(*) from pg_catalog.pg_proc)),
@@ -137,14 +112,22 @@ final class PostgresSchema implements UpgradableSchema {
                   where datname = current_database() and command is distinct from 'COPY TO')
                 or exists (select from pg_catalog.pg_stat_progress_create_index where datname = current_database())""";
 
-    /** Reads an {@link ExistingSchema}. Of Locker's objects, a restore creates locker_beat first and drops it last. */
+    /**
+     * Reads an {@link ExistingSchema}. Of Locker's objects, a restore creates locker_beat first and drops it last.
+     * Liquibase leaves that function too when it drops all tables, so it alone shows no restore.
+     */
     private static final String EXISTING = """
             select to_regclass('@schema@.locker_schema') is not null, current_setting('server_encoding'),
               to_regnamespace('@schema@') is not null
                 and not exists (select from pg_catalog.pg_class where relnamespace = to_regnamespace('@schema@')),
-              case when @keys@ then false else @dump@ or exists (select from pg_catalog.pg_proc
+              case when @keys@ then false else @dump@ or @mayDump@ and exists (select from pg_catalog.pg_proc
                 where pronamespace = to_regnamespace('@schema@') and proname = 'locker_beat')
-              end""".replace("@keys@", HAS_KEYS).replace("@dump@", RUNS_DUMP);
+              end, @complete@, @remains@"""
+            .replace("@keys@", HAS_KEYS)
+            .replace("@dump@", RUNS_DUMP)
+            .replace("@mayDump@", MAY_RUN_DUMP)
+            .replace("@complete@", IS_COMPLETE)
+            .replace("@remains@", HAS_REMAINS);
 
     private final StoreName store;
     private final String schema;
@@ -167,29 +150,11 @@ final class PostgresSchema implements UpgradableSchema {
     record FixedRows(@Nullable Integer version, boolean hasEpoch, boolean lacksSequence) {}
 
     /** What the database has before the installation. */
-    private record ExistingSchema(boolean tables, String encoding, boolean empty, boolean restoring) {}
-
-    /** The script for a schema, to be run by {@code psql}, as one transaction. */
-    static String script(String schema) {
-        String warning = WARN_OF_PUBLICATIONS.replace("@advice@", Publications.advice("[%]", onSubscriber(schema)));
-        return in(
-                schema,
-                "begin;\n\ncreate schema if not exists @schema@;\n\n" + definitions() + warning + GRANTS
-                        + "\ncommit;\n");
-    }
-
-    /**
-     * Returns the command that creates the tables without rows. It empties none that already exist. The unused sequence
-     * reveals a later move to the subscriber.
-     */
-    private static String onSubscriber(String schema) {
-        return "locker schema --schema " + schema + " | psql SUBSCRIBER -v ON_ERROR_STOP=1 -f - -c "
-                + in(schema, "'truncate @schema@.locker_schema, @schema@.locker_epoch;")
-                + in(schema, " alter sequence @schema@.locker_revision restart'");
-    }
+    private record ExistingSchema(
+            boolean tables, String encoding, boolean empty, boolean restoring, boolean complete, boolean remains) {}
 
     Publications publications() {
-        return Publications.ofSchema(schema, onSubscriber(schema));
+        return Publications.ofSchema(schema, PostgresInstallation.onSubscriber(schema));
     }
 
     private void warnOfPublications() {
@@ -198,17 +163,9 @@ final class PostgresSchema implements UpgradableSchema {
                         calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.all(ServerQueries::texts, query)));
     }
 
-    /** Returns the same script as one statement, which does nothing if another client has created either store. */
+    /** Returns the installation as one statement, which does nothing if another client has created either store. */
     private String once(FirstTable first) {
-        return in(schema, first.postgresStatement(installation()));
-    }
-
-    private static String installation() {
-        return "perform pg_advisory_xact_lock(hashtextextended('locker schema', 0));\n"
-                // Unlike an advisory lock, a lock on a table refreshes the session's cache of the catalog.
-                + "perform from pg_catalog.pg_namespace limit 1;\n"
-                + "if to_regnamespace('@schema@') is null then\ncreate schema @schema@;\nend if;\n"
-                + "if to_regclass('@schema@.locker_schema') is null then\n" + definitions() + "\nend if;\n";
+        return in(schema, first.postgresStatement(PostgresInstallation.unlessComplete()));
     }
 
     /** Does what the first client would do, throws what it would throw, and rolls everything back. */
@@ -225,7 +182,7 @@ final class PostgresSchema implements UpgradableSchema {
                   raise sqlstate 'LK004';
                 exception when sqlstate 'LK004' then null;
                 end;
-                end $locker$""".replace("@installation@", installation()));
+                end $locker$""".replace("@installation@", PostgresInstallation.unlessComplete()));
         calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.all(row -> true, trial));
     }
 
@@ -235,11 +192,6 @@ final class PostgresSchema implements UpgradableSchema {
 
     static String quoted(String schema) {
         return '"' + schema + '"';
-    }
-
-    private static String definitions() {
-        return resource("schema.sql") + "\n" + PostgresNewEpoch.START_NEW + ";\n\n" + resource("optional.sql")
-                + resource("planner.sql") + "\n" + resource("signed.sql") + "\n" + resource("hosted.sql");
     }
 
     /** Adapts installed functions to a server that does not reveal its timeline. Only their owner may do that. */
@@ -255,10 +207,6 @@ final class PostgresSchema implements UpgradableSchema {
                             + " adapt its functions. schema=" + schema,
                     e);
         }
-    }
-
-    private static String resource(String name) {
-        return ResourceText.read(name, PostgresSchema.class.getResourceAsStream(name));
     }
 
     /** Prepares the schema for a new client. Returns false, and leaves it alone, if a restore may be running. */
@@ -287,7 +235,7 @@ final class PostgresSchema implements UpgradableSchema {
         fixedRows();
     }
 
-    /** Creates the tables if there are none; of concurrent clients, only one does. */
+    /** Creates what is missing; of concurrent clients, only one does. */
     void prepare() {
         prepare(find());
     }
@@ -298,7 +246,12 @@ final class PostgresSchema implements UpgradableSchema {
                 Purpose.REQUEST,
                 (sql, lockTimeoutMillis) -> sql.one(
                         row -> new ExistingSchema(
-                                row.getBoolean(1), row.getString(2), row.getBoolean(3), row.getBoolean(4)),
+                                row.getBoolean(1),
+                                row.getString(2),
+                                row.getBoolean(3),
+                                row.getBoolean(4),
+                                row.getBoolean(5),
+                                row.getBoolean(6)),
                         in(schema, EXISTING)));
         if (!found.encoding.equals("UTF8")) {
             throw calls.errors()
@@ -310,13 +263,20 @@ final class PostgresSchema implements UpgradableSchema {
     }
 
     private void prepare(ExistingSchema found) {
-        if (!found.tables) {
+        if (!found.complete) {
             make();
             survey().require(StoreKind.NATIVE, Policy.INSTALL);
             hasCreatedTables = true;
             warnOfPublications();
+            if (found.remains) {
+                LOG.log(
+                        Level.WARNING,
+                        "Some of Locker's tables or functions were missing, so Locker created them again. If"
+                                + " locker_epoch was among them, and its base had been raised by hand or by a restore,"
+                                + " raise it again, or fencing tokens can fall. schema=" + schema);
+            }
         }
-        if (found.empty && !schema.startsWith("locker")) {
+        if (found.empty && !found.remains && !schema.startsWith("locker")) {
             LOG.log(
                     Level.WARNING,
                     "Locker created its tables in an empty schema, which a migration tool such as Flyway will no"
@@ -331,7 +291,7 @@ final class PostgresSchema implements UpgradableSchema {
         }
     }
 
-    /** Returns the state of the catalog. The tables are complete once they have their keys and the epoch's row. */
+    /** Returns the state of the catalog. The schema is complete once it has all objects and the epoch's row. */
     Catalog inspect() {
         String hasEpoch = in(schema, "select " + HAS_EPOCH);
         return calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> {
@@ -357,6 +317,9 @@ final class PostgresSchema implements UpgradableSchema {
 
     @Override
     public List<String> outdatedParts() {
+        if (!holds(IS_COMPLETE)) {
+            return List.of("tables or functions");
+        }
         return Stream.of(
                         Map.entry("epoch", HAS_EPOCH),
                         Map.entry("optional functions", HAS_OPTIONAL),

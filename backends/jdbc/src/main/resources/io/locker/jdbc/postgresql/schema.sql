@@ -9,7 +9,8 @@ create table @schema@.locker_schema (
   version integer not null
 );
 
-insert into @schema@.locker_schema (version) values (1);
+insert into @schema@.locker_schema (version)
+  select 1 where not exists (select from @schema@.locker_schema) on conflict do nothing;
 
 -- Issues document revisions and inbox ids for all locks. A number prefixed with the epoch stays below 2^53.
 create sequence @schema@.locker_revision as bigint maxvalue 4398046511103 no cycle;

@@ -305,10 +305,7 @@ abstract class BackendBehavior {
                 .isInstanceOf(NotPermittedException.class)
                 .hasMessageContaining("locker schema --mysql");
 
-        String script = MysqlOptions.defaults().script();
-        empty.run(script.substring("delimiter $$".length(), script.indexOf("delimiter ;"))
-                .strip()
-                .split("\\$\\$", 0));
+        empty.runScript(MysqlOptions.defaults().script());
 
         assertThat(takeOnce(address)).isPositive();
         try (Locker supplied = Locker.open(empty.address(user), PATIENT, () -> "secret")) {

@@ -152,9 +152,13 @@ final class MysqlTestSchema implements StoreSubject {
     void installScript(Duration newFor) {
         String script = MysqlOptions.defaults().script();
         assertThat(script).containsOnlyOnce("now())) < 10)");
-        run(script.substring("delimiter $$".length(), script.indexOf("delimiter ;"))
-                .replace("now())) < 10)", "now())) < " + newFor.toSeconds() + ")")
-                .strip()
+        runScript(script.replace("now())) < 10)", "now())) < " + newFor.toSeconds() + ")"));
+    }
+
+    /** Runs the statements between a script's two changes of the delimiter. */
+    void runScript(String script) {
+        run(script.substring(script.indexOf("delimiter $$") + "delimiter $$".length(), script.indexOf("delimiter ;"))
+                .replaceFirst("\\$\\$\\s*(--.*\\s*)*$", "")
                 .split("\\$\\$", 0));
     }
 

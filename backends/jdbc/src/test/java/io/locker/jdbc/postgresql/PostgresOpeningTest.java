@@ -203,15 +203,14 @@ final class PostgresOpeningTest {
         }
 
         @Test
-        void partlyDroppedTablesAreReportedWithARemedy() {
+        void partlyDroppedTablesAreCreatedAgain() {
             try (StoreBackend store = testSchema.openWithQuietPeriod(Duration.ZERO)) {
                 testSchema.run("drop table SCHEMA.locker_lock");
 
-                assertThatThrownBy(() -> use(store))
-                        .isInstanceOf(BackendUnavailableException.class)
-                        .hasMessageStartingWith("Locker's tables are missing");
-                testSchema.run("drop schema SCHEMA cascade");
                 use(store);
+
+                assertThat(testSchema.queryColumn("select tablename from pg_tables where schemaname = 'SCHEMA'"))
+                        .contains("locker_lock");
             }
         }
 
