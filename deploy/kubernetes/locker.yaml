@@ -5,7 +5,8 @@
 #   umask 077
 #   names=$(for n in 0 1 2; do printf 'DNS:locker-%s.locker,DNS:locker-%s.locker.%s.svc,' $n $n "$NAMESPACE"; done)
 #   certify() {
-#     openssl req -x509 -newkey rsa:2048 -noenc -days 3650 -subj /CN=locker-$1 -keyout $1.key -out $1.ca
+#     openssl req -x509 -newkey rsa:2048 -noenc -days 3650 -subj /CN=locker-$1 \
+#       -addext keyUsage=critical,keyCertSign -keyout $1.key -out $1.ca
 #     openssl req -x509 -newkey rsa:2048 -noenc -days 365 -subj /CN=locker -CA $1.ca -CAkey $1.key \
 #       -addext basicConstraints=CA:FALSE -addext extendedKeyUsage=serverAuth,clientAuth \
 #       -addext "subjectAltName=${names}DNS:locker,DNS:locker.$NAMESPACE.svc" -keyout $2.key -out $2.crt
