@@ -2,6 +2,7 @@ package io.locker.cli;
 
 import io.locker.cli.commands.LockerCommand;
 import io.locker.cli.run.RunCommand;
+import io.locker.cli.support.CachedSqlite;
 import io.locker.cli.support.CallerProperties;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.ExitCode;
@@ -23,6 +24,7 @@ public final class Main {
 
     /** Runs the command and exits the process. */
     public static void main(String[] words) {
+        CachedSqlite.useIfExecutable();
         CallerProperties.apply();
         System.exit(run(words));
     }

@@ -124,13 +124,17 @@ final class LauncherTest extends CommandTest {
             assertThat(cache()).isRegularFile();
         }
 
-        @Test
-        void mayBeOnAFileSystemThatForbidsExecutables() throws IOException {
+        @ParameterizedTest
+        @ValueSource(strings = {"sh", "busybox sh"})
+        void mayBeOnAFileSystemThatForbidsExecutables(String shell) throws IOException {
+            if (shell.startsWith("busybox")) {
+                Programs.need("busybox", "busybox");
+            }
             assumeTrue(
                     "root".equals(System.getProperty("user.name")) && Files.isExecutable(Path.of("/usr/bin/unshare")),
                     "Only root with unshare can forbid programs in a directory.");
             String directory = Files.createDirectories(cache()).toString();
-            String mount = "mount -t tmpfs -o noexec none \"$0\" && exec \"$@\" run a -- echo ran";
+            String mount = "mount -t tmpfs -o noexec none \"$0\" && exec " + shell + " \"$@\" run a -- echo ran";
             List<String> command = List.of(
                     "unshare", "-m", "sh", "-c", mount, directory, launcher().toString());
 
