@@ -65,6 +65,18 @@ class FileGuardTest {
         });
     }
 
+    @Test
+    void aLockNameNamesTheSameFileAsItsText() throws Exception {
+        try (FrozenHolderScenario rivals = new FrozenHolderScenario("report")) {
+            Hold late = rivals.freezeEarly();
+            guard().write(late.name(), late, out -> out.write('a'));
+
+            assertThat(guard().read(late.name(), late)).contains(new byte[] {'a'});
+            assertRefused("report", rivals.early().token(), late.token());
+            assertThat(guard().delete(late.name(), late)).isTrue();
+        }
+    }
+
     /** Every name below the directory, without those that are always there. */
     private List<String> leftovers() throws IOException {
         try (Stream<Path> all = Files.walk(directory)) {

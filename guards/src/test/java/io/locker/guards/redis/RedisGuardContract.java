@@ -78,6 +78,18 @@ abstract class RedisGuardContract {
     }
 
     @Test
+    void aLockNameNamesTheSameResourceAsItsText() throws Exception {
+        try (FrozenHolderScenario rivals = new FrozenHolderScenario(key("a"))) {
+            Hold late = rivals.freezeEarly();
+            guard.show(late.name(), late);
+
+            assertRefused("a", rivals.early().token(), late.token());
+            assertThat(guard.run(late.name(), late, RedisCommand.of("SET", key("a"), "late")))
+                    .isEqualTo("OK");
+        }
+    }
+
+    @Test
     void anEqualAndAGreaterTokenAreAccepted() {
         assertThat(set("a", FIVE)).isEqualTo("OK");
         assertThat(set("a", FIVE)).isEqualTo("OK");

@@ -66,6 +66,14 @@ class R2dbcGuardTest {
                     .thenReturn(Objects.requireNonNull(token).value());
         }
 
+        @Locked(
+                all = {"row/1", "row/2", "row/3", "row/ä"},
+                guard = true)
+        @Transactional
+        public Mono<Integer> underMany() {
+            return value();
+        }
+
         @Locked(value = "brief", guard = true, waitTime = "1s")
         @Transactional
         public Mono<String> briefly(String query) {
@@ -126,6 +134,18 @@ class R2dbcGuardTest {
         assertThat(counter.briefly(setting).block(Await.SOON)).isEqualTo(isPostgres ? "0" : "50");
     }
 
+    private static void assertChecksEachName(Counter counter, JdbcTemplate jdbc) {
+        assertThat(counter.underMany().repeat(1).blockLast(Await.SOON)).isEqualTo(3);
+        assertThat(jdbc.queryForObject("select count(*) from locker_guard where resource like 'row/%'", Integer.class))
+                .isEqualTo(4);
+
+        jdbc.update("update locker_guard set token = ? where resource = 'row/3'", Long.MAX_VALUE);
+
+        assertThatThrownBy(counter.underMany()::block)
+                .isInstanceOf(StaleTokenException.class)
+                .hasMessageContaining("resource=row/3");
+    }
+
     private void assertGuards(String driver, TestServer server, String database, String user) throws Exception {
         String url = "jdbc:" + driver + "://127.0.0.1:" + server.port() + "/%s?user=" + user;
         new JdbcTemplate(new DriverManagerDataSource(url.formatted(database))).execute("create database guarded");
@@ -147,6 +167,7 @@ class R2dbcGuardTest {
             assertThat(byDefault.block(Await.SOON)).isEqualTo(3);
         }
 
+        assertChecksEachName(counter, jdbc);
         assertStopsWaiting(counter, source, driver.equals("postgresql"));
         try (Connection blocking = source.getConnection()) {
             blocking.setAutoCommit(false);
