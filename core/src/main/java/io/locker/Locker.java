@@ -3,6 +3,7 @@ package io.locker;
 import com.google.errorprone.annotations.CheckReturnValue;
 import io.locker.api.AcquireOptions;
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.CandidateStatus;
 import io.locker.api.DistributedJob;
 import io.locker.api.DistributedLock;
 import io.locker.api.DistributedSemaphore;
@@ -332,6 +333,15 @@ public final class Locker implements AutoCloseable {
     }
 
     /**
+     * Returns what the candidates of this client are doing, for a health check. No I/O.
+     *
+     * @return the status of each candidate that has not left: first the failing ones, and then by election
+     */
+    public List<CandidateStatus> candidates() {
+        return client.candidates();
+    }
+
+    /**
      * Returns a group that spreads numbered shards evenly over its members. No I/O.
      *
      * @param name the name of the group, and the prefix of its locks
@@ -517,7 +527,7 @@ public final class Locker implements AutoCloseable {
     }
 
     /**
-     * Adds an observer, which is notified of all claims that begin after this call. No I/O.
+     * Adds an observer, which is notified of all claims that begin after this call, and of all candidates. No I/O.
      *
      * @param observer the observer, which stays registered for the life of this client
      */

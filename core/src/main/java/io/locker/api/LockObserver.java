@@ -29,4 +29,15 @@ public interface LockObserver {
     default ClaimObserver claimed(ObservedClaim claim) {
         return claimed(claim.nameTemplate(), claim.mode());
     }
+
+    /**
+     * Called once for each candidate of the client's elections, including those that joined before this observer was
+     * added. Runs on the thread that the client reserves for observers.
+     *
+     * @param election the name of the candidate's election
+     * @return the observer of this candidate; by default, one that does nothing
+     */
+    default CandidateObserver joined(LockName election) {
+        return status -> {};
+    }
 }

@@ -67,6 +67,13 @@ final class ClaimReporter {
         return new Report(target, audience);
     }
 
+    /** Passes an event that belongs to no claim to the observers that exist now. */
+    void notifyObservers(Consumer<LockObserver> event) {
+        if (!observers.isEmpty()) {
+            notifyObservers(List.copyOf(observers), event);
+        }
+    }
+
     /** Reports the further events of one claim. */
     final class Report {
         private final AcquireParameters target;
@@ -117,7 +124,7 @@ final class ClaimReporter {
         return Duration.ofNanos(client.time().nanos() - nanos);
     }
 
-    private void notifyObservers(List<ClaimObserver> audience, Consumer<ClaimObserver> event) {
+    private <T> void notifyObservers(List<T> audience, Consumer<T> event) {
         backlog.incrementAndGet();
         client.threads().report(() -> {
             backlog.decrementAndGet();

@@ -5,6 +5,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockInfo;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
+import io.locker.api.LockObserver;
 import io.locker.driver.ClientContext;
 import io.locker.election.ElectionLocks;
 import io.locker.hold.LeakDetectingHold;
@@ -14,9 +15,11 @@ import io.locker.statemachine.Demand;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /** Connects elections to a client. */
-record ClientElectionLocks(ClientContext client, ClientBackend backend, Acquirer acquirer) implements ElectionLocks {
+record ClientElectionLocks(ClientContext client, ClientBackend backend, Acquirer acquirer, ClaimReporter reporter)
+        implements ElectionLocks {
     @Override
     public Turn enqueue(LockName name, AcquireOptions options) {
         AcquireAttempt attempt = acquirer.attempt(
@@ -47,5 +50,15 @@ record ClientElectionLocks(ClientContext client, ClientBackend backend, Acquirer
     @Override
     public boolean isClosed() {
         return client.isClosed();
+    }
+
+    @Override
+    public String holder() {
+        return client.holder();
+    }
+
+    @Override
+    public void notifyObservers(Consumer<LockObserver> event) {
+        reporter.notifyObservers(event);
     }
 }

@@ -2,6 +2,7 @@ package io.locker.client;
 
 import io.locker.internal.holding.MultiLockTerms;
 import io.locker.api.AcquireOptions;
+import io.locker.api.CandidateStatus;
 import io.locker.api.DistributedJob;
 import io.locker.api.DistributedLock;
 import io.locker.api.DistributedSemaphore;
@@ -136,9 +137,13 @@ public final class LockClient implements AutoCloseable {
         return keptLocks;
     }
 
-    /** Adds an observer of all claims that begin after this call. No I/O. */
+    /** Adds an observer of all claims that begin after this call, and of all candidates. No I/O. */
     public void addObserver(LockObserver observer) {
         reporter.add(observer);
+        ElectionRuntime runtime = elections.get();
+        if (runtime != null) {
+            runtime.reportCandidates();
+        }
     }
 
     /** Returns a lock that is acquired in the given mode. No I/O. */
@@ -184,11 +189,17 @@ public final class LockClient implements AutoCloseable {
             elections.compareAndSet(
                     null,
                     new ElectionRuntime(
-                            new ClientElectionLocks(context, backend, acquirer),
+                            new ClientElectionLocks(context, backend, acquirer, reporter),
                             settings,
                             !router.any().hasLockTable()));
         }
         return Objects.requireNonNull(elections.get()).election(lock(name, LockMode.UPDATE));
+    }
+
+    /** Returns the status of each candidate that has not left. No I/O. */
+    public List<CandidateStatus> candidates() {
+        ElectionRuntime runtime = elections.get();
+        return runtime == null ? List.of() : runtime.statuses();
     }
 
     /** An observer polls for as long as it exists, so it uses the slower interval of a store that has two. */

@@ -4,10 +4,12 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
+import io.locker.api.LockObserver;
 import io.locker.spi.TimeSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The operations that elections need from a client beyond the public API of a lock. */
@@ -22,6 +24,12 @@ public interface ElectionLocks {
     TimeSource threadTime();
 
     boolean isClosed();
+
+    /** Returns the name under which others see the client. */
+    String holder();
+
+    /** Passes an event to each of the client's observers, on the one thread that it reserves for them. */
+    void notifyObservers(Consumer<LockObserver> event);
 
     /**
      * A queued claim.

@@ -1,12 +1,17 @@
 package io.locker.election;
 
 import io.locker.api.AcquireOptions;
+import io.locker.api.CandidateStatus;
 import io.locker.api.DistributedLock;
 import io.locker.api.Election;
 import io.locker.internal.concurrent.BackgroundPool;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.failure.LogThrottle;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /**
@@ -23,6 +28,7 @@ public final class ElectionRuntime {
     private final Executor candidates = boundedPool("locker-election");
     private final Executor listeners = BackgroundPool.onDemand(IDLE, DaemonThreads.factory("locker-election-listener"));
     private final LogThrottle campaignWarnings = new LogThrottle();
+    private final Set<LockCandidate> joined = ConcurrentHashMap.newKeySet();
     private final ObserverPoller poller;
 
     /** Creates the runtime, but no thread. A backend {@code readsInBatches} if one request can inspect many locks. */
@@ -39,6 +45,27 @@ public final class ElectionRuntime {
     /** Returns the election on a lock, which must be in update mode. */
     public Election election(DistributedLock lock) {
         return new LockElection(lock, this, defaults, AcquireOptions.defaults());
+    }
+
+    /** Returns the status of each candidate that has not left, beginning with the failing ones. */
+    public List<CandidateStatus> statuses() {
+        return joined.stream()
+                .map(LockCandidate::status)
+                .filter(status -> status.state() != CandidateStatus.State.LEFT)
+                .sorted(Comparator.comparing((CandidateStatus status) -> !status.failing())
+                        .thenComparing(CandidateStatus::election)
+                        .thenComparing(CandidateStatus::candidate))
+                .toList();
+    }
+
+    /** Reports every candidate to the client's observers, one of which is new. */
+    public void reportCandidates() {
+        joined.forEach(LockCandidate::report);
+    }
+
+    /** Returns the candidates that have not finished leaving. */
+    Set<LockCandidate> joined() {
+        return joined;
     }
 
     ElectionLocks locks() {

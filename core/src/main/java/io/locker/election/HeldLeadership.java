@@ -10,14 +10,17 @@ import io.locker.api.LeadershipEnd.Reason;
 import io.locker.api.LockLostException;
 import io.locker.api.Loss;
 import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.failure.Causes;
 import io.locker.spi.TimeSource;
 import io.locker.views.ManagedHold;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +36,9 @@ final class HeldLeadership implements Leadership {
     private final TimeSource time;
     private final ReentrantLock mutex = new ReentrantLock();
     private final CompletableFuture<LeadershipEnd> told = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+    private final BooleanSupplier keepsLockForBody;
+    private volatile @Nullable Throwable failure;
     private volatile @Nullable LeadershipEnd end;
     private volatile @Nullable Thread body;
     private volatile @Nullable String next;
@@ -46,7 +52,9 @@ final class HeldLeadership implements Leadership {
 
     private volatile boolean bodiless;
 
-    HeldLeadership(LockElection election, Hold hold) {
+    /** While {@code keepsLockForBody} is true, a body that outlasts its leadership by a lease does not lose the lock. */
+    HeldLeadership(LockElection election, Hold hold, BooleanSupplier keepsLockForBody) {
+        this.keepsLockForBody = keepsLockForBody;
         this.election = election;
         this.hold = hold;
         notes = new LeaderAttachmentWriter(hold);
@@ -61,8 +69,9 @@ final class HeldLeadership implements Leadership {
             if (begin(Thread.currentThread())) {
                 work.lead(this);
             }
-        } catch (Throwable failure) {
-            unexpected = isUnexpected(failure) ? failure : null;
+        } catch (Throwable thrown) {
+            noteFailure(thrown);
+            unexpected = failure != null || !signalsEnd(thrown) ? thrown : null;
         }
         finish();
         if (unexpected != null) { // told last, as a log may be slow
@@ -77,19 +86,56 @@ final class HeldLeadership implements Leadership {
         try {
             notes.takeOver();
             begin(null);
-        } catch (RuntimeException failure) {
-            if (end().isEmpty()) {
+        } catch (RuntimeException thrown) {
+            noteFailure(thrown);
+            if (failure != null) {
                 resign();
                 ElectionFailureLogger.warn(
-                        "A leader failed. election=" + election.name() + " token=" + token(), failure);
+                        "A leader failed. election=" + election.name() + " token=" + token(), thrown);
             }
         }
         return told.thenRunAsync(this::finish, election.runtime().candidates());
     }
 
     /** That a body ends by the interrupt or the loss that ended its lead is as it should be. */
-    private boolean isUnexpected(Throwable failure) {
-        return end().isEmpty() || !(failure instanceof InterruptedException || failure instanceof LockLostException);
+    private static boolean signalsEnd(Throwable thrown) {
+        return thrown instanceof CancellationException
+                || Causes.include(thrown, InterruptedException.class)
+                || Causes.include(thrown, LockLostException.class);
+    }
+
+    /** Counts an exception of the body as the failure of the lead, unless the lead had already ended. */
+    void noteFailure(Throwable thrown) {
+        if (end().isEmpty()) {
+            failure = thrown;
+        }
+    }
+
+    Optional<Throwable> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    /** Ends the lead on the body's thread, which is not interrupted from here on. */
+    void endBody() {
+        if (end().isEmpty()) {
+            resign();
+        }
+        mutex.lock(); // whoever has ended the lead may be about to interrupt
+        try {
+            Thread.interrupted();
+        } finally {
+            mutex.unlock();
+        }
+    }
+
+    /** Runs an action that does not block when the lead has ended. */
+    void whenEnded(Runnable action) {
+        CompletableFuture<?> unused = told.thenRun(action);
+    }
+
+    /** Runs an action when the body has ended, and the request to release the lock is over. */
+    void whenReleased(Runnable action) {
+        CompletableFuture<?> unused = released.thenRun(action);
     }
 
     private boolean begin(@Nullable Thread bodyThread) {
@@ -125,10 +171,10 @@ final class HeldLeadership implements Leadership {
         if (end().isEmpty()) {
             resign();
         }
-        try {
+        try (hold) {
             notes.close(next);
         } finally {
-            hold.close();
+            released.complete(true);
         }
     }
 
@@ -186,6 +232,9 @@ final class HeldLeadership implements Leadership {
 
     /** The body does not end, and the others have waited long enough. */
     private void letGo() {
+        if (keepsLockForBody.getAsBoolean()) {
+            return;
+        }
         CompletableFuture<?> unused = hold.releaseAsync();
         if (!bodiless) {
             DaemonThreads.start("locker-election-log", this::warnOfRunningBody); // a log may be slow

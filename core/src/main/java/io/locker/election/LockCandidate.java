@@ -2,15 +2,20 @@ package io.locker.election;
 
 import io.locker.api.AcquireOptions;
 import io.locker.api.Candidate;
+import io.locker.api.CandidateObserver;
+import io.locker.api.CandidateStatus;
 import io.locker.api.Election;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.api.Leadership;
 import io.locker.api.LeadershipEnd;
+import io.locker.api.LockObserver;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.failure.RetryPolicy;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
+import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +50,13 @@ final class LockCandidate implements Candidate {
     private final @Nullable ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
     private final CompletableFuture<@Nullable Void> gone = new CompletableFuture<>();
     private final Set<Semaphore> awaitingLeadership = ConcurrentHashMap.newKeySet();
+    private final LeadHistory history;
+
+    /** Only the observers' thread uses it. */
+    private final Map<LockObserver, CandidateObserver> audience = new IdentityHashMap<>(2);
+
     private volatile boolean leaving;
+    private volatile boolean keepsLockForBody;
     private volatile Runnable abortStep = () -> {};
     private volatile TimeSource.Timer timer = () -> {};
     private volatile @Nullable HeldLeadership current;
@@ -65,15 +76,20 @@ final class LockCandidate implements Candidate {
         this.body = body;
         runtime = election.runtime();
         time = election.settings().time();
+        history = new LeadHistory(election.settings());
     }
 
     LockCandidate start() {
+        runtime.joined().add(this);
+        report();
         campaign();
         return this;
     }
 
     private void campaign() {
         if (hasLeft()) {
+            runtime.joined().remove(this);
+            report();
             gone.complete(null);
             awaitingLeadership.forEach(Semaphore::release);
             return;
@@ -154,9 +170,12 @@ final class LockCandidate implements Candidate {
             yieldTurn(hold, handOver.get().token());
             return;
         }
-        HeldLeadership leadership = new HeldLeadership(election, hold);
+        HeldLeadership leadership = new HeldLeadership(election, hold, () -> keepsLockForBody);
         onLeave(() -> leadership.end(new LeadershipEnd(LeadershipEnd.Reason.LEFT, Optional.empty()), null));
         current = leadership;
+        history.started();
+        report();
+        leadership.whenEnded(this::report);
         awaitingLeadership.forEach(Semaphore::release);
         Election.Body work = body;
         CompletableFuture<?> released = work == null
@@ -165,7 +184,8 @@ final class LockCandidate implements Candidate {
         var unused = released.whenComplete((result, failure) -> {
             current = null;
             handedOver = leadership.wasHandedOverAmongOthers() ? leadership.token() : null;
-            campaignAfter(election.settings().lookAgain());
+            campaignAfter(history.ended(leadership.failure()));
+            report();
         });
     }
 
@@ -200,6 +220,19 @@ final class LockCandidate implements Candidate {
                 campaign();
             }
         }
+    }
+
+    CandidateStatus status() {
+        CandidateStatus.State state =
+                leadership().isPresent() ? CandidateStatus.State.LEADING : CandidateStatus.State.WAITING;
+        return history.status(election.name(), name(), hasLeft() ? CandidateStatus.State.LEFT : state);
+    }
+
+    /** The status is read at its delivery, so reports from different threads cannot overtake each other. */
+    void report() {
+        runtime.locks()
+                .notifyObservers(observer -> audience.computeIfAbsent(observer, same -> same.joined(election.name()))
+                        .changed(status()));
     }
 
     @Override
@@ -238,11 +271,22 @@ final class LockCandidate implements Candidate {
         return leaving || runtime.locks().isClosed();
     }
 
-    @Override
-    public void close() {
+    /** Leaves like {@link #close()}, without waiting. */
+    void leave() {
         leaving = true;
         abortStep.run();
         awaitingLeadership.forEach(Semaphore::release);
+    }
+
+    /** Leaves without waiting. The body is interrupted, but keeps the lock for as long as it runs. */
+    void leaveAfterBody() {
+        keepsLockForBody = true;
+        leave();
+    }
+
+    @Override
+    public void close() {
+        leave();
         if (!Thread.currentThread().equals(bodyThread)) {
             LockElection.Settings settings = election.settings();
             long atMost = settings.lease().plus(settings.requestTimeout()).toNanos();

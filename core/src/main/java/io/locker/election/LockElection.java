@@ -72,7 +72,12 @@ public final class LockElection implements Election {
         return start(candidate, Objects.requireNonNull(body, "body"));
     }
 
-    private Candidate start(String candidate, @Nullable Body body) {
+    /** Joins under the name of the client. */
+    LockCandidate joinAsClient(Body body) {
+        return start(runtime.locks().holder(), body);
+    }
+
+    private LockCandidate start(String candidate, @Nullable Body body) {
         Objects.requireNonNull(candidate, "candidate");
         if (candidate.isBlank()) {
             throw new IllegalArgumentException("The name of a candidate must not be blank. election=" + name());

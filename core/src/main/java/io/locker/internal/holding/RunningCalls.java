@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The calls that a framework is running under locks, and the steps by which every framework shuts down:
  *
  * <ol>
- *   <li>{@link #stop} refuses new ticks;
+ *   <li>{@link #stop} refuses new ticks, and interrupts the leaders;
  *   <li>{@link #awaitCalls} lets the calls end before any bean is destroyed;
  *   <li>{@link #awaitStoppedCalls} gives some more time to those that a destroy method has stopped;
  *   <li>{@link #closeAfterLastCall} closes the client, but never under a running call.
@@ -117,7 +117,7 @@ public final class RunningCalls {
         return call;
     }
 
-    /** Begins an attempt to run a tick, or returns nothing if the tick must be left to the other instances. */
+    /** Begins a tick or a lead, or returns nothing if it must be left to the other instances. */
     public Optional<Call> beginTick(String name) {
         Call call = register(name);
         if (isStopping()) {
@@ -157,6 +157,11 @@ public final class RunningCalls {
     /** Returns whether the shutdown has begun. */
     public boolean isStopping() {
         return deadline.isDone();
+    }
+
+    /** Runs an action on the thread that begins the shutdown, or at once if it has begun. */
+    public void whenStopping(Runnable action) {
+        CompletableFuture<?> unused = deadline.thenRun(action);
     }
 
     /** Begins the shutdown. The limit counts from the first call of this method. */

@@ -1,8 +1,10 @@
 package io.locker.micrometer;
 
 import io.locker.Locker;
+import io.locker.api.CandidateObserver;
 import io.locker.api.ClaimObserver;
 import io.locker.api.LockMode;
+import io.locker.api.LockName;
 import io.locker.api.LockObserver;
 import io.locker.api.Loss;
 import io.micrometer.core.instrument.Counter;
@@ -21,12 +23,17 @@ import java.util.concurrent.atomic.AtomicInteger;
  * {@code locker.held}, {@code locker.handovers} and {@code locker.lost}. Their {@code lock} tag is the lock's name
  * template, {@code unnamed} if it has none, or {@code other} for new templates once 200 are in use.
  *
+ * <p>Each election that a client has joined gets the gauge {@code locker.election.leading} and the counter
+ * {@code locker.election.failed.leads}. Their {@code lock} tag is its name, or {@code other} once 200 are in use.
+ *
  * <p>Create one for each registry, and {@linkplain Locker#addObserver add it} to any number of clients.
  */
 public final class LockMetrics implements LockObserver {
     private final MeterRegistry registry;
     private final TagValues tagValues = new TagValues();
     private final Map<String, TemplateMeters> meters = new ConcurrentHashMap<>();
+    private final TagValues electionTags = new TagValues();
+    private final Map<String, ElectionMeters> elections = new ConcurrentHashMap<>();
 
     /**
      * Creates an observer. The meters of a template appear with its first claim.
@@ -42,6 +49,13 @@ public final class LockMetrics implements LockObserver {
         TemplateMeters found = meters.computeIfAbsent(tagValues.ofTemplate(nameTemplate), TemplateMeters::new);
         found.waiting.incrementAndGet();
         return found;
+    }
+
+    @Override
+    public CandidateObserver joined(LockName election) {
+        return elections
+                .computeIfAbsent(electionTags.ofTemplate(election.value()), tag -> new ElectionMeters(registry, tag))
+                .addCandidate();
     }
 
     private final class TemplateMeters implements ClaimObserver {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
 import io.locker.api.AcquireOptions;
+import io.locker.api.Candidate;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
@@ -76,5 +77,43 @@ class LockMetricsTest {
         }
         assertThat(registry.get("locker.waiting").tag("lock", "other").gauge().value())
                 .isEqualTo(50);
+    }
+
+    private double leading() {
+        return registry.find("locker.election.leading").tag("lock", "outbox").gauges().stream()
+                .mapToDouble(gauge -> gauge.value())
+                .findFirst()
+                .orElse(-1);
+    }
+
+    @Test
+    void theGaugeFollowsACandidateThatJoinedEarlier() {
+        Candidate candidate = locker.election("outbox").join("one");
+        locks.giveLead("outbox");
+
+        locker.addObserver(new LockMetrics(registry));
+
+        Await.until("it leads", () -> leading() == 1);
+        locks.takeLead("outbox");
+        Await.until("it waits", () -> leading() == 0);
+        candidate.close();
+        Await.until("it has left", () -> Double.isNaN(leading()));
+        assertThat(registry.get("locker.election.failed.leads").counter().count()).isZero();
+    }
+
+    @Test
+    void eachFailedLeadIsCountedOnce() {
+        locker.addObserver(new LockMetrics(registry));
+        locker.election("outbox").join("one", lead -> {
+            if (locker.candidates().get(0).leads() <= 2) {
+                throw new IllegalStateException("planted");
+            }
+            lead.awaitEnd();
+        });
+
+        Await.until("the third lead lasts", () -> locker.candidates().get(0).leads() == 3 && leading() == 1);
+        Counter failed = registry.get("locker.election.failed.leads").counter();
+        Await.until("both failures are counted", () -> failed.count() >= 2);
+        assertThat(failed.count()).isEqualTo(2);
     }
 }

@@ -54,4 +54,18 @@ final class LockerHealthCheckTest {
             Await.until("the backend responds", () -> report(check).equals("UP {backend=available}"));
         }
     }
+
+    @Test
+    void aFailingLeaderShowsButLeavesTheInstanceReady() {
+        try (TestLocker test = new TestLocker()) {
+            HealthCheck check = new LockerHealthCheck(test::locker, LockerFactoryTest.settings(""));
+            test.locker().election("feed").join("one");
+            test.locker().election("outbox").join("one", lead -> {
+                throw new IllegalStateException("planted");
+            });
+
+            Await.until("both elections show", () -> report(check)
+                    .equals("UP {backend=available, election outbox=failing, election feed=leading}"));
+        }
+    }
 }

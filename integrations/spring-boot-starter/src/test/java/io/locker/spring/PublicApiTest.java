@@ -12,7 +12,7 @@ class PublicApiTest extends ApiContract {
 
     @Override
     protected List<Class<?>> types() {
-        return List.of(Locked.class, LockedJob.class, LockTiming.class, OnBusy.class, CurrentHolds.class);
+        return List.of(Locked.class, LockedJob.class, LockTiming.class, OnBusy.class, CurrentHolds.class, WhileLeader.class, LeaderGuard.class);
     }
 
     @Override

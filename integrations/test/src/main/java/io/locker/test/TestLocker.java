@@ -40,6 +40,7 @@ public final class TestLocker implements AutoCloseable {
     private final UnreliableStore store;
     private final Locker locker;
     private final Locker otherProcess;
+    private final OtherLeaders otherLeaders;
 
     /** Opens a client on an empty store. */
     public TestLocker() {
@@ -58,7 +59,8 @@ public final class TestLocker implements AutoCloseable {
         store = new UnreliableStore(memory, clock);
         locker = Locker.using(store, options);
         otherProcess =
-                Locker.using(memory, options.withHolder("another process").withLease(Duration.ofDays(3650)));
+                Locker.using(memory, options.withHolder(OtherLeaders.NAME).withLease(Duration.ofDays(3650)));
+        otherLeaders = new OtherLeaders(locker, otherProcess);
     }
 
     /** {@return the client for the code under test} */
@@ -106,6 +108,30 @@ public final class TestLocker implements AutoCloseable {
     }
 
     /**
+     * Makes another process the leader of an election, until {@link #giveLead} or {@link #reset}. If the code under
+     * test leads, it has lost the lead when this returns, and its method or body is interrupted. The lock is broken as
+     * by {@link #breakLock}.
+     *
+     * @param election the name of the election, which the code under test need not have joined yet
+     * @throws IllegalStateException if the lead has not passed on within a minute
+     */
+    public void takeLead(String election) {
+        otherLeaders.take(election);
+    }
+
+    /**
+     * Ends the lead of the other process, if it has it, and waits until the code under test has become the leader. Its
+     * method or body then starts on its own thread. A candidate that backs off after failures takes up to 30 seconds,
+     * unless you {@linkplain #advance advance} the clock first.
+     *
+     * @param election the name of the election
+     * @throws IllegalStateException if the code under test has not joined the election, or does not lead in a minute
+     */
+    public void giveLead(String election) {
+        otherLeaders.give(election);
+    }
+
+    /**
      * Expires all holds of the code under test by advancing the clock eight days, as if its process had paused. The
      * holds are invalid when this method returns.
      */
@@ -141,7 +167,7 @@ public final class TestLocker implements AutoCloseable {
         store.refuse(true);
     }
 
-    /** Stops delaying and refusing requests, and releases the locks acquired by {@link #holdElsewhere}. */
+    /** Stops delaying and refusing requests, and ends the holds and leads of the other process. */
     public void reset() {
         store.refuse(false);
         store.delay(Duration.ZERO);
@@ -149,6 +175,7 @@ public final class TestLocker implements AutoCloseable {
             heldElsewhere.remove(hold);
             hold.close();
         }
+        otherLeaders.leaveAll();
     }
 
     private static Duration notNegative(Duration time) {

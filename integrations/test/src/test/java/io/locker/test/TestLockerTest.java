@@ -8,8 +8,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.Locker;
 import io.locker.api.AcquireOptions;
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.Candidate;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
+import io.locker.api.Leader;
+import io.locker.api.Leadership;
+import io.locker.api.LeadershipEnd;
 import io.locker.api.LockLostException;
 import io.locker.api.Loss;
 import io.locker.testkit.Await;
@@ -85,5 +89,39 @@ class TestLockerTest {
         Await.always(ofMillis(100), "the claim waits", () -> !claim.isDone());
         locks.reset();
         Await.get(claim).close();
+    }
+
+    @Test
+    void theLeadCanBeTakenAndGivenBack() {
+        Candidate candidate = locks.locker().election("outbox").join("one");
+        locks.giveLead("outbox");
+        Leadership first = candidate.leadership().orElseThrow();
+
+        locks.takeLead("outbox");
+
+        assertThat(first.end().map(LeadershipEnd::reason)).contains(LeadershipEnd.Reason.LOST);
+        assertThat(locks.locker().election("outbox").leader().map(Leader::name)).contains("another process");
+        locks.giveLead("outbox");
+        assertThat(candidate.leadership().orElseThrow().token()).isGreaterThan(first.token());
+    }
+
+    @Test
+    void theLeadIsTakenFromSeveralCandidatesUntilTheReset() {
+        Candidate one = locks.locker().election("outbox").join("one");
+        Candidate two = locks.locker().election("outbox").join("two");
+        Await.until("one waits", () -> !locks.locker().election("outbox").waiting().isEmpty());
+
+        locks.takeLead("outbox");
+
+        assertThat(one.leadership().or(two::leadership)).isEmpty();
+        locks.reset();
+        Await.until("one leads again", () -> one.leadership().or(two::leadership).isPresent());
+    }
+
+    @Test
+    void theLeadCannotBeGivenToCodeThatHasNotJoined() {
+        locks.takeLead("outbox");
+
+        assertThatThrownBy(() -> locks.giveLead("outbox")).hasMessageContaining("has not joined");
     }
 }

@@ -3,6 +3,7 @@ package io.locker.spring.boot;
 import io.locker.Locker;
 import io.locker.api.DistributedLock;
 import io.locker.api.LockException;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -24,14 +25,21 @@ final class ActuatorConfiguration {
         return new LocksEndpoint(locker);
     }
 
-    /** Looks at a lock without taking it; returns why that failed, as the details of the health. */
-    private static Map<String, String> probe(DistributedLock lock) {
+    /** Looks at a lock without taking it, and returns the details of the health. They say why that failed. */
+    private static Map<String, Object> probe(Locker locker, DistributedLock lock) {
+        Map<String, Object> details = new LinkedHashMap<>();
         try {
             lock.inspect();
-            return Map.of();
         } catch (LockException | IllegalStateException e) {
-            return Map.of("error", e.toString());
+            details.put("error", e.toString());
         }
+        CandidateDetails.addTo(details, locker, "");
+        return details;
+    }
+
+    /** A failing leader leaves the instance up, because it may serve requests well, and a restart rarely helps. */
+    private static String statusOf(Map<String, Object> details) {
+        return details.containsKey("error") ? "DOWN" : "UP";
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -44,9 +52,9 @@ final class ActuatorConfiguration {
                 Locker locker, LockerProperties properties) {
             DistributedLock lock = locker.lock(properties.healthLock());
             return () -> {
-                Map<String, String> trouble = probe(lock);
-                return org.springframework.boot.actuate.health.Health.status(trouble.isEmpty() ? "UP" : "DOWN")
-                        .withDetails(trouble)
+                Map<String, Object> details = probe(locker, lock);
+                return org.springframework.boot.actuate.health.Health.status(statusOf(details))
+                        .withDetails(details)
                         .build();
             };
         }
@@ -62,9 +70,9 @@ final class ActuatorConfiguration {
                 Locker locker, LockerProperties properties) {
             DistributedLock lock = locker.lock(properties.healthLock());
             return () -> {
-                Map<String, String> trouble = probe(lock);
-                return org.springframework.boot.health.contributor.Health.status(trouble.isEmpty() ? "UP" : "DOWN")
-                        .withDetails(trouble)
+                Map<String, Object> details = probe(locker, lock);
+                return org.springframework.boot.health.contributor.Health.status(statusOf(details))
+                        .withDetails(details)
                         .build();
             };
         }

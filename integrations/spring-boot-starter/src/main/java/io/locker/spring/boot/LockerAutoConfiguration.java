@@ -42,6 +42,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
     MetricsAndTracingConfiguration.class,
     ActuatorConfiguration.class,
     HoldParameters.class,
+    LeaderConfiguration.class,
     MvcLockingConfiguration.class,
     WebFluxLockingConfiguration.class
 })

@@ -39,7 +39,7 @@ public final class LocksEndpoint {
 
     /**
      * Lists up to 100 locks, and the jobs whose histories are among them. A full page includes {@code next}; pass it as
-     * {@code after} to get the following page.
+     * {@code after} to get the following page. The first page also lists the candidates of this process.
      */
     @ReadOperation
     public Map<String, Object> locks(@Nullable String prefix, @Nullable String after) {
@@ -55,6 +55,9 @@ public final class LocksEndpoint {
                 .toList();
         if (!jobs.isEmpty()) {
             page.put("jobs", jobs);
+        }
+        if (Objects.toString(after, "").isEmpty()) {
+            CandidateDetails.addTo(page, locker, Objects.toString(prefix, ""));
         }
         if (names.size() == PAGE) {
             page.put("next", names.get(PAGE - 1).value());

@@ -2,10 +2,12 @@ package io.locker.spring.boot;
 
 import io.locker.Locker;
 import io.locker.spring.CurrentHolds;
+import io.locker.spring.LeaderGuard;
 import io.locker.spring.Locked;
 import io.locker.spring.reactive.UnwrittenResponses;
 import io.locker.spring.wiring.LockedPostProcessor;
 import io.locker.spring.wiring.LockingHandlerAdapter;
+import io.locker.spring.wiring.TransactionLeaderGuard;
 import java.util.List;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -54,6 +56,9 @@ final class TestSliceCustomizerFactory implements ContextCustomizerFactory {
         context.registerBean(LockedPostProcessor.class);
         if (!has(beans, CurrentHolds.class)) {
             context.registerBean(CurrentHolds.class);
+        }
+        if (!has(beans, LeaderGuard.class)) {
+            context.registerBean(TransactionLeaderGuard.class, guard -> guard.setLazyInit(true));
         }
         if (!has(beans, Locker.class)) {
             RootBeanDefinition locker = new RootBeanDefinition(TestSliceCustomizerFactory.class);

@@ -319,6 +319,18 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         return method.style().call(call);
     }
 
+    GuardTableCreator guardTables() {
+        return guardTables;
+    }
+
+    /** Treats a bean at the shutdown like one that has locked methods. */
+    void awaitAtShutdown(String beanName) {
+        shutdown.addBean(beanName);
+        for (String lockerName : beans.getBeanNamesForType(Locker.class, false, false)) {
+            beans.registerDependentBean(lockerName, beanName);
+        }
+    }
+
     CallContext calls() {
         return calls;
     }
