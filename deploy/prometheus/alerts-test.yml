@@ -247,3 +247,27 @@ tests:
             exp_annotations:
               summary: No instance of shop reports its jobs, so they may not be running. Check that it is up.
       - {alertname: LockerJobsNotReported, eval_time: 25h, exp_alerts: *down}
+  # "outbox" fails again and again, "feed" fails once and passes the lead on, and all candidates have left "tenant".
+  - interval: 1m
+    input_series:
+      - {series: 'locker_election_failed_leads_total{job="shop",instance="a",lock="outbox"}', values: 0x10 2+2x20}
+      - {series: 'locker_election_failed_leads_total{job="shop",instance="a",lock="feed"}', values: 0x10 1x20}
+      - {series: 'locker_election_leading{job="shop",instance="a",lock="outbox"}', values: 1x10 0x20}
+      - {series: 'locker_election_leading{job="shop",instance="a",lock="feed"}', values: 1x10 0x20}
+      - {series: 'locker_election_leading{job="shop",instance="b",lock="feed"}', values: 0x10 1x20}
+      - {series: 'locker_election_leading{job="shop",instance="a",lock="tenant"}', values: 1x16 NaN NaN NaN NaN}
+    alert_rule_test:
+      - {alertname: LockerLeaderFailing, eval_time: 10m, exp_alerts: []}
+      - {alertname: LockerElectionWithoutLeader, eval_time: 10m, exp_alerts: []}
+      - alertname: LockerLeaderFailing
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: shop, lock: outbox, severity: warning}
+            exp_annotations:
+              summary: The leader of outbox keeps failing. The logger io.locker.elections has the exceptions.
+      - alertname: LockerElectionWithoutLeader
+        eval_time: 23m
+        exp_alerts:
+          - exp_labels: {job: shop, lock: outbox, severity: warning}
+            exp_annotations:
+              summary: No instance has led outbox for five minutes. locker show says who has the lock.

@@ -1,4 +1,4 @@
-# Alerts for the jobs of applications, from the gauges of locker-micrometer. Every instance reports every job.
+# Alerts for the jobs and elections of applications, from locker-micrometer. Every instance reports every job.
 # Give each application a label "job" of its own, and scrape it at least once a minute.
 groups:
   - name: locker-jobs
@@ -42,3 +42,19 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: No instance of {{ $labels.job }} reports its jobs, so they may not be running. Check that it is up.
+  # Each instance reports only its own candidates.
+  - name: locker-elections
+    rules:
+      - alert: LockerLeaderFailing
+        expr: sum by (job, lock) (increase(locker_election_failed_leads_total[10m])) >= 3
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: The leader of {{ $labels.lock }} keeps failing. The logger io.locker.elections has the exceptions.
+      # If several applications take part in one election, remove "job" from the grouping.
+      - alert: LockerElectionWithoutLeader
+        expr: max by (job, lock) (max_over_time(locker_election_leading[3m])) == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: No instance has led {{ $labels.lock }} for five minutes. locker show says who has the lock.

@@ -162,7 +162,6 @@ class DefaultShutdownTest {
     static class Relay {
         private volatile boolean stopping;
 
-        // region relay
         @Locked("outbox")
         public void forward(Runnable nextMessage) {
             while (!stopping) {
@@ -174,7 +173,6 @@ class DefaultShutdownTest {
         public void stop() {
             stopping = true;
         }
-        // endregion
     }
 
     @EnableAsync

@@ -1,0 +1,4 @@
+create table outbox (
+    id bigint primary key,
+    token bigint
+);
