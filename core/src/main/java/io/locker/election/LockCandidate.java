@@ -15,7 +15,6 @@ import io.locker.internal.failure.RetryPolicy;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -53,7 +52,7 @@ final class LockCandidate implements Candidate {
     private final LeadHistory history;
 
     /** Only the observers' thread uses it. */
-    private final Map<LockObserver, CandidateObserver> audience = new IdentityHashMap<>(2);
+    private final IdentityHashMap<LockObserver, CandidateObserver> audience = new IdentityHashMap<>(2);
 
     private volatile boolean leaving;
     private volatile boolean keepsLockForBody;

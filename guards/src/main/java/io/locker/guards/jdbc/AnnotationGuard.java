@@ -126,14 +126,14 @@ public final class AnnotationGuard {
         String state = failure.getSQLState();
         String why = " why=" + failure.getMessage();
         if (failure instanceof MissingFloorException) {
-            return "@Locked(guard = true) cannot check the token, because the guard's table has lost its floor row; if"
+            return "The guard cannot check the token, because its table has lost its floor row; if"
                     + " tests empty all tables, leave the table out. To restore the row, run the script while no lock"
                     + " is held." + names(holds) + scriptField(connection) + why;
         }
         if (state != null && !state.matches("(42|3F).*")) {
-            return "@Locked(guard = true) cannot check the token." + names(holds) + why;
+            return "The guard cannot check the token." + names(holds) + why;
         }
-        return "@Locked(guard = true) cannot use the guard's table in the transaction's database; create it in a"
+        return "The guard cannot use its table in the transaction's database; create it in a"
                 + " migration, and grant select, insert and update on it." + names(holds) + scriptField(connection)
                 + why;
     }

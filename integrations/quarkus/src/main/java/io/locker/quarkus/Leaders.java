@@ -78,7 +78,7 @@ final class Leaders {
                         .election(LeaderRules.checkName(resolve(annotation.value())).value());
                 methods.add(
                         Settings.parseDuration("lease", resolve(annotation.lease()))
-                                .map(election::withLease)
+                                .map(lease -> election.withLease(lease))
                                 .orElse(election),
                         bean,
                         method);

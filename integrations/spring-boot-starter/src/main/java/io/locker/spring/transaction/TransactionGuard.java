@@ -55,7 +55,7 @@ public final class TransactionGuard {
     }
 
     /** Spring ignores {@code @Transactional} in a slice such as {@code @WebMvcTest}, so nothing needs a guard. */
-    boolean isTestWithoutTransactions() {
+    public boolean isTestWithoutTransactions() {
         return beans.containsBean(TEST_MARKER)
                 && BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, TransactionManager.class).length == 0;
     }

@@ -54,7 +54,7 @@ public final class Leaders implements SmartInitializingSingleton, SmartLifecycle
             Object bean = context.getBean(found.beanName());
             all.add(
                     Durations.resolve("lease", found.annotation().lease(), environment)
-                            .map(election::withLease)
+                            .map(lease -> election.withLease(lease))
                             .orElse(election),
                     bean,
                     found.invocableOn(bean));

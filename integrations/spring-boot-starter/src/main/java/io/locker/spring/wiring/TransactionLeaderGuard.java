@@ -15,15 +15,11 @@ import org.springframework.util.ClassUtils;
 public final class TransactionLeaderGuard implements LeaderGuard {
     private final TransactionGuard guard;
 
-    /** A test may have no transaction manager, and the shared guard decides about that. */
-    private final boolean isTest;
-
     public TransactionLeaderGuard(ListableBeanFactory beans, LockedPostProcessor processor) {
         if (!TransactionGuard.AVAILABLE) {
             throw new IllegalStateException("LeaderGuard needs spring-jdbc; add the starter for JDBC or JPA.");
         }
         guard = new TransactionGuard(beans);
-        isTest = beans.containsBean(TransactionGuard.TEST_MARKER);
         processor.guardTables().add(ClassUtils.getMethod(getClass(), "check", Leadership.class), getClass(), false);
     }
 
@@ -31,7 +27,7 @@ public final class TransactionLeaderGuard implements LeaderGuard {
     public void check(Leadership lead) {
         LeaderRules.checkBeforeGuard(lead);
         Hold hold = lead.hold();
-        if (!CallersTransaction.isActive() && !isTest) {
+        if (!CallersTransaction.isActive() && !guard.isTestWithoutTransactions()) {
             throw new IllegalStateException(LeaderRules.NO_TRANSACTION + hold.name());
         }
         guard.check(List.of(hold), null);
