@@ -52,7 +52,7 @@ final class HeldLeadership implements Leadership {
 
     private volatile boolean bodiless;
 
-    /** While {@code keepsLockForBody} is true, a body that outlasts its leadership by a lease does not lose the lock. */
+    /** While {@code keepsLockForBody} is true, a body keeps the lock however long it outlasts its leadership. */
     HeldLeadership(LockElection election, Hold hold, BooleanSupplier keepsLockForBody) {
         this.keepsLockForBody = keepsLockForBody;
         this.election = election;
