@@ -1,7 +1,6 @@
 package io.locker.remote;
 
 import io.grpc.ManagedChannel;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.concurrent.DaemonThreads;
@@ -83,9 +82,6 @@ final class ClusterIdSurvey {
                     .identify(Proto.IdentifyRequest.getDefaultInstance());
             return Optional.of(new NodeCluster(response.getClusterId(), response.getLeaderHasId()));
         } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                return Optional.of(NodeCluster.UNKNOWN);
-            }
             HostPort grpc = GrpcPortDiscovery.isLikely(e) ? GrpcPortDiscovery.grpc(node, location.security()) : null;
             return grpc == null
                             || location.nodes().contains(grpc)

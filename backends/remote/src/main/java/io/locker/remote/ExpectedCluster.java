@@ -52,7 +52,7 @@ final class ExpectedCluster {
 
     private boolean mayChangeTo(String leaderId, ClusterIdSurvey survey) {
         if (leaderId.isEmpty()) {
-            return !survey.isEmpty(); // a node was rolled back, or a restored cluster has no id yet
+            return !survey.isEmpty(); // a restored cluster has no id yet
         }
         Set<HostPort> reporting = survey.nodesOf(leaderId);
         long changed = nodes.stream().filter(reporting::contains).count();
