@@ -1,5 +1,5 @@
 -- What stands before the script that swaps. A session asks for the record in its wake-ups by a key at the end of its
--- text; other sessions take the whole message for the name of a lock. The class WakeUpMessage has the format.
+-- text. The class WakeUpMessage has the format.
 
 -- A longer record is cheaper to read as a difference.
 local LONGEST_MESSAGE = 4000

@@ -46,7 +46,7 @@ final class PostgresWakeUps {
     private final PostgresWakeKey key;
     private final PostgresEpoch epoch;
 
-    /** The suffix asks for records. Clients without it take the whole message for the name of a lock. */
+    /** An installed {@code locker_tell_signed} may send records only to channels with this suffix. */
     private final String name =
             "locker_" + Long.toHexString(new SecureRandom().nextLong() | Long.MIN_VALUE) + "_signed";
 

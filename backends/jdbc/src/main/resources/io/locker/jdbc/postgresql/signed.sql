@@ -8,9 +8,9 @@ do $key$ begin
     ('x' || left(encode(sha256(uuid_send(gen_random_uuid())), 'hex'), 16))::bit(64)::bigint);
 end $key$;
 
--- Like locker_tell, but adds the record for sessions whose channel name shows that they can read it; the class
--- WakeUpMessage defines the format. A notification arrives only after the commit, like the result of a read. However, a
--- commit whose wait for standbys was cancelled also notifies, and only a read waits for the standbys again.
+-- Like locker_tell, but adds the record; the class WakeUpMessage defines the format. A notification arrives only after
+-- the commit, like the result of a read. However, a commit whose wait for standbys was cancelled also notifies, and
+-- only a read waits for the standbys again.
 create or replace function @schema@.locker_tell_signed(
   lock_name text, wake text[], key text, revision bigint, at bigint, document text,
   inbox_ids bigint[], inbox_requests text[]) returns void
@@ -29,8 +29,7 @@ begin
     message := case when octet_length(message) <= longest then
       message || chr(10) || encode(sha256(convert_to(key || message || key, 'UTF8')), 'hex') end;
   end if;
-  perform pg_notify(s.channel,
-      s.id || ' ' || coalesce(case when right(s.channel, 7) = '_signed' then message end, lock_name))
+  perform pg_notify(s.channel, s.id || ' ' || coalesce(message, lock_name))
     from @schema@.locker_session s
     where s.id = any (wake) and s.channel is not null;
 end $$;

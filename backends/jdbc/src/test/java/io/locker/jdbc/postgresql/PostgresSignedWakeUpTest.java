@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.postgresql.PGNotification;
 
 /** When a wake-up carries the record of its swap. */
 final class PostgresSignedWakeUpTest {
@@ -60,22 +59,6 @@ final class PostgresSignedWakeUpTest {
             swapAndWake(store, 0, "held");
 
             assertThat(woken.carried()).isEmpty();
-        }
-    }
-
-    @Test
-    void aSessionOfAnOlderClientGetsOnlyTheName() throws Exception {
-        try (StoreBackend store = openWithSession();
-                Connection old = testSchema.connect();
-                Statement statement = old.createStatement()) {
-            testSchema.run("update SCHEMA.locker_session set channel = 'SCHEMA'");
-            statement.execute("listen " + testSchema.schema());
-
-            store.compareAndSet(new Swap(NAME, 0, "held", Taken.NOTHING, Set.of("waiter")));
-
-            assertThat(PostgresWakeUps.notifications(old, (int) Await.SOON.toMillis()))
-                    .extracting(PGNotification::getParameter)
-                    .containsExactly("waiter orders/42");
         }
     }
 

@@ -60,7 +60,7 @@ final class RaftFilesCheck {
     /**
      * Returns whether no file is evidently missing.
      *
-     * @param known whether the directory was opened by a version that marks a legitimately absent log
+     * @param known whether the directory has the format that marks a legitimately absent log
      */
     boolean isComplete(boolean known) {
         boolean log = Files.exists(root.resolve("log").resolve("CURRENT"));
