@@ -20,7 +20,7 @@ public final class StoreFiles {
     }
 
     /**
-     * Reads a text file in UTF-8, or in the encoding that its byte order mark shows.
+     * Reads a text file in UTF-8, which may begin with a byte order mark.
      *
      * @param file the file
      * @return its text, without the mark
