@@ -1,5 +1,6 @@
 package io.locker.remote;
 
+import io.locker.internal.failure.Causes;
 import io.locker.internal.hosts.HostAddress;
 import io.locker.internal.tls.TlsOptions;
 import io.locker.spi.HostPort;
@@ -28,14 +29,10 @@ final class GrpcPortDiscovery {
 
     /** Returns whether a failure suggests that the port speaks HTTP/1 instead of gRPC. */
     static boolean isLikely(Throwable why) {
-        for (Throwable next = why; next != null; next = next.getCause()) {
-            String said = String.valueOf(next.getMessage());
-            // The first message occurs without TLS, the second with it.
-            if (said.contains("First received frame was not SETTINGS") || said.contains("ALPN")) {
-                return true;
-            }
-        }
-        return false;
+        // The first message occurs without TLS, the second with it.
+        return Causes.of(why)
+                .map(cause -> String.valueOf(cause.getMessage()))
+                .anyMatch(said -> said.contains("First received frame was not SETTINGS") || said.contains("ALPN"));
     }
 
     /**

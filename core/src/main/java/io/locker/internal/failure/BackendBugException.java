@@ -10,9 +10,6 @@ public final class BackendBugException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** The maximum number of causes to examine, because a chain of causes may be cyclic. */
-    private static final int MAX_DEPTH = 20;
-
     /** Creates the marker for what the backend threw. */
     public BackendBugException(Throwable bug) {
         super(bug.toString(), bug, false, false);
@@ -20,13 +17,6 @@ public final class BackendBugException extends RuntimeException {
 
     /** Returns whether this marker is among the causes of a failure, which may be null. */
     public static boolean isCauseOf(@Nullable Throwable failure) {
-        Throwable cause = failure;
-        for (int depth = 0; cause != null && depth < MAX_DEPTH; depth++) {
-            if (cause instanceof BackendBugException) {
-                return true;
-            }
-            cause = cause.getCause();
-        }
-        return false;
+        return Causes.of(failure).anyMatch(BackendBugException.class::isInstance);
     }
 }

@@ -1,6 +1,7 @@
 package io.locker.internal.provider;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.failure.Causes;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.ServiceConfigurationError;
@@ -15,8 +16,6 @@ public final class MixedVersions {
 
     /** The JVM's messages for a missing class and a missing method of Locker's. */
     private static final String MISSING_FROM_LOCKER = "io/locker/\\S+|'\\S+ io\\.locker\\..*";
-
-    private static final int MAX_CAUSES = 20;
 
     private static volatile boolean isWarningDisabled;
 
@@ -43,12 +42,9 @@ public final class MixedVersions {
         try {
             return call.get();
         } catch (RuntimeException | LinkageError | ServiceConfigurationError failure) {
-            Throwable cause = failure;
-            for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
-                if (cause instanceof LinkageError error) {
-                    throwIfExplained(error);
-                }
-            }
+            Causes.of(failure)
+                    .filter(LinkageError.class::isInstance)
+                    .forEach(error -> throwIfExplained((LinkageError) error));
             throw failure;
         }
     }
