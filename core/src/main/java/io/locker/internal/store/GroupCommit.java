@@ -3,6 +3,7 @@ package io.locker.internal.store;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.concurrent.Uninterruptibly;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -227,26 +228,16 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
 
     /** Returns the batch that this caller must send; empty once another caller has sent its write. */
     private List<Caller> awaitTurn(Lane lane, Caller own) {
-        boolean interrupted = false;
-        try {
-            List<Caller> batch = null;
-            long longestWait = limits.longestWait().toNanos();
-            while (batch == null) {
-                long wait = Math.min(longestWait, own.timeLeft(time.nanos()) + GRACE_NANOS);
-                try {
-                    boolean unusedUntilLocked = own.signal.tryAcquire(wait, TimeUnit.NANOSECONDS);
-                    batch = afterWait(lane, own);
-                    longestWait = Long.MAX_VALUE;
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-            return batch;
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+        List<Caller> batch = null;
+        long longestWait = limits.longestWait().toNanos();
+        while (batch == null) {
+            long now = time.nanos();
+            long wakeAt = now + Math.min(longestWait, own.timeLeft(now) + GRACE_NANOS);
+            Uninterruptibly.until(time, wakeAt, nanos -> own.signal.tryAcquire(nanos, TimeUnit.NANOSECONDS));
+            batch = afterWait(lane, own);
+            longestWait = Long.MAX_VALUE;
         }
+        return batch;
     }
 
     /** Returns the result of {@link #awaitTurn}, or null if the write is in another caller's batch. */

@@ -1,6 +1,7 @@
 package io.locker.jdbc.file;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.locker.internal.concurrent.Uninterruptibly;
 import io.locker.jdbc.file.FileDatabase.Durability;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -249,25 +250,10 @@ final class SqliteTransactionRunner {
 
     /** Waits for this thread's turn, and returns whether it was interrupted meanwhile. */
     private boolean takeTurn(long deadline) {
-        boolean interrupted = Thread.interrupted();
-        boolean taken = false;
-        try {
-            while (!taken) {
-                try {
-                    if (!turn.tryLock(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS)) {
-                        throw errors.unavailable(
-                                "Other calls in this process occupied the database for the whole request timeout.");
-                    }
-                    taken = true;
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-            return interrupted;
-        } finally {
-            if (interrupted && !taken) {
-                Thread.currentThread().interrupt();
-            }
+        if (!Uninterruptibly.until(deadline, nanos -> turn.tryLock(nanos, TimeUnit.NANOSECONDS))) {
+            throw errors.unavailable(
+                    "Other calls in this process occupied the database for the whole request timeout.");
         }
+        return Thread.interrupted();
     }
 }
