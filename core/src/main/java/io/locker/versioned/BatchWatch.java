@@ -11,9 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,8 +31,7 @@ final class BatchWatch {
     private final AtomicBoolean probing = new AtomicBoolean();
 
     /** Idle threads end soon, so there is nothing to close. */
-    private final Executor threads = new ThreadPoolExecutor(
-            0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), DaemonThreads.factory("locker-store"));
+    private final Executor threads = DaemonThreads.cachedPool(1, DaemonThreads.factory("locker-store"));
 
     /** The number of batches that could not be aborted, and still occupy a connection. */
     private final AtomicInteger blocked = new AtomicInteger();

@@ -14,9 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -89,13 +87,7 @@ public final class StoreRunner implements AutoCloseable {
         requests = new Lane(request, maxRequests);
         heartbeats = new Lane(request, maxHeartbeats);
         logins = new LoginBackoff(request.time());
-        threads = new ThreadPoolExecutor(
-                0,
-                Integer.MAX_VALUE,
-                IDLE_THREAD_SECONDS,
-                TimeUnit.SECONDS,
-                new SynchronousQueue<>(),
-                DaemonThreads.factory(threadName));
+        threads = DaemonThreads.cachedPool(IDLE_THREAD_SECONDS, DaemonThreads.factory(threadName));
         probe = new PoolProbe(request.time(), heartbeats, 0, deadline -> new CompletableFuture<>());
     }
 

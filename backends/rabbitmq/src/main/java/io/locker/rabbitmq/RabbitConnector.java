@@ -17,10 +17,8 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +43,7 @@ final class RabbitConnector {
     private final Duration timeout;
     private final TimeSource time;
     private final boolean mayCreate;
-    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), DAEMONS);
+    private final ThreadPoolExecutor threads = DaemonThreads.cachedPool(IDLE_SECONDS, DAEMONS);
     private final AddressRotation nodes;
     private final LoginBackoff logins;
     private volatile @Nullable RabbitSocket latest;

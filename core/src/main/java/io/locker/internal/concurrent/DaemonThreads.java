@@ -1,6 +1,9 @@
 package io.locker.internal.concurrent;
 
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -28,5 +31,11 @@ public final class DaemonThreads {
     public static ThreadFactory factory(String prefix) {
         AtomicInteger number = new AtomicInteger();
         return task -> create(prefix + "-" + number.incrementAndGet(), task);
+    }
+
+    /** Returns a pool without a queue, which starts a thread whenever none is idle, and ends idle ones. */
+    public static ThreadPoolExecutor cachedPool(long idleSeconds, ThreadFactory threads) {
+        return new ThreadPoolExecutor(
+                0, Integer.MAX_VALUE, idleSeconds, TimeUnit.SECONDS, new SynchronousQueue<>(), threads);
     }
 }

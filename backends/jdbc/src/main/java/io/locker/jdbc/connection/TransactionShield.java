@@ -5,9 +5,6 @@ import io.locker.internal.concurrent.Futures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -25,13 +22,8 @@ public final class TransactionShield {
             .anyMatch(namespace -> isPresent(namespace + ".transaction.TransactionManager"));
 
     /** Idle threads end soon, so there is nothing to close. */
-    private static final Executor THREADS = new ThreadPoolExecutor(
-            0,
-            Integer.MAX_VALUE,
-            2,
-            TimeUnit.SECONDS,
-            new SynchronousQueue<>(),
-            task -> DaemonThreads.create(OWN_THREADS + "shield", task));
+    private static final Executor THREADS =
+            DaemonThreads.cachedPool(2, task -> DaemonThreads.create(OWN_THREADS + "shield", task));
 
     private TransactionShield() {}
 

@@ -6,9 +6,6 @@ import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
@@ -51,12 +48,11 @@ final class ContextFreeDataSource extends DelegatingDataSource {
 
     private static Executor threadsWithoutContext() {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        return new ThreadPoolExecutor(
-                0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
-                    Thread thread = DaemonThreads.create("locker-data-source", task);
-                    thread.setContextClassLoader(loader);
-                    return thread;
-                });
+        return DaemonThreads.cachedPool(IDLE_SECONDS, task -> {
+            Thread thread = DaemonThreads.create("locker-data-source", task);
+            thread.setContextClassLoader(loader);
+            return thread;
+        });
     }
 
     /** A router passes this question on to its target, without a connection. */

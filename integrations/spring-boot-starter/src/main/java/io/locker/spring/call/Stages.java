@@ -2,9 +2,6 @@ package io.locker.spring.call;
 
 import io.locker.internal.concurrent.DaemonThreads;
 import java.util.concurrent.Executor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Runs the application's code after a grant, a loss or a release. That code must not block the client's only callback
@@ -13,13 +10,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Stages {
     /** Has no queue. Idle threads end soon. */
-    static final Executor THREADS = new ThreadPoolExecutor(
-            0,
-            Integer.MAX_VALUE,
-            2,
-            TimeUnit.SECONDS,
-            new SynchronousQueue<>(),
-            DaemonThreads.factory("locker-future"));
+    static final Executor THREADS = DaemonThreads.cachedPool(2, DaemonThreads.factory("locker-future"));
 
     private Stages() {}
 
