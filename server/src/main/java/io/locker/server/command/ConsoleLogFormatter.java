@@ -1,6 +1,7 @@
 package io.locker.server.command;
 
 import io.locker.spi.TimeSource;
+import io.locker.ui.text.JsonObject;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.temporal.ChronoUnit;
@@ -15,8 +16,6 @@ import java.util.stream.Stream;
 
 /** Formats each log record as one line on standard error, as text or as JSON. */
 final class ConsoleLogFormatter extends Formatter {
-    private static final int CONTROL = 0x20;
-
     /** A strong reference, because an unreferenced logger is garbage collected and loses its level. */
     private static final Logger OURS = Logger.getLogger("io.locker");
 
@@ -33,7 +32,7 @@ final class ConsoleLogFormatter extends Formatter {
 
     private final boolean json;
 
-    private ConsoleLogFormatter(boolean json) {
+    ConsoleLogFormatter(boolean json) {
         this.json = json;
     }
 
@@ -60,9 +59,12 @@ final class ConsoleLogFormatter extends Formatter {
         String time = entry.getInstant().truncatedTo(ChronoUnit.MILLIS).toString();
         String message = formatMessage(entry) + failure(entry);
         if (json) {
-            return "{\"time\":" + quoted(time) + ",\"level\":"
-                    + quoted(entry.getLevel().getName()) + ",\"logger\":"
-                    + quoted(String.valueOf(entry.getLoggerName())) + ",\"message\":" + quoted(message) + "}\n";
+            JsonObject line = new JsonObject()
+                    .put("time", time)
+                    .put("level", entry.getLevel().getName())
+                    .put("logger", String.valueOf(entry.getLoggerName()))
+                    .put("message", message);
+            return line + "\n";
         }
         return time + " " + entry.getLevel().getName() + " " + entry.getLoggerName() + " "
                 + message.stripTrailing().replace("\n", "\n    ") + "\n";
@@ -75,20 +77,5 @@ final class ConsoleLogFormatter extends Formatter {
         StringWriter text = new StringWriter();
         entry.getThrown().printStackTrace(new PrintWriter(text));
         return "\n" + text;
-    }
-
-    private static String quoted(String text) {
-        StringBuilder quoted = new StringBuilder(text.length() + 2).append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\') {
-                quoted.append('\\').append(c);
-            } else if (c < CONTROL) {
-                quoted.append(String.format("\\u%04x", (int) c));
-            } else {
-                quoted.append(c);
-            }
-        }
-        return quoted.append('"').toString();
     }
 }
