@@ -1,13 +1,12 @@
 package io.locker.server.http;
 
+import io.locker.internal.text.ResourceText;
 import io.locker.server.engine.ServerStatus;
 import io.locker.server.http.request.Json;
 import io.locker.server.http.request.Response;
 import io.locker.server.http.request.Route;
 import io.locker.server.log.LogStatus;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -24,13 +23,15 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // the exchange receives every outcome
 final class NodeController {
     private static final String GRPC_PORT = "Locker-Grpc-Port";
+    private static final String OPEN_API = "openapi.json";
     private static final long FRESH = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final HttpEndpointContext node;
     private final Function<String, @Nullable String> urls;
     private final HttpMetrics metrics;
     private final Executor statusReader;
-    private final byte[] openApi = resource("openapi.json");
+    private final byte[] openApi = ResourceText.read(OPEN_API, NodeController.class.getResourceAsStream(OPEN_API))
+            .getBytes(StandardCharsets.UTF_8);
     private final AtomicReference<@Nullable StatusRead> latest = new AtomicReference<>();
 
     /** One read of the node's status: when it began, and its result. */
@@ -45,17 +46,6 @@ final class NodeController {
         this.urls = urls;
         this.metrics = metrics;
         this.statusReader = statusReader;
-    }
-
-    private static byte[] resource(String name) {
-        try (InputStream in = NodeController.class.getResourceAsStream(name)) {
-            if (in == null) {
-                throw new IllegalStateException("A resource is missing. name=" + name);
-            }
-            return in.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     void answer(Exchange exchange, Route route) {
