@@ -2,6 +2,7 @@ package io.locker.server.access;
 
 import io.locker.internal.text.UserFile;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,11 +14,6 @@ public final class ConfigLineReader {
     private static final Pattern COMMENT = Pattern.compile("[\\s\\h]#([\\s\\h]|$)");
 
     private ConfigLineReader() {}
-
-    /** A consumer of lines. */
-    interface Taker {
-        void take(int number, String line);
-    }
 
     /** Removes white space from both ends. */
     public static String strip(String text) {
@@ -39,7 +35,7 @@ public final class ConfigLineReader {
     }
 
     /** Passes each significant line to the consumer; if that rejects a line, the exception has the line number. */
-    static void each(String failure, String text, Taker taker) {
+    static void each(String failure, String text, BiConsumer<Integer, String> taker) {
         List<String> lines = text.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             String line = strip(lines.get(i));
@@ -47,7 +43,7 @@ public final class ConfigLineReader {
                 continue;
             }
             try {
-                taker.take(i + 1, line);
+                taker.accept(i + 1, line);
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException(failure + " why=\"" + e.getMessage() + "\" line=" + (i + 1), e);
             }

@@ -5,6 +5,7 @@ import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The contents of the TLS files at one moment. Not a record, so that the key is never printed by accident. */
 public final class TlsMaterial {
@@ -30,13 +31,9 @@ public final class TlsMaterial {
         return new TlsMaterial(key, certificates, trusted);
     }
 
-    private interface Part<T> {
-        T read();
-    }
-
-    private static <T> T reading(String file, Part<T> part) {
+    private static <T> T reading(String file, Supplier<T> part) {
         try {
-            return part.read();
+            return part.get();
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(e.getMessage() + " file=" + file, e);
         }
