@@ -6,6 +6,7 @@ import io.locker.internal.setup.NotSetUp;
 import io.locker.jdbc.choice.SqlStoreProvider;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
+import io.locker.jdbc.connection.ConnectionPool;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.jdbc.product.LiveLockQueries;
 import io.locker.spi.Backend;
@@ -65,11 +66,7 @@ public final class MysqlBackendProvider implements SqlStoreProvider {
             Backend backend = portable
                     ? SqlStoreProvider.of("jdbc").openStore(target, policy)
                     : MysqlBackend.open(
-                            MysqlStores.pool(target),
-                            address.options(),
-                            target.shown(),
-                            request.requestTimeout(),
-                            policy);
+                            pool(target), address.options(), target.shown(), request.requestTimeout(), policy);
             MysqlConnector.servers(address, request.requestTimeout()).warnInBackground();
             return backend;
         } catch (NoClassDefFoundError e) {
@@ -85,11 +82,18 @@ public final class MysqlBackendProvider implements SqlStoreProvider {
 
     @Override
     public StoreBackend openStore(SqlTarget target, Policy policy) {
-        return MysqlStores.open(target, policy);
+        MysqlOptions options =
+                MysqlOptions.defaults().withPrefix(target.prefix()).withConnections(target.connections());
+        return MysqlBackend.open(
+                pool(target), options, target.shown(), target.request().requestTimeout(), policy);
     }
 
     @Override
     public void examineStore(SqlTarget target, Checkup checkup) {
-        MysqlStores.examine(target, checkup);
+        MysqlExaminer.examine(target, checkup);
+    }
+
+    static ConnectionPool pool(SqlTarget target) {
+        return new ConnectionPool(target.opener(), new MysqlDialect(), target.connections());
     }
 }

@@ -72,7 +72,7 @@ final class MysqlExaminer {
 
     static void examine(SqlTarget target, Checkup checkup) {
         MysqlRequestSender sender = new MysqlRequestSender(
-                MysqlStores.pool(target),
+                MysqlBackendProvider.pool(target),
                 new MysqlErrors(target.shown()),
                 target.request().requestTimeout());
         try {

@@ -6,6 +6,7 @@ import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.choice.OtherStore;
 import io.locker.jdbc.choice.SqlStoreProvider;
 import io.locker.jdbc.choice.SqlTarget;
+import io.locker.jdbc.connection.ConnectionPool;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.jdbc.connection.SqlErrors;
 import io.locker.spi.Backend;
@@ -82,11 +83,26 @@ public final class JdbcBackendProvider implements SqlStoreProvider {
 
     @Override
     public StoreBackend openStore(SqlTarget target, Policy policy) {
-        return PortableStores.open(target, policy);
+        String prefix = checkedPrefix(target);
+        return SqlStore.open(requests(target), prefix, true, policy, target.request())
+                .openBackend(policy, target.request());
     }
 
     @Override
     public void examineStore(SqlTarget target, Checkup checkup) {
-        PortableStores.examine(target, checkup);
+        String prefix = checkedPrefix(target);
+        JdbcExaminer.examine(requests(target), prefix, true, target.request(), checkup);
+    }
+
+    private static String checkedPrefix(SqlTarget target) {
+        return JdbcOptions.defaults().withPrefix(target.prefix()).prefix();
+    }
+
+    private static SqlRequests requests(SqlTarget target) {
+        return new SqlRequests(
+                new ConnectionPool(target.opener(), PortableDialect.INSTANCE, target.connections()),
+                new SqlErrors(target.shown(), ""),
+                target.connections(),
+                target.request());
     }
 }

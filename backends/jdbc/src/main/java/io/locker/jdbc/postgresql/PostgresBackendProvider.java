@@ -5,6 +5,8 @@ import io.locker.internal.credentials.PasswordSource;
 import io.locker.jdbc.choice.SqlStoreProvider;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
+import io.locker.jdbc.choice.StoreName;
+import io.locker.jdbc.connection.ConnectionPool;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.jdbc.product.LiveLockQueries;
 import io.locker.spi.Backend;
@@ -62,7 +64,7 @@ public final class PostgresBackendProvider implements SqlStoreProvider {
                     LiveLockQueries.ofPostgres(address.options().schema(), portable));
             Backend backend = portable
                     ? SqlStoreProvider.of("jdbc").openStore(target, policy)
-                    : PostgresStores.open(target, address.options(), policy);
+                    : PostgresBackend.open(sender(target), address.options(), storeName(target), policy);
             PostgresConnector.servers(address, request.requestTimeout()).warnInBackground();
             return backend;
         } catch (NoClassDefFoundError e) {
@@ -78,11 +80,27 @@ public final class PostgresBackendProvider implements SqlStoreProvider {
 
     @Override
     public StoreBackend openStore(SqlTarget target, Policy policy) {
-        return PostgresStores.open(target, policy);
+        return PostgresBackend.open(sender(target), options(target), storeName(target), policy);
     }
 
     @Override
     public void examineStore(SqlTarget target, Checkup checkup) {
-        PostgresStores.examine(target, checkup);
+        PostgresExaminer.examine(target, options(target), checkup);
+    }
+
+    static PostgresRequestSender sender(SqlTarget target) {
+        return new PostgresRequestSender(
+                new ConnectionPool(target.opener(), new PostgresDialect(), target.connections()),
+                new PostgresErrors(target.shown()),
+                target.request().requestTimeout());
+    }
+
+    static StoreName storeName(SqlTarget target) {
+        return new StoreName(
+                target.prefix(), target.request().uri().parameters().containsKey(PostgresAddress.SCHEMA));
+    }
+
+    private static PostgresOptions options(SqlTarget target) {
+        return PostgresOptions.defaults().withSchema(target.prefix());
     }
 }

@@ -93,8 +93,8 @@ final class PostgresExaminer {
     }
 
     static void examine(SqlTarget target, PostgresOptions options, Checkup checkup) {
-        PostgresRequestSender calls = PostgresStores.sender(target);
-        PostgresSchema tables = new PostgresSchema(PostgresStores.storeName(target), calls);
+        PostgresRequestSender calls = PostgresBackendProvider.sender(target);
+        PostgresSchema tables = new PostgresSchema(PostgresBackendProvider.storeName(target), calls);
         try {
             calls.findOutWhetherDirect();
             if (tables.survey().examine(StoreKind.NATIVE, checkup)) {
