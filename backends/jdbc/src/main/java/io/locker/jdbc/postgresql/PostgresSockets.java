@@ -48,7 +48,7 @@ final class PostgresSockets {
         }
     }
 
-    /** Public, because the driver creates it. */
+    /** Public, because the driver creates it. The driver asks only for unconnected sockets. */
     public static final class Factory extends SocketFactory {
 
         private final @Nullable String ip;
@@ -67,37 +67,22 @@ final class PostgresSockets {
 
         @Override
         public Socket createSocket(String host, int port) throws IOException {
-            return connected(new InetSocketAddress(host, port), null);
+            return new Socket(host, port);
         }
 
         @Override
         public Socket createSocket(String host, int port, InetAddress from, int fromPort) throws IOException {
-            return connected(new InetSocketAddress(host, port), new InetSocketAddress(from, fromPort));
+            return new Socket(host, port, from, fromPort);
         }
 
         @Override
         public Socket createSocket(InetAddress host, int port) throws IOException {
-            return connected(new InetSocketAddress(host, port), null);
+            return new Socket(host, port);
         }
 
         @Override
         public Socket createSocket(InetAddress host, int port, InetAddress from, int fromPort) throws IOException {
-            return connected(new InetSocketAddress(host, port), new InetSocketAddress(from, fromPort));
-        }
-
-        private Socket connected(SocketAddress to, @Nullable SocketAddress from) throws IOException {
-            Socket socket = createSocket();
-            boolean connected = false;
-            try {
-                socket.bind(from);
-                socket.connect(to);
-                connected = true;
-                return socket;
-            } finally {
-                if (!connected) {
-                    socket.close();
-                }
-            }
+            return new Socket(host, port, from, fromPort);
         }
     }
 

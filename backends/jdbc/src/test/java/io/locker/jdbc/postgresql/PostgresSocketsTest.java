@@ -28,7 +28,8 @@ final class PostgresSocketsTest {
         server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         Properties settings = new Properties();
         PostgresSockets.configure(settings, null, true);
-        client = new PostgresSockets.Factory(settings).createSocket(server.getInetAddress(), server.getLocalPort());
+        client = new PostgresSockets.Factory(settings).createSocket();
+        client.connect(server.getLocalSocketAddress());
         other = server.accept();
     }
 
