@@ -15,6 +15,7 @@ import io.locker.statemachine.StoredResults;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * A record, decoded into the states that the lock state machine uses.
@@ -114,5 +115,12 @@ public record DecodedRecord(LockRecord record, LockState written, LockState comi
                 || (!record.isEmpty() && coming.isIdle())
                 || record.inbox().size() > longestInbox
                 || hasStaleClaims;
+    }
+
+    /** Returns the sessions that hold the lock once the posted operations are applied. */
+    Set<String> holders() {
+        Set<String> sessions = new TreeSet<>();
+        coming().grants().forEach(grant -> sessions.add(grant.claim().id().session()));
+        return sessions;
     }
 }

@@ -54,10 +54,7 @@ final class LockBlockerWatch {
 
     /** Returns the sessions of other clients that hold the lock. */
     Set<String> holders(DecodedRecord decoded) {
-        Set<String> holders = new TreeSet<>();
-        decoded.coming()
-                .grants()
-                .forEach(grant -> holders.add(grant.claim().id().session()));
+        Set<String> holders = decoded.holders();
         holders.removeAll(sessions);
         return holders;
     }
