@@ -1,5 +1,7 @@
 package io.locker.server.access;
 
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.Locale;
 import java.util.Optional;
@@ -50,5 +52,12 @@ public final class Credentials {
     @Override
     public String toString() {
         return "Credentials[from=" + from + "]";
+    }
+
+    /** Returns the IP address of a client's socket, for display. */
+    public static String addressOf(@Nullable SocketAddress client) {
+        return client instanceof InetSocketAddress internet && internet.getAddress() != null
+                ? internet.getAddress().getHostAddress()
+                : String.valueOf(client);
     }
 }

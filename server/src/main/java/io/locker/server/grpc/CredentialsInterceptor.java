@@ -9,8 +9,6 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.locker.server.access.Credentials;
 import io.locker.wire.GrpcMetadataKeys;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -40,7 +38,7 @@ final class CredentialsInterceptor implements ServerInterceptor {
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         Credentials shown = new Credentials(
-                from(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
+                Credentials.addressOf(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
                 headers.get(GrpcMetadataKeys.AUTHORIZATION),
                 certificate(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION)));
         Context context = Context.current()
@@ -54,12 +52,6 @@ final class CredentialsInterceptor implements ServerInterceptor {
         } catch (NumberFormatException e) {
             return Duration.ZERO;
         }
-    }
-
-    private static String from(@Nullable SocketAddress address) {
-        return address instanceof InetSocketAddress internet && internet.getAddress() != null
-                ? internet.getAddress().getHostAddress()
-                : String.valueOf(address);
     }
 
     private static @Nullable X509Certificate certificate(@Nullable SSLSession session) {

@@ -8,8 +8,6 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.ssl.SslHandler;
 import java.io.ByteArrayInputStream;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -44,7 +42,7 @@ final class Caller {
 
     /** Throws {@link NotAuthenticatedException} if this node's own handshake would have refused a forwarded caller. */
     Caller(Channel channel, HttpHeaders headers, Optional<ReloadingTls> clientTls) {
-        connectedFrom = address(channel.remoteAddress());
+        connectedFrom = Credentials.addressOf(channel.remoteAddress());
         String claimed = headers.get(FORWARDED_FOR);
         forwardedFor = claimed != null && ADDRESS.matcher(claimed).matches() ? claimed : null;
         authorization = headers.get(HttpHeaderNames.AUTHORIZATION);
@@ -59,12 +57,6 @@ final class Caller {
         if (!clientTls.orElseThrow().admits(chain)) {
             throw new NotAuthenticatedException("The leader requires a client certificate that it trusts.");
         }
-    }
-
-    private static String address(SocketAddress from) {
-        return from instanceof InetSocketAddress inet && inet.getAddress() != null
-                ? inet.getAddress().getHostAddress()
-                : String.valueOf(from);
     }
 
     private static List<X509Certificate> shownOn(Channel channel) {
