@@ -135,10 +135,9 @@ public final class ClusterAdminClient implements AutoCloseable {
      * The statistics of a node's lock table.
      *
      * @param applied how many entries of the log were applied
-     * @param lines the number of client connections
      * @param locks the number of locks that are not idle
      */
-    public record TableStatus(long applied, int lines, int sessions, int locks) {}
+    public record TableStatus(long applied, int sessions, int locks) {}
 
     /** The role of a node in its cluster. */
     public enum Role {
@@ -311,7 +310,7 @@ public final class ClusterAdminClient implements AutoCloseable {
                             said.getMembersList(),
                             said.getMemberAddressesMap(),
                             said.getClusterId()),
-                    new TableStatus(said.getApplied(), said.getLines(), said.getSessions(), said.getLocks()),
+                    new TableStatus(said.getApplied(), said.getSessions(), said.getLocks()),
                     said.getWaitsFor());
             Space space = new Space(
                     said.getDiskFreeBytes(),

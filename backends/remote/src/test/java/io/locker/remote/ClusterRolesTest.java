@@ -19,7 +19,7 @@ final class ClusterRolesTest {
 
     private static NodeStatus node(String name, String leader, long applied, String waitsFor) {
         Leadership lead = new Leadership(2, leader, List.of("a", "b"), Map.of(), "");
-        View view = new View(name, name.equals(leader), lead, new TableStatus(applied, 0, 0, 0), waitsFor);
+        View view = new View(name, name.equals(leader), lead, new TableStatus(applied, 0, 0), waitsFor);
         return new NodeStatus(name, Optional.of(view), "");
     }
 

@@ -80,7 +80,7 @@ final class ResponseFilter {
         boolean visible = namespace.isOwn(wait.claim())
                 || rights.may(Permission.INSPECT, wait.lock().value());
         return new Reply.DeadlockStep(
-                namespace.outActor(wait.actor()), namespace.toUser(wait.claim()), visible ? wait.lock() : HIDDEN);
+                namespace.toUser(wait.actor()), namespace.toUser(wait.claim()), visible ? wait.lock() : HIDDEN);
     }
 
     private Grant asUserSees(Grant grant) {

@@ -107,10 +107,6 @@ final class SessionNamespace {
         return isOwn(claim) ? new ClaimId(toUser(claim.session()), claim.number()) : claim;
     }
 
-    String outActor(String actor) {
-        return toUser(actor);
-    }
-
     boolean isOwn(ClaimId claim) {
         return isOwn(claim.session());
     }

@@ -6,7 +6,7 @@ import java.time.Duration;
 public record HttpLimits(Sizes sizes, Counts counts, Patience patience, Serving serving) {
     private static final HttpLimits DEFAULTS = new HttpLimits(
             new Sizes(8 << 10, 16 << 10, 64 << 10),
-            new Counts(10_000, 8, 1_000, 1_000),
+            new Counts(10_000, 8, 1_000),
             new Patience(Duration.ofSeconds(10), Duration.ofMinutes(2), Duration.ofSeconds(10), 256 << 10),
             // Some proxies give up before the longest wait, which is a safe error. With a lower limit, a script that
             // waits 30 s with "curl --fail" would get 202, and continue without the lock.
@@ -27,9 +27,8 @@ public record HttpLimits(Sizes sizes, Counts counts, Patience patience, Serving 
      * @param connections the maximum number of open connections; further ones may only ask for liveness or metrics
      * @param pipelined the maximum number of queued requests on one connection; reading pauses at this limit
      * @param streams the maximum number of open event streams
-     * @param lines the maximum number of connections to the engine, one for each admitted client
      */
-    public record Counts(int connections, int pipelined, int streams, int lines) {}
+    public record Counts(int connections, int pipelined, int streams) {}
 
     /**
      * The limits for slow or idle clients.

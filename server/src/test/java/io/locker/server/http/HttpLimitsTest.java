@@ -59,7 +59,7 @@ class HttpLimitsTest {
         HttpLimits usual = HttpLimits.defaults();
         HttpLimits limits = new HttpLimits(
                 usual.sizes(),
-                new HttpLimits.Counts(20, 4, 2, 10),
+                new HttpLimits.Counts(20, 4, 2),
                 new HttpLimits.Patience(requestTimeout, idleTimeout, Duration.ofMillis(500), 64 << 10),
                 usual.serving());
         scene = new HttpCluster(root, 1, limits);
