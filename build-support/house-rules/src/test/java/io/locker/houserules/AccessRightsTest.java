@@ -13,14 +13,14 @@ import io.locker.api.NotPermittedException;
 import io.locker.api.OwnedShard;
 import io.locker.api.ShardListener;
 import io.locker.api.ShardMember;
-import io.locker.server.access.AuthenticationTokens;
-import io.locker.server.access.Principal;
+import io.locker.internal.text.Digests;
 import io.locker.server.command.ServerMain;
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
 import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -158,7 +158,7 @@ final class AccessRightsTest {
                 Stream.concat(
                                 Stream.of("owner"),
                                 uses.stream().flatMap(use -> Stream.of(use.user(true), use.user(false))))
-                        .map(user -> AuthenticationTokens.line(new Principal(user), token(user)))
+                        .map(user -> user + ": sha256:" + Digests.sha256(token(user).getBytes(StandardCharsets.UTF_8)))
                         .toList());
         TestProcess node = TestProcess.java(
                         List.of(),

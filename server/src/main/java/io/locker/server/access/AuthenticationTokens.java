@@ -3,9 +3,7 @@ package io.locker.server.access;
 import io.locker.internal.text.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -22,7 +20,6 @@ import java.util.regex.Pattern;
 public final class AuthenticationTokens {
     static final int SHORTEST = 32;
 
-    private static final int RANDOM_BYTES = 32;
     private static final Pattern LINE = Pattern.compile("(\\S+):\\s+sha256:([0-9a-f]{64})");
 
     private final List<Known> known;
@@ -31,25 +28,6 @@ public final class AuthenticationTokens {
 
     private AuthenticationTokens(List<Known> known) {
         this.known = known;
-    }
-
-    /** Generates a new token of 32 random bytes, encoded as printable ASCII. */
-    public static String random() {
-        byte[] bytes = new byte[RANDOM_BYTES];
-        new SecureRandom().nextBytes(bytes);
-        return "locker_" + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-    }
-
-    /**
-     * Returns the line that registers a user's token in a server's file. The token cannot be derived from it.
-     *
-     * @throws IllegalArgumentException if the token is too short to be safe
-     */
-    public static String line(Principal user, String token) {
-        if (token.length() < SHORTEST) {
-            throw new IllegalArgumentException("A token must have at least " + SHORTEST + " characters. user=" + user);
-        }
-        return user.name() + ": sha256:" + hash(token);
     }
 
     /** Parses the token file; throws IllegalArgumentException with the number of an invalid line. */

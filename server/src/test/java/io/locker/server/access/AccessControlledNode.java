@@ -66,7 +66,7 @@ final class AccessControlledNode implements AutoCloseable {
                 String.join(
                         "\n",
                         List.of(users).stream()
-                                .map(user -> AuthenticationTokens.line(new Principal(user), token(user)))
+                                .map(user -> TestTokens.line(new Principal(user), token(user)))
                                 .toList()));
     }
 

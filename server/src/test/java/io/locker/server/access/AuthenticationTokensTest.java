@@ -3,9 +3,6 @@ package io.locker.server.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.HashSet;
-import java.util.Set;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,8 +12,8 @@ class AuthenticationTokensTest {
 
     @Test
     void aTokenIsRecognizedByItsHash() {
-        String token = AuthenticationTokens.random();
-        String line = AuthenticationTokens.line(ANN, token);
+        String token = TestTokens.random();
+        String line = TestTokens.line(ANN, token);
 
         assertThat(line).startsWith("ann: sha256:").doesNotContain(token);
         assertThat(AuthenticationTokens.parse(line).find(token)).contains(ANN);
@@ -26,17 +23,7 @@ class AuthenticationTokensTest {
     }
 
     @Test
-    void generatedTokensAreUnique() {
-        Set<String> tokens = new HashSet<>();
-        IntStream.range(0, 1_000).forEach(i -> tokens.add(AuthenticationTokens.random()));
-
-        assertThat(tokens).hasSize(1_000).allMatch(token -> token.matches("locker_[A-Za-z0-9_-]{43}"));
-    }
-
-    @Test
     void aShortTokenIsRejectedEvenIfTheFileListsIt() {
-        assertThatThrownBy(() -> AuthenticationTokens.line(ANN, "secret")).isInstanceOf(IllegalArgumentException.class);
-
         String hashOfSecret = "2bb80d537b1da3e38bd30361aa855686bde0eacd7162fef6a25fe97bf527a25b";
         assertThat(AuthenticationTokens.parse("ann: sha256:" + hashOfSecret).find("secret"))
                 .isEmpty();
@@ -54,9 +41,9 @@ class AuthenticationTokensTest {
     @Test
     void aUserNamedByAUriHasATokenToo() {
         Principal spiffe = new Principal("spiffe://example.org/ns/payments");
-        String token = AuthenticationTokens.random();
+        String token = TestTokens.random();
 
-        assertThat(AuthenticationTokens.parse(AuthenticationTokens.line(spiffe, token))
+        assertThat(AuthenticationTokens.parse(TestTokens.line(spiffe, token))
                         .find(token))
                 .contains(spiffe);
     }

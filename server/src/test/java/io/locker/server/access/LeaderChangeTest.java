@@ -41,8 +41,8 @@ class LeaderChangeTest {
         Path rules = Files.writeString(folder.resolve("rules"), "group all ann bob\nallow @all acquire *\n");
         Path tokens = Files.writeString(
                 folder.resolve("tokens"),
-                AuthenticationTokens.line(new Principal("ann"), AccessControlledNode.token("ann")) + "\n"
-                        + AuthenticationTokens.line(new Principal("bob"), AccessControlledNode.token("bob")) + "\n");
+                TestTokens.line(new Principal("ann"), AccessControlledNode.token("ann")) + "\n"
+                        + TestTokens.line(new Principal("bob"), AccessControlledNode.token("bob")) + "\n");
         List<String> members = Stream.generate(() -> "127.0.0.1:" + TestServers.freePort())
                 .limit(3)
                 .toList();

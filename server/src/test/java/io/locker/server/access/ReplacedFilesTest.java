@@ -82,9 +82,9 @@ class ReplacedFilesTest {
 
     @Test
     void aUserMayHaveTwoTokensWhileOneIsReplaced() {
-        String fresh = AuthenticationTokens.random();
-        String both = AuthenticationTokens.line(new Principal("ann"), fresh) + "\n"
-                + AuthenticationTokens.line(new Principal("ann"), AccessControlledNode.token("ann")) + "\n";
+        String fresh = TestTokens.random();
+        String both = TestTokens.line(new Principal("ann"), fresh) + "\n"
+                + TestTokens.line(new Principal("ann"), AccessControlledNode.token("ann")) + "\n";
         server.write("tokens", both);
         Credentials shown = new Credentials("10.1.2.3", "bearer " + fresh, null);
         Await.until("the token is known", () -> {

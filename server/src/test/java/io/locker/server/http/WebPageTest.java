@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.server.SecurityConfig;
 import io.locker.server.access.AccessFiles;
-import io.locker.server.access.AuthenticationTokens;
 import io.locker.server.access.Principal;
+import io.locker.server.access.TestTokens;
 import io.locker.server.remote.TestCluster;
 import io.locker.testkit.Await;
 import java.io.IOException;
@@ -70,7 +70,7 @@ final class WebPageTest {
         Path tokens = Files.write(
                 root.resolve("tokens"),
                 Stream.of("ann", "bob", "root", "eve")
-                        .map(user -> AuthenticationTokens.line(new Principal(user), token(user)))
+                        .map(user -> TestTokens.line(new Principal(user), token(user)))
                         .toList());
         return new SecurityConfig(
                 Optional.of(new AccessFiles(rules, Optional.of(tokens))),

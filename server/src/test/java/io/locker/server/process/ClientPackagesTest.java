@@ -10,8 +10,8 @@ import io.locker.server.NodeAddress;
 import io.locker.server.OneAtATime;
 import io.locker.server.SecurityConfig;
 import io.locker.server.access.AccessFiles;
-import io.locker.server.access.AuthenticationTokens;
 import io.locker.server.access.Principal;
+import io.locker.server.access.TestTokens;
 import io.locker.server.process.ClientInstallation.Interpreters;
 import io.locker.server.process.ClientProgram.Language;
 import io.locker.server.remote.TestCertificateAuthority;
@@ -458,13 +458,13 @@ class ClientPackagesTest {
     @Test
     void aSecuredClusterNeedsTrustAndTheRightLogin(@TempDir Path root) {
         TestCertificateAuthority authority = new TestCertificateAuthority(root, "root");
-        String token = AuthenticationTokens.random();
+        String token = TestTokens.random();
         authority.issue("node", "node");
         authority.issue("ann", "ann");
         authority.write("rules", "allow ann acquire *\n");
         authority.write("right", "\uFEFF" + token + "\r\n");
-        authority.write("wrong", AuthenticationTokens.random());
-        authority.write("tokens", AuthenticationTokens.line(new Principal("ann"), token));
+        authority.write("wrong", TestTokens.random());
+        authority.write("tokens", TestTokens.line(new Principal("ann"), token));
         SecurityConfig security = new SecurityConfig(
                 Optional.of(new AccessFiles(root.resolve("rules"), Optional.of(root.resolve("tokens")))),
                 Optional.of(authority.files("node", ClientAuth.WANT)),

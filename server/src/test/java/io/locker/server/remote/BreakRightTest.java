@@ -13,8 +13,8 @@ import io.locker.server.NodeAddress;
 import io.locker.server.SecurityConfig;
 import io.locker.server.ServerConfig;
 import io.locker.server.access.AccessFiles;
-import io.locker.server.access.AuthenticationTokens;
 import io.locker.server.access.Principal;
+import io.locker.server.access.TestTokens;
 import io.locker.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ final class BreakRightTest {
         Path tokens = Files.write(
                 folder.resolve("tokens"),
                 Stream.of("app", "oncall", "viewer")
-                        .map(user -> AuthenticationTokens.line(new Principal(user), token(user)))
+                        .map(user -> TestTokens.line(new Principal(user), token(user)))
                         .toList());
         Optional<AccessFiles> access = Optional.of(new AccessFiles(rules, Optional.of(tokens)));
         LockerServer server = LockerServer.start(

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.internal.tls.TlsContexts;
 import io.locker.server.SecurityConfig;
 import io.locker.server.access.AccessFiles;
-import io.locker.server.access.AuthenticationTokens;
 import io.locker.server.access.Principal;
+import io.locker.server.access.TestTokens;
 import io.locker.server.tls.ClientAuth;
 import io.locker.server.tls.ReloadingTls;
 import io.locker.server.tls.TlsFiles;
@@ -38,7 +38,7 @@ final class SecuredForwardingTest {
     @TempDir
     private Path folder;
 
-    private final String token = AuthenticationTokens.random();
+    private final String token = TestTokens.random();
     private TestCertificateAuthority clients;
     private TestCertificateAuthority nodes;
 
@@ -51,7 +51,7 @@ final class SecuredForwardingTest {
         clients.issue("root", "root");
         nodes.issue("peer", "root");
         clients.write("rules", "allow ann acquire ann/*\nallow bob acquire bob/*\nallow root acquire *\n");
-        clients.write("tokens", AuthenticationTokens.line(new Principal("ann"), token));
+        clients.write("tokens", TestTokens.line(new Principal("ann"), token));
     }
 
     private SecurityConfig security(Optional<TlsFiles> peers) {

@@ -8,8 +8,8 @@ import io.locker.server.NodeAddress;
 import io.locker.server.SecurityConfig;
 import io.locker.server.ServerConfig;
 import io.locker.server.access.AccessFiles;
-import io.locker.server.access.AuthenticationTokens;
 import io.locker.server.access.Principal;
+import io.locker.server.access.TestTokens;
 import io.locker.server.tls.ClientAuth;
 import io.locker.testkit.Await;
 import java.io.IOException;
@@ -52,9 +52,9 @@ final class SecuredHttpTest {
     private Path folder;
 
     private final NodeAddress address = TestCluster.freeAddress();
-    private final String ann = AuthenticationTokens.random();
-    private final String bob = AuthenticationTokens.random();
-    private final String carol = AuthenticationTokens.random();
+    private final String ann = TestTokens.random();
+    private final String bob = TestTokens.random();
+    private final String carol = TestTokens.random();
     private LockerServer server;
     private HttpClient trusting;
 
@@ -67,9 +67,9 @@ final class SecuredHttpTest {
                 "tokens",
                 String.join(
                         "\n",
-                        AuthenticationTokens.line(new Principal("ann"), ann),
-                        AuthenticationTokens.line(new Principal("bob"), bob),
-                        AuthenticationTokens.line(new Principal("carol"), carol)));
+                        TestTokens.line(new Principal("ann"), ann),
+                        TestTokens.line(new Principal("bob"), bob),
+                        TestTokens.line(new Principal("carol"), carol)));
         SecurityConfig security = new SecurityConfig(
                 Optional.of(new AccessFiles(folder.resolve("rules"), Optional.of(folder.resolve("tokens")))),
                 Optional.of(authority.files("node", ClientAuth.WANT)),
@@ -138,7 +138,7 @@ final class SecuredHttpTest {
 
     @Test
     void aMissingOrWrongTokenIsRefused() throws Exception {
-        for (String token : new String[] {"", AuthenticationTokens.random()}) {
+        for (String token : new String[] {"", TestTokens.random()}) {
             HttpResponse<String> answer = post(token, "/v1/locks/jobs/1/acquire", "{}");
 
             assertThat(answer.statusCode()).isEqualTo(401);

@@ -5,8 +5,8 @@ import io.locker.server.NodeAddress;
 import io.locker.server.SecurityConfig;
 import io.locker.server.ServerConfig;
 import io.locker.server.access.AccessFiles;
-import io.locker.server.access.AuthenticationTokens;
 import io.locker.server.access.Principal;
+import io.locker.server.access.TestTokens;
 import io.locker.server.engine.ServerStatus;
 import io.locker.server.tls.ClientAuth;
 import io.locker.testkit.Await;
@@ -22,7 +22,7 @@ public final class SecuredNode implements AutoCloseable {
     private final NodeAddress address = TestCluster.freeAddress();
     private final TestCertificateAuthority authority;
     private final LockerServer server;
-    private final String token = AuthenticationTokens.random();
+    private final String token = TestTokens.random();
 
     public SecuredNode(Path folder) {
         this.folder = folder;
@@ -30,7 +30,7 @@ public final class SecuredNode implements AutoCloseable {
         authority.issue("node", "node");
         authority.write("rules", "allow ann acquire,break *\n");
         authority.write("token", token);
-        authority.write("tokens", AuthenticationTokens.line(new Principal("ann"), token));
+        authority.write("tokens", TestTokens.line(new Principal("ann"), token));
         SecurityConfig security = new SecurityConfig(
                 Optional.of(new AccessFiles(folder.resolve("rules"), Optional.of(folder.resolve("tokens")))),
                 Optional.of(authority.files("node", ClientAuth.WANT)),

@@ -15,8 +15,8 @@ import io.locker.server.NodeAddress;
 import io.locker.server.SecurityConfig;
 import io.locker.server.ServerConfig;
 import io.locker.server.access.AccessFiles;
-import io.locker.server.access.AuthenticationTokens;
 import io.locker.server.access.Principal;
+import io.locker.server.access.TestTokens;
 import io.locker.server.tls.ClientAuth;
 import io.locker.server.tls.TlsFiles;
 import io.locker.testkit.Await;
@@ -56,10 +56,10 @@ class SecuredServerTest {
     void start() {
         authority = new TestCertificateAuthority(folder, "root");
         authority.issue("node", "node");
-        String token = AuthenticationTokens.random();
+        String token = TestTokens.random();
         authority.write("rules", RULES);
         authority.write("token", token);
-        authority.write("tokens", AuthenticationTokens.line(new Principal("ann"), token));
+        authority.write("tokens", TestTokens.line(new Principal("ann"), token));
         server = start(authority.files("node", ClientAuth.WANT));
     }
 
@@ -204,7 +204,7 @@ class SecuredServerTest {
 
     @Test
     void anUnknownTokenDoesNotAppearInTheError() {
-        String wrong = AuthenticationTokens.random();
+        String wrong = TestTokens.random();
 
         assertThatThrownBy(() -> take(at("lockers", "?ca=" + authority.ca() + "&token=" + wrong), "jobs/1"))
                 .is(REFUSED_LOGIN)
