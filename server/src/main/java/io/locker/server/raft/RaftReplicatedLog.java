@@ -268,17 +268,6 @@ public final class RaftReplicatedLog implements ReplicatedLog {
      * Opens this node's copy of a log. The node joins at once, unless its data directory is empty and other nodes may
      * exist. It then waits until it is sure that it has lost no data; {@link #status()} reports what it is waiting for.
      *
-     * @param machine the state machine; may be called before this method returns
-     * @throws LogException if the directory is in use, damaged, a copy or from a later version, or the peer port cannot
-     *     be opened
-     */
-    public static RaftReplicatedLog open(RaftSettings settings, LogStateMachine machine) {
-        return open(settings, Optional.empty(), machine, FsyncListener.NONE, TimeSource.system());
-    }
-
-    /**
-     * Opens this node's copy of a log, as {@link #open(RaftSettings, LogStateMachine)} does.
-     *
      * @param tls the certificates for other nodes; empty for plaintext
      * @param machine the state machine; may be called before this method returns
      * @param time the monotonic clock that times how long a single node listens before it founds a log

@@ -3,7 +3,7 @@ package io.locker.server.access;
 import io.locker.server.engine.EngineSettings;
 import io.locker.server.engine.ServerEngine;
 import io.locker.server.engine.ServerLimits;
-import io.locker.server.raft.RaftReplicatedLog;
+import io.locker.server.raft.TestLogs;
 import io.locker.server.raft.node.RaftSettings;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
@@ -48,10 +48,10 @@ final class AccessControlledNode implements AutoCloseable {
     /** Starts a server node without client endpoints. */
     static ServerEngine node(Path data, List<String> members, int number) {
         String name = members.get(number);
-        RaftSettings raft = new RaftSettings(data, name, "127.0.0.1", members, ELECTION_TIMEOUT);
+        RaftSettings raft = TestLogs.settings(data, name, "127.0.0.1", members, ELECTION_TIMEOUT);
         return new ServerEngine(
                 new EngineSettings(name, name, ServerLimits.defaults(), Duration.ofSeconds(2)),
-                machine -> RaftReplicatedLog.open(raft, machine),
+                machine -> TestLogs.open(raft, machine),
                 TimeSource.system(),
                 () -> NOON);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.server.log.LogException;
 import io.locker.server.raft.RaftReplicatedLog;
+import io.locker.server.raft.TestLogs;
 import io.locker.server.raft.node.RaftSettings;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
@@ -61,7 +62,7 @@ final class BackupTest {
                 root.resolve("new"),
                 self,
                 "127.0.0.1",
-                new RaftSettings.Group(name, members.isEmpty() ? members : List.of(self)),
+                TestLogs.group(name, members.isEmpty() ? members : List.of(self)),
                 Duration.ofMillis(500));
     }
 
@@ -69,7 +70,7 @@ final class BackupTest {
         EngineSettings settings =
                 new EngineSettings(raft.address(), raft.address(), ServerLimits.defaults(), Duration.ofSeconds(2));
         return new ServerEngine(
-                settings, machine -> RaftReplicatedLog.open(raft, machine), TimeSource.system(), () -> clock);
+                settings, machine -> TestLogs.open(raft, machine), TimeSource.system(), () -> clock);
     }
 
     private RaftSettings begin() {
@@ -110,7 +111,7 @@ final class BackupTest {
                 raft.directory(),
                 raft.address(),
                 raft.listen(),
-                new RaftSettings.Group("third", List.of()),
+                TestLogs.group("third", List.of()),
                 raft.electionTimeout());
 
         assertThatThrownBy(() -> start(other, 0))
@@ -141,7 +142,7 @@ final class BackupTest {
     @Test
     void aDirectoryInUseIsRefused() {
         assertThatThrownBy(() -> RaftReplicatedLog.begin(
-                        new RaftSettings(
+                        TestLogs.settings(
                                 nodes.directory(0),
                                 "127.0.0.1:1",
                                 "127.0.0.1",

@@ -3,6 +3,7 @@ package io.locker.server.engine;
 import io.locker.server.log.ReplicatedLog;
 import io.locker.server.raft.LeaderPin;
 import io.locker.server.raft.RaftReplicatedLog;
+import io.locker.server.raft.TestLogs;
 import io.locker.server.raft.node.RaftSettings;
 import io.locker.server.raft.storage.FsyncListener;
 import io.locker.spi.TimeSource;
@@ -115,7 +116,7 @@ public final class Nodes implements AutoCloseable {
 
     /** Starts a node that uses the given clock to time how long it listens before it founds a cluster alone. */
     ServerEngine start(int node, TimeSource listening) {
-        return start(node, listening, FsyncListener.NONE);
+        return start(node, listening, new FsyncListener() {});
     }
 
     /** Starts a node that writes no entry to its disk until the future completes. */
@@ -130,7 +131,7 @@ public final class Nodes implements AutoCloseable {
 
     private ServerEngine start(int node, TimeSource listening, FsyncListener fsyncs) {
         List<String> members = node < founders ? addresses.subList(0, founders) : List.of();
-        RaftSettings raft = new RaftSettings(directory(node), address(node), host, members, ELECTION_TIMEOUT);
+        RaftSettings raft = TestLogs.settings(directory(node), address(node), host, members, ELECTION_TIMEOUT);
         EngineSettings settings = new EngineSettings(address(node), address(node), limits, Duration.ofSeconds(2));
         ServerEngine server = new ServerEngine(
                 settings,

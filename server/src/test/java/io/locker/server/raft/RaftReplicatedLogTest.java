@@ -34,8 +34,8 @@ final class RaftReplicatedLogTest {
             });
             String self = "127.0.0.1:" + TestServers.freePort();
             List<String> members = List.of(self, "127.0.0.1:" + other.getLocalPort());
-            RaftSettings settings = new RaftSettings(root, self, "127.0.0.1", members, NO_ELECTION);
-            try (RaftReplicatedLog log = RaftReplicatedLog.open(settings, new IdleStateMachine());
+            RaftSettings settings = TestLogs.settings(root, self, "127.0.0.1", members, NO_ELECTION);
+            try (RaftReplicatedLog log = TestLogs.open(settings, new IdleStateMachine());
                     Socket socket = Await.get(met)) {
                 assertThat(socket.isConnected()).isTrue();
                 assertThat(log.status().leader()).isEmpty();
@@ -46,8 +46,8 @@ final class RaftReplicatedLogTest {
     @Test
     void theLastStatusIsAvailableAfterClosing(@TempDir Path root) {
         String self = "127.0.0.1:" + TestServers.freePort();
-        RaftReplicatedLog log = RaftReplicatedLog.open(
-                new RaftSettings(root, self, "127.0.0.1", List.of(self), ELECTION), new IdleStateMachine());
+        RaftReplicatedLog log = TestLogs.open(
+                TestLogs.settings(root, self, "127.0.0.1", List.of(self), ELECTION), new IdleStateMachine());
         Await.until("something is applied", () -> log.status().applied() > 0);
         long applied = log.status().applied();
         log.close();

@@ -37,8 +37,8 @@ final class StallingPeersTest {
         List<String> members = List.of(startProxy(), startProxy());
         for (String member : members) {
             Path directory = root.resolve("node-" + logs.size());
-            RaftSettings settings = new RaftSettings(directory, member, "127.0.0.1", members, ELECTION_TIMEOUT);
-            logs.add(RaftReplicatedLog.open(settings, new IdleStateMachine()));
+            RaftSettings settings = TestLogs.settings(directory, member, "127.0.0.1", members, ELECTION_TIMEOUT);
+            logs.add(TestLogs.open(settings, new IdleStateMachine()));
         }
         Await.until(Await.EVENTUALLY, "a node leads", () -> leadership().isPresent());
     }

@@ -28,15 +28,5 @@ public record RaftSettings(Path directory, String address, String listen, Group 
             unqualified = List.copyOf(unqualified);
             nodes = List.copyOf(nodes);
         }
-
-        /** Creates a group from all members of a new log; without any, this node waits until a leader adds it. */
-        public Group(String name, List<String> members) {
-            this(name, members, !members.isEmpty(), List.of());
-        }
-    }
-
-    /** Creates the settings of a node in a group with the default name, given all members of a new log. */
-    public RaftSettings(Path directory, String address, String listen, List<String> members, Duration electionTimeout) {
-        this(directory, address, listen, new Group("", members), electionTimeout);
     }
 }

@@ -5,9 +5,6 @@ package io.locker.server.raft.storage;
  * block.
  */
 public interface FsyncListener {
-    /** A listener that does nothing. */
-    FsyncListener NONE = new FsyncListener() {};
-
     /** Called when a write begins. */
     default void fsyncStarted() {}
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.server.log.LogException;
 import io.locker.server.log.LogStateMachine;
 import io.locker.server.raft.RaftReplicatedLog;
-import io.locker.server.raft.node.RaftSettings;
+import io.locker.server.raft.TestLogs;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
@@ -119,7 +119,7 @@ final class TornRecordRepairTest {
 
     private RaftReplicatedLog open(Notes notes) {
         RaftReplicatedLog log =
-                RaftReplicatedLog.open(new RaftSettings(root, self, "127.0.0.1", List.of(self), ELECTION), notes);
+                TestLogs.open(TestLogs.settings(root, self, "127.0.0.1", List.of(self), ELECTION), notes);
         Await.until("the node leads", () -> notes.term > 0);
         return log;
     }
