@@ -434,11 +434,6 @@ public final class StoreLockClient {
         return slot.isInFlight() || !pendingOperations.isEmpty() || polls.isActive(now) || hasUrgentRequest();
     }
 
-    /** Returns whether this client can be dropped. */
-    public boolean isIdle(long now) {
-        return !hasWork(now) && !hasRecordWorthKeeping(now);
-    }
-
     /** Returns whether the last record may save the next acquire a request. A new client assumes an empty one. */
     public boolean hasRecordWorthKeeping(long now) {
         return !known.isConfirmedEmpty() && now - idleSince < settings.pace().keep();

@@ -34,9 +34,6 @@ public final class ServiceMessageTranslator {
     /** The revision for decoding a document. It has no effect, because a service's grants already have tokens. */
     private static final long ANY_REVISION = 1;
 
-    /** The length from which an inspection lists no further claims, unless the service sets another. */
-    private static final int USUAL_EXCERPT = 1 << 20;
-
     private final LockTable table;
 
     /** Creates a translator for a live table. */
@@ -117,13 +114,9 @@ public final class ServiceMessageTranslator {
      * Returns the response to a call that inspects a lock.
      *
      * @param waiting the maximum number of waiters to include
+     * @param characters the length of the document from which no further claims are listed
      * @param now the time of the service in microseconds, which may be later than that of the table
      */
-    public LockInspected looked(long id, LockName name, int waiting, long now) {
-        return looked(id, name, waiting, USUAL_EXCERPT, now);
-    }
-
-    /** Does the same, and lists no further claims once the document has the given number of characters. */
     public LockInspected looked(long id, LockName name, int waiting, int characters, long now) {
         LockView lock = table.lock(name).orElse(null);
         if (lock == null) {

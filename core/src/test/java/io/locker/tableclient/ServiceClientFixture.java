@@ -150,7 +150,7 @@ final class ServiceClientFixture {
                 told.put(resume.session(), this);
                 heard.add(words.resumed(resume.id(), resume.session()));
             } else if (call instanceof ServiceCall.InspectLock look) {
-                heard.add(words.looked(look.id(), look.name(), 2, now / 1_000));
+                heard.add(words.looked(look.id(), look.name(), 2, Integer.MAX_VALUE, now / 1_000));
             } else if (call instanceof ServiceCall.ListNames list) {
                 heard.add(words.listed(list.id(), list.prefix(), list.after(), list.limit()));
             } else {

@@ -26,11 +26,6 @@ public final class FileChecksumTrailer {
 
     private final MessageDigest digest = Digests.newSha256();
 
-    /** Adds the next bytes of the file to the digest. */
-    public void add(byte[] bytes) {
-        digest.update(bytes);
-    }
-
     /** Returns a stream that adds its bytes to the digest, and passes them on. */
     public OutputStream adding(OutputStream out) {
         return new DigestOutputStream(out, digest);

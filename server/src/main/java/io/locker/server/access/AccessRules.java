@@ -93,11 +93,6 @@ final class AccessRules {
         return byUser.getOrDefault(who.name(), UserPermissions.NONE);
     }
 
-    /** Returns whether a user is in a group. For tests. */
-    boolean isMember(String group, String user) {
-        return members.getOrDefault(group, Set.of()).contains(user);
-    }
-
     private record Allowed(String subject, Permission verb, NamePattern names) {}
 
     private static final class Parser {

@@ -13,6 +13,7 @@ import io.locker.testsupport.server.TestServers;
 import io.locker.wire.FileChecksumTrailer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -158,7 +159,7 @@ final class BackupTest {
     private void refused(String changed, boolean withChecksum, String sentence) throws IOException {
         byte[] bytes = changed.getBytes(StandardCharsets.UTF_8);
         FileChecksumTrailer trailer = new FileChecksumTrailer();
-        trailer.add(bytes);
+        trailer.adding(OutputStream.nullOutputStream()).write(bytes);
         Path other = Files.write(root.resolve("other"), bytes);
         if (withChecksum) {
             Files.write(other, trailer.line(), java.nio.file.StandardOpenOption.APPEND);

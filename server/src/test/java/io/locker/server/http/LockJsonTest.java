@@ -27,7 +27,8 @@ class LockJsonTest {
         table.apply(1_000, new Command.Acquire(new RequestId("s", 1, 0), name, claim, true));
         table.apply(1_000, new Command.Attach(new RequestId("s", 2, 0), id, "half", 0));
         String json =
-                Json.text(LockJson.lock(name, new ServiceMessageTranslator(table).looked(0, name, 10, 3_001_000)));
+                Json.text(LockJson.lock(
+                        name, new ServiceMessageTranslator(table).looked(0, name, 10, 1_000, 3_001_000)));
         assertThat(json).contains("\"value\":{\"text\":\"half\",\"ageMillis\":3000}");
         assertThat(json).contains("\"holder\":\"web-1\"").contains("\"heldForMillis\":3000");
         assertThat(json).contains("\"token\":\"1025024\"");

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** The table of a {@link MemoryService}, who is told what, and who lives. All on one thread. */
 final class MemoryServiceEngine {
     private static final int MOST_SHOWN = 1_000;
+    private static final int LONGEST_EXCERPT = 1 << 20;
     private static final long NEVER = Long.MAX_VALUE / 4;
 
     private final TimeSource time;
@@ -116,7 +117,8 @@ final class MemoryServiceEngine {
             } else if (call instanceof ResumeSession resume) {
                 say(connection, resume(connection, resume));
             } else if (call instanceof InspectLock look) {
-                say(connection, words.looked(look.id(), look.name(), MOST_SHOWN, Math.max(table.time(), micros())));
+                long now = Math.max(table.time(), micros());
+                say(connection, words.looked(look.id(), look.name(), MOST_SHOWN, LONGEST_EXCERPT, now));
             } else if (call instanceof ListNames list) {
                 int limit = Math.min(list.limit(), ListNames.MAX_LIMIT);
                 say(connection, words.listed(list.id(), list.prefix(), list.after(), limit));

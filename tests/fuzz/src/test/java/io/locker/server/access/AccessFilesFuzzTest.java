@@ -27,9 +27,7 @@ class AccessFilesFuzzTest {
     @FuzzTest
     void anyInputIsReadOrRefused(byte[] file) {
         try {
-            AccessRules rules = AccessRules.parse(UserFile.decode(file));
-            rules.isMember("writers", "ann");
-            rules.of(new Principal("ann"));
+            AccessRules.parse(UserFile.decode(file)).of(new Principal("ann"));
         } catch (IllegalArgumentException e) {
             RefusalChecks.check(e);
         }

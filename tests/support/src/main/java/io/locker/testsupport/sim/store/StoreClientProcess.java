@@ -303,7 +303,7 @@ final class StoreClientProcess implements CallerProcess {
                     world.rules().has(PlantedBug.MODE_LOST) ? BuggyStoreRequests.ask(request) : request,
                     response -> answered(lockClient, response),
                     late -> {});
-        } else if (lockClient.isIdle(now)) {
+        } else if (!lockClient.hasWork(now) && !lockClient.hasRecordWorthKeeping(now)) {
             lockClients.remove(lockClient.name());
         }
     }
