@@ -40,6 +40,31 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <!-- The core's tests cannot depend on this module, so the classes that both need are among them. -->
+              <compileSourceRoots>
+                <root>${project.basedir}/src/main/java</root>
+                <root>${project.basedir}/../../core/src/test/java</root>
+              </compileSourceRoots>
+              <includes>
+                <include>io/locker/testsupport/**/*.java</include>
+                <include>io/locker/statemachine/Invariants.java</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <profile>
       <!-- The module stays in the reactor, because Maven reads the POM of a test dependency even if it runs no test. -->
