@@ -3,6 +3,7 @@ package io.locker.memory;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +13,8 @@ public final class VirtualTime implements TimeSource {
     private final ReentrantLock guard = new ReentrantLock();
 
     @GuardedBy("guard")
-    private final PriorityQueue<Task> tasks = new PriorityQueue<>();
+    private final PriorityQueue<Task> tasks =
+            new PriorityQueue<>(Comparator.comparingLong(Task::at).thenComparingLong(Task::number));
 
     @GuardedBy("guard")
     private long now;
@@ -23,43 +25,7 @@ public final class VirtualTime implements TimeSource {
     /** Creates a clock that starts at zero. */
     public VirtualTime() {}
 
-    private final class Task implements Timer, Comparable<Task> {
-        private final long at;
-        private final long number;
-        private final Runnable body;
-
-        Task(long at, long number, Runnable body) {
-            this.at = at;
-            this.number = number;
-            this.body = body;
-        }
-
-        @Override
-        public void cancel() {
-            guard.lock();
-            try {
-                tasks.remove(this);
-            } finally {
-                guard.unlock();
-            }
-        }
-
-        @Override
-        public int compareTo(Task other) {
-            int byTime = Long.compare(at, other.at);
-            return byTime != 0 ? byTime : Long.compare(number, other.number);
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return this == other;
-        }
-
-        @Override
-        public int hashCode() {
-            return Long.hashCode(number);
-        }
-    }
+    private record Task(long at, long number, Runnable body) {}
 
     @Override
     public long nanos() {
@@ -77,7 +43,16 @@ public final class VirtualTime implements TimeSource {
         try {
             Task added = new Task(atNanos, count++, task);
             tasks.add(added);
-            return added;
+            return () -> cancel(added);
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    private void cancel(Task task) {
+        guard.lock();
+        try {
+            tasks.remove(task);
         } finally {
             guard.unlock();
         }
