@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Brings the entries of a log to a {@link LogAdapter}: joins, follows, follows anew, and saves snapshots. */
@@ -110,14 +111,9 @@ final class LogFollower {
         withParticipant(participant -> participant.taskFailed(why, adapter.now()));
     }
 
-    /** An action on the participant that has no result. */
-    private interface ParticipantAction {
-        void on(LogParticipant participant);
-    }
-
-    private void withParticipant(ParticipantAction act) {
+    private void withParticipant(Consumer<LogParticipant> act) {
         adapter.with(participant -> {
-            act.on(participant);
+            act.accept(participant);
             return participant;
         });
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
@@ -39,14 +40,10 @@ final class KafkaRangeReader implements AutoCloseable {
         return new KafkaRangeReader(clients, topicPartition, true);
     }
 
-    /** A call to Kafka, whose failures are translated to Locker's exceptions. */
-    private interface KafkaCall<T> {
-        T ask();
-    }
-
-    private <T> T ask(KafkaCall<T> call) {
+    /** Makes a call to Kafka, and translates its failures to Locker's exceptions. */
+    private <T> T ask(Supplier<T> call) {
         try {
-            return clients.accepted(call.ask());
+            return clients.accepted(call.get());
         } catch (KafkaException e) {
             throw clients.errors().unavailable(e);
         }

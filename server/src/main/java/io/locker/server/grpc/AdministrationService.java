@@ -13,6 +13,7 @@ import io.locker.statemachine.Command;
 import io.locker.statemachine.Reply;
 import io.locker.wire.proto.AdministrationGrpc;
 import io.locker.wire.proto.Proto;
+import java.util.function.Supplier;
 
 /** The unary gRPC calls. Each opens a connection to the engine, sends one call, and closes it. */
 final class AdministrationService extends AdministrationGrpc.AdministrationImplBase {
@@ -27,15 +28,11 @@ final class AdministrationService extends AdministrationGrpc.AdministrationImplB
         this.endpoint = endpoint;
     }
 
-    /** Converts a request to a call; throws IllegalArgumentException if the request is invalid. */
-    private interface CallFactory {
-        ServiceCall call();
-    }
-
-    private <T> void ask(StreamObserver<T> client, CallFactory asking, UnaryCall.Translation<T> answer) {
+    /** The supplier converts the request to a call, and throws IllegalArgumentException if that is invalid. */
+    private <T> void ask(StreamObserver<T> client, Supplier<ServiceCall> asking, UnaryCall.Translation<T> answer) {
         ServiceCall call;
         try {
-            call = asking.call();
+            call = asking.get();
         } catch (IllegalArgumentException e) {
             client.onError(
                     Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asRuntimeException());
