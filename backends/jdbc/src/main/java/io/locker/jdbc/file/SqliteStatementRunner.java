@@ -1,5 +1,6 @@
 package io.locker.jdbc.file;
 
+import io.locker.jdbc.connection.Row;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -13,11 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The statements of one SQLite connection, prepared once and kept. For one thread at a time. */
 final class SqliteStatementRunner {
-
-    /** Reads the current row of a result. */
-    interface Row<T> {
-        T read(ResultSet row) throws SQLException;
-    }
 
     private final Connection connection;
     private final Map<String, PreparedStatement> prepared = new HashMap<>();

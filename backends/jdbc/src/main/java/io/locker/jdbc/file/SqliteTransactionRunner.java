@@ -2,6 +2,7 @@ package io.locker.jdbc.file;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.internal.concurrent.Uninterruptibly;
+import io.locker.jdbc.connection.Row;
 import io.locker.jdbc.file.FileDatabase.Durability;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -101,7 +102,7 @@ final class SqliteTransactionRunner {
      * Runs one statement as its own durable transaction. The statement returns the rows that it changed; this method
      * returns the value of the last one, or null if nothing was changed.
      */
-    <T> @Nullable T writeAlone(SqliteStatementRunner.Row<T> row, String statement, Object... values) {
+    <T> @Nullable T writeAlone(Row<T> row, String statement, Object... values) {
         return inTurn(() -> {
             boolean committing = false;
             try (ResultSet rows = opened().query(statement, values)) {

@@ -6,7 +6,7 @@ import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.RequestRunner;
-import io.locker.jdbc.mysql.MysqlStatement.Row;
+import io.locker.jdbc.connection.Row;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

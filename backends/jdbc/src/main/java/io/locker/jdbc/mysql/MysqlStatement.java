@@ -1,5 +1,6 @@
 package io.locker.jdbc.mysql;
 
+import io.locker.jdbc.connection.Row;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -21,11 +22,6 @@ import org.jspecify.annotations.Nullable;
  * replay. Refusing {@code transactionReplay} would stop programs whose pool needs it.
  */
 final class MysqlStatement {
-
-    /** Reads the current row of a result. */
-    interface Row<T> {
-        T read(ResultSet row) throws SQLException;
-    }
 
     private final String sql;
     private final List<@Nullable Object> values;

@@ -6,8 +6,8 @@ import static io.locker.jdbc.mysql.MysqlStatement.lengthOf;
 
 import io.locker.api.LockException;
 import io.locker.internal.store.GroupCommit;
+import io.locker.jdbc.connection.Row;
 import io.locker.jdbc.connection.SwapRequest;
-import io.locker.jdbc.mysql.MysqlStatement.Row;
 import io.locker.spi.LockRecord;
 import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;

@@ -4,6 +4,7 @@ import static io.locker.jdbc.mysql.MysqlStatement.text;
 
 import io.locker.api.LockException;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
+import io.locker.jdbc.connection.Row;
 import io.locker.spi.LockRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -76,7 +77,7 @@ final class WakeUpTable {
 
     /** Returns no rows if the procedure is gone or this user may not execute it. */
     private Map<Key, List<RecordRow>> callWait(MysqlStatement call, String session) {
-        MysqlStatement.Row<Map.Entry<Key, RecordRow>> reader =
+        Row<Map.Entry<Key, RecordRow>> reader =
                 row -> Map.entry(new Key(session, text(row, 6), row.getLong(7)), RecordRow.read(row));
         Map<Key, List<RecordRow>> rows = new LinkedHashMap<>();
         try {

@@ -2,9 +2,9 @@ package io.locker.jdbc.portable;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.sql.SqlFailure;
+import io.locker.jdbc.connection.Row;
 import io.locker.jdbc.connection.StatementCache;
 import io.locker.jdbc.connection.StatementCache.Execution;
-import io.locker.jdbc.portable.SqlStatement.Row;
 import io.locker.jdbc.product.MysqlSafeguards;
 import io.locker.jdbc.product.ServerQueries;
 import java.sql.SQLException;

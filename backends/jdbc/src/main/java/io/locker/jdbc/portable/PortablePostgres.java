@@ -1,9 +1,9 @@
 package io.locker.jdbc.portable;
 
 import io.locker.jdbc.connection.Connections;
+import io.locker.jdbc.connection.Row;
 import io.locker.jdbc.connection.StatementCache;
 import io.locker.jdbc.connection.StatementCache.Execution;
-import io.locker.jdbc.portable.SqlStatement.Row;
 import io.locker.jdbc.product.PostgresSafeguards;
 import io.locker.spi.VersionedStore.Item;
 import java.sql.Connection;

@@ -1,7 +1,7 @@
 package io.locker.jdbc.portable;
 
 import io.locker.internal.sql.SqlFailure;
-import io.locker.jdbc.portable.SqlStatement.Row;
+import io.locker.jdbc.connection.Row;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;

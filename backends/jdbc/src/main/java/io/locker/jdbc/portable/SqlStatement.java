@@ -2,6 +2,7 @@ package io.locker.jdbc.portable;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.locker.jdbc.connection.Row;
 import io.locker.jdbc.connection.StatementCache;
 import io.locker.jdbc.connection.StatementCache.Execution;
 import java.sql.PreparedStatement;
@@ -19,11 +20,6 @@ import java.util.stream.Stream;
  * @param maxRows the maximum number of rows of a query; 0 for all
  */
 record SqlStatement(String text, List<String> parameters, int seconds, int maxRows) {
-
-    /** Reads the current row of a result. */
-    interface Row<T> {
-        T read(ResultSet row) throws SQLException;
-    }
 
     static SqlStatement of(String text) {
         return new SqlStatement(text, List.of(), 0, 0);

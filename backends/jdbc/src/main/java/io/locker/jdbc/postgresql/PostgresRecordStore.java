@@ -4,6 +4,7 @@ import io.locker.api.LockName;
 import io.locker.internal.store.GroupCommit;
 import io.locker.internal.text.Digests;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
+import io.locker.jdbc.connection.Row;
 import io.locker.jdbc.connection.SwapRequest;
 import io.locker.jdbc.postgresql.PostgresRequestSender.Request;
 import io.locker.jdbc.product.PostgresSafeguards;
@@ -290,7 +291,7 @@ final class PostgresRecordStore implements GroupCommit.Sender<SwapRequest, SwapR
     @Override
     public Map<Integer, SwapResult> sendBatch(List<SwapRequest> requests) {
         Object[] values = batchParameters(requests);
-        PostgresStatementRunner.Row<Map.Entry<Integer, SwapResult>> answer = row -> {
+        Row<Map.Entry<Integer, SwapResult>> answer = row -> {
             int position = row.getInt(11) - 1;
             return Map.entry(position, result(row, requests.get(position).swap()));
         };

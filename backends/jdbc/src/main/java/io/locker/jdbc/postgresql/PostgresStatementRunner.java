@@ -5,6 +5,7 @@ import io.locker.jdbc.choice.FirstTable;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.choice.StoreName;
 import io.locker.jdbc.choice.StoreSurvey;
+import io.locker.jdbc.connection.Row;
 import io.locker.jdbc.product.PostgresSafeguards;
 import java.sql.Array;
 import java.sql.Connection;
@@ -24,11 +25,6 @@ import org.postgresql.PGStatement;
 /** Statements on one borrowed connection: each is one round trip, and a transaction of its own. */
 final class PostgresStatementRunner {
     private static final String BEGIN = "begin isolation level read committed; ";
-
-    /** Reads the current row of a result. */
-    interface Row<T> {
-        T read(ResultSet row) throws SQLException;
-    }
 
     /**
      * What is known of the connections.
