@@ -31,14 +31,30 @@ public final class AnnotationGuard {
 
     /** Works with a connection that it does not close. */
     public interface Use {
+        /**
+         * Does the work.
+         *
+         * @param connection the connection
+         * @throws SQLException if the database fails
+         */
         void accept(Statements connection) throws SQLException;
     }
 
     /** Lends a connection that is in none of the application's transactions, and commits its work. */
     public interface Database {
+        /**
+         * Runs work on such a connection.
+         *
+         * @param use the work
+         * @throws SQLException if the database fails
+         */
         void lend(Use use) throws SQLException;
 
-        /** Returns the database behind a data source. */
+        /**
+         * {@return the database behind a data source}
+         *
+         * @param source the data source
+         */
         static Database of(DataSource source) {
             return use -> {
                 try (Connection connection = source.getConnection()) {
@@ -51,7 +67,11 @@ public final class AnnotationGuard {
         }
     }
 
-    /** Takes the application's guard, which is not asked for until it is needed. */
+    /**
+     * Creates an instance. No I/O.
+     *
+     * @param guard supplies the application's guard, once that is needed
+     */
     public AnnotationGuard(Supplier<JdbcGuard> guard) {
         this.guard = guard;
     }
@@ -64,8 +84,11 @@ public final class AnnotationGuard {
      * Checks the tokens of a call and the snapshot of its transaction.
      *
      * @param source the data source of the connection
+     * @param connection the connection
+     * @param holds the holds of the call
      * @param waitTime what is left of the call's wait time; null if it has none
      * @return false if the connection is in no transaction, so that nothing was checked
+     * @throws SQLException if the database fails
      */
     public boolean checkIfInTransaction(
             Object source, Connection connection, List<Hold> holds, @Nullable Duration waitTime) throws SQLException {
@@ -80,7 +103,15 @@ public final class AnnotationGuard {
         return true;
     }
 
-    /** Does the same on a connection of R2DBC, which must be in a transaction. */
+    /**
+     * Does the same on a connection of R2DBC.
+     *
+     * @param source the factory of the connection
+     * @param connection a connection that is in a transaction
+     * @param holds the holds of the call
+     * @param waitTime what is left of the call's wait time; null if it has none
+     * @throws SQLException if the database fails
+     */
     public void check(Object source, Statements connection, List<Hold> holds, @Nullable Duration waitTime)
             throws SQLException {
         runRepairing(source, connection, holds, () -> tableOn(connection).admitHolds(holds, waitTime));
@@ -97,7 +128,13 @@ public final class AnnotationGuard {
         }
     }
 
-    /** Creates the table unless it exists. A failure is only logged, because the user may lack the privilege. */
+    /**
+     * Creates the table unless it exists. A failure is only logged, because the user may lack the privilege.
+     *
+     * @param source the data source or connection factory that later checks will name
+     * @param database lends its connections
+     * @param log the framework's logger
+     */
     public void tryToCreateTable(Object source, Database database, Logger log) {
         if (create(database, log)) {
             creations.put(source, () -> create(database, log));
@@ -121,7 +158,14 @@ public final class AnnotationGuard {
         }
     }
 
-    /** Explains a failed check. A missing table or privilege has SQLSTATE class 42; SQLite reports no state. */
+    /**
+     * {@return the explanation of a failed check} A missing table or privilege has SQLSTATE class 42. SQLite and the
+     * guard itself report no state.
+     *
+     * @param failure what the check has thrown
+     * @param connection the connection of the check
+     * @param holds the holds of the call
+     */
     public String describe(SQLException failure, Statements connection, List<Hold> holds) {
         String state = failure.getSQLState();
         String why = " why=" + failure.getMessage();
@@ -148,7 +192,11 @@ public final class AnnotationGuard {
         }
     }
 
-    /** Returns the names of the locks as a field of a message. */
+    /**
+     * {@return the names of the locks as a field of a message}
+     *
+     * @param holds the holds of the call
+     */
     public static String names(List<Hold> holds) {
         return " names=" + holds.stream().limit(NAMES_IN_MESSAGE).map(Hold::name).toList()
                 + (holds.size() > NAMES_IN_MESSAGE ? " count=" + holds.size() : "");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.LockerOptions;
 import io.locker.internal.framework.UnknownProperties;
+import io.locker.testsupport.RecordedWarnings;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -82,6 +83,15 @@ final class ConfigPropertiesTest {
                 .singleElement()
                 .asString()
                 .contains(name + " in ", "application.properties", hint);
+    }
+
+    @Test
+    void theStartLogsTheWarning() {
+        try (RecordedWarnings logged = RecordedWarnings.containing("locker.holdr")) {
+            new Settings(config(Map.of("locker.holdr", "shop"), Map.of())).check(new Startup());
+
+            assertThat(logged.all()).hasSize(1);
+        }
     }
 
     @Test

@@ -38,6 +38,8 @@ class LockedSeveralTest {
     private final TestLocker locks = application.bean(TestLocker.class);
     private final Accounts accounts = application.bean(Accounts.class);
 
+    record Account(int id) {}
+
     static class Accounts {
         @Locked("a/#{#id}")
         public <T> T one(int id, Callable<T> work) throws Exception {
@@ -56,6 +58,19 @@ class LockedSeveralTest {
             return Mono.fromSupplier(work);
         }
 
+        @Locked(all = "#{#ids.!['a/' + #this]}")
+        public boolean projected(List<Integer> ids, Supplier<Boolean> work) {
+            return work.get();
+        }
+
+        @Locked(all = "a/#{#ids.size}")
+        public boolean bySize(List<Integer> ids, Supplier<Boolean> work) {
+            return work.get();
+        }
+
+        @Locked(all = "#{'a/' + #accounts.id}")
+        public void concatenated(List<Account> accounts) {}
+
         @Locked(value = "exports", limit = 3, permits = 2, waitTime = "0s")
         public boolean export(Supplier<Boolean> work) {
             return work.get();
@@ -72,6 +87,18 @@ class LockedSeveralTest {
         locks.holdElsewhere("ledger");
         assertThatThrownBy(() -> accounts.many(List.of(1, 2), () -> true)).isInstanceOf(LockTimeoutException.class);
         assertThat(lockedCount()).isOne();
+    }
+
+    @Test
+    void aProjectionAndAListsOwnPropertyKeepTheirMeaning() {
+        assertThat(accounts.projected(List.of(2, 1), () -> lockedCount() == 2)).isTrue();
+        assertThat(accounts.bySize(List.of(7, 8), () -> locks.isLocked("a/2"))).isTrue();
+    }
+
+    @Test
+    void anOperatorCannotJoinThePropertiesOfAllElements() {
+        assertThatThrownBy(() -> accounts.concatenated(List.of(new Account(1), new Account(2))))
+                .hasMessageContaining("'id' cannot be found");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
 import io.locker.internal.framework.UnknownProperties;
+import io.locker.testsupport.RecordedWarnings;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Map;
@@ -126,6 +127,16 @@ class EnvironmentPropertiesTest {
                 .singleElement()
                 .asString()
                 .contains("property=" + name, "application.properties", hint);
+    }
+
+    @Test
+    void theStartLogsTheWarning() {
+        try (RecordedWarnings logged = RecordedWarnings.containing("locker.holdr")) {
+            application(Map.of("locker.at", "memory:", "locker.holdr", "shop"), Map.of())
+                    .run(context -> assertThat(context).hasNotFailed());
+
+            assertThat(logged.all()).hasSize(1);
+        }
     }
 
     @Test
