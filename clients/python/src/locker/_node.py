@@ -10,6 +10,7 @@ from collections import OrderedDict
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
+from ._addresses import Addresses
 from ._connection import Connection, Response
 from ._time import sleep_until, wake
 
@@ -42,8 +43,7 @@ class Node:
             raise ValueError(f"TLS settings need an https URL. url={url}")
         self.url = url
         self._tls = (tls or ssl.create_default_context()) if parts.scheme == "https" else None
-        self._host = parts.hostname
-        self._port = parts.port or (443 if self._tls else 80)
+        self._addresses = Addresses(parts.hostname, parts.port or (443 if self._tls else 80))
         self._authority = parts.netloc if parts.netloc.isascii() else parts.netloc.encode("idna").decode()
         self.forget_connections()
 
@@ -55,6 +55,16 @@ class Node:
         began = time.monotonic()
         connection = await self._await_turn(request.is_renewal, began + timeout)
         deadline = (began if request.is_renewal else time.monotonic()) + timeout
+        turn = self._addresses.turn
+        try:
+            return await self._exchange(connection, request, headers, deadline)
+        except TimeoutError:
+            self._addresses.rotate(turn)  # a frozen node still accepts connections
+            raise
+
+    async def _exchange(
+        self, connection: Connection | None, request: Request, headers: dict[str, str], deadline: float
+    ) -> Response:
         if not connection:
             try:
                 connection = await self._connect(deadline - time.monotonic())
@@ -139,8 +149,7 @@ class Node:
 
     async def _connect(self, timeout: float) -> Connection:
         # Before Python 3.12, wait_for can swallow a cancellation.
-        loop = asyncio.get_running_loop()
-        connecting = loop.create_task(loop.create_connection(Connection, self._host, self._port, ssl=self._tls))
+        connecting = asyncio.create_task(self._open())
         try:
             if not (await asyncio.wait([connecting], timeout=timeout))[0]:
                 raise TimeoutError
@@ -149,6 +158,12 @@ class Node:
             connecting.add_done_callback(_discard)
             raise
         return connecting.result()[1]
+
+    async def _open(self) -> tuple[Any, Connection]:
+        name = self._addresses.host if self._tls else None
+        connected = await self._addresses.connect()
+        loop = asyncio.get_running_loop()
+        return await loop.create_connection(Connection, sock=connected, ssl=self._tls, server_hostname=name)
 
 
 def _discard(connecting: asyncio.Task[tuple[Any, Connection]]) -> None:
