@@ -32,6 +32,7 @@
     <hazelcast.version>5.4.0</hazelcast.version>
     <reactor.version>3.8.5</reactor.version>
     <micrometer.version>1.15.7</micrometer.version>
+    <boot.version>3.5.16</boot.version>
   </properties>
 
   <dependencyManagement>
@@ -116,6 +117,32 @@
         <exclusion>
           <groupId>org.slf4j</groupId>
           <artifactId>slf4j-jdk14</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.locker</groupId>
+      <artifactId>locker-spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+      <optional>true</optional>
+      <exclusions>
+        <!-- Spring Integration brings the version of Spring that is used here. -->
+        <exclusion>
+          <groupId>org.springframework</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- For the annotations of the starter's endpoint. -->
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-actuator</artifactId>
+      <version>${boot.version}</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

@@ -3,6 +3,7 @@ package io.locker.benchmarks;
 import io.locker.benchmarks.crowd.LoadedFailoverTrial;
 import io.locker.benchmarks.crowd.NodeCapacityTrial;
 import io.locker.benchmarks.faults.FaultMatrixTrial;
+import io.locker.benchmarks.features.FeatureTrial;
 import io.locker.benchmarks.forgetting.ForgettingTrial;
 import io.locker.benchmarks.growth.GrowthTrial;
 import io.locker.benchmarks.guard.GuardTrial;
@@ -41,6 +42,7 @@ public final class Benchmarks {
         kinds.put("peers", new Kind("new names and contention, compared with other libraries", LibrariesTrial::new));
         kinds.put("first-lock", new Kind("processor time of a new JVM until its first lock", FirstLockTrial::new));
         kinds.put("multi-locks", new Kind("many names at once, compared with other libraries", MultiLockTrial::new));
+        kinds.put("features", new Kind("each feature through each interface, in plain locks", FeatureTrial::new));
         kinds.put("merge", new Kind("many callers on one row: locking compared with merging", MergeTrial::new));
         kinds.put(
                 "crowd",

@@ -122,6 +122,26 @@ class BenchmarksTest {
                 .contains("\n| take-tickets | ");
     }
 
+    /** Quarkus and the command need builds of their own. A call with a wrong result fails the benchmark. */
+    @Test
+    void eachFeatureIsTimedThroughEachInterface() throws Exception {
+        String tables = said(
+                0,
+                "features",
+                "--backends=locker",
+                "--interfaces=spring,http,python,node",
+                "--checkout=..",
+                "--warmup-millis=1",
+                "--rounds=1",
+                "--millis=1",
+                "--results=" + temp);
+
+        assertThat(tables)
+                .contains("|  | `locker:` | Spring | HTTP | Python | Node |")
+                .containsPattern("\n\\| a plain lock \\| 1\\.0( \\| [0-9.,]+){4} \\|\n")
+                .containsPattern("\n\\| a tick that runs( \\| [0-9.,]+){2}( \\| ){3} \\|\n");
+    }
+
     @Test
     void theGuardIsComparedWithItself() throws Exception {
         assertThat(BenchmarkOutput.of(temp, "guard", "--databases=h2,derby", "--warmup-millis=1", "--millis=1"))
@@ -157,7 +177,7 @@ class BenchmarksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"peers", "first-lock", "merge", "crowd", "failover"})
+    @ValueSource(strings = {"peers", "first-lock", "features", "merge", "crowd", "failover"})
     void eachBenchmarkListsItsSettings(String name) throws Exception {
         assertThat(said(0, "--help")).contains("\n  " + name + " ");
         assertThat(said(0, name, "--help"))

@@ -26,7 +26,7 @@ public final class SqlConnections {
         return DriverManager.getConnection(jdbc(address));
     }
 
-    static HikariDataSource pool(String address) {
+    public static HikariDataSource pool(String address) {
         HikariConfig config = new HikariConfig();
         config.setJdbcUrl(jdbc(address));
         config.setMaximumPoolSize(POOL);

@@ -14,6 +14,7 @@ public final class Cluster implements AutoCloseable {
 
     private final ComparedService service;
     private final List<Node> nodes;
+    private final List<String> httpUrls = new ArrayList<>();
 
     /**
      * One node.
@@ -34,6 +35,9 @@ public final class Cluster implements AutoCloseable {
             for (ServerLaunchConfig kind : kinds) {
                 TestServer server = TestServers.own(kind);
                 cluster.nodes.add(new Node(server, port(server)));
+                if (kind instanceof LockerLaunchConfig node) {
+                    cluster.httpUrls.add(node.httpUrl());
+                }
             }
             Node unused = cluster.leader();
             return cluster;
@@ -51,6 +55,11 @@ public final class Cluster implements AutoCloseable {
     public String address() {
         return String.join(
                 ",", nodes.stream().map(node -> "127.0.0.1:" + node.port()).toList());
+    }
+
+    /** Returns the URL of each node's HTTP API. Only Locker's server has one. */
+    public List<String> httpUrls() {
+        return List.copyOf(httpUrls);
     }
 
     public List<TestServer> servers() {

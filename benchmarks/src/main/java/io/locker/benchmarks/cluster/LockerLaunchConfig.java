@@ -73,6 +73,10 @@ record LockerLaunchConfig(String host, Ports ports, int index, List<String> java
         return "locker://127.0.0.1:" + ports.clients().get(index);
     }
 
+    String httpUrl() {
+        return "http://127.0.0.1:" + ports.elections().get(index);
+    }
+
     @Override
     public boolean isReady(int port) {
         return ServerLaunchConfig.super.isReady(ports.clients().get(index));

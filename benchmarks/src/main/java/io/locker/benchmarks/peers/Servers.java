@@ -4,6 +4,7 @@ import io.locker.benchmarks.clients.Backend;
 import io.locker.benchmarks.clients.ShedLockLocks;
 import io.locker.benchmarks.clients.SpringJdbcLocks;
 import io.locker.benchmarks.clients.SqlConnections;
+import io.locker.benchmarks.cluster.Cluster;
 import io.locker.benchmarks.cluster.ComparedService;
 import io.locker.benchmarks.lab.DelayProxy;
 import io.locker.benchmarks.lab.Settings;
@@ -37,7 +38,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The servers that the competitors share: given by address, or started for this run on the loopback address. */
-final class Servers implements AutoCloseable {
+public final class Servers implements AutoCloseable {
     /** ZooKeeper would delete the nodes that Curator leaves behind during the rounds of other libraries. */
     private static final List<String> NO_CLEAN_UP = List.of("-Dznode.container.checkIntervalMs=" + Integer.MAX_VALUE);
 
@@ -50,8 +51,9 @@ final class Servers implements AutoCloseable {
     private final boolean everyWrite;
     private final Map<Backend, String> addresses = new EnumMap<>(Backend.class);
     private final Map<Backend, TestServer> started = new EnumMap<>(Backend.class);
+    private String httpUrl = "";
 
-    Servers(Settings settings) {
+    public Servers(Settings settings) {
         this(settings, List.of());
     }
 
@@ -66,21 +68,30 @@ final class Servers implements AutoCloseable {
     }
 
     /** Returns further servers with the same settings. None is started yet. */
-    Servers another() {
+    public Servers another() {
         return new Servers(settings, lockerOptions);
     }
 
     /** Returns the address of a server, which is started if it is needed for the first time. */
-    String address(Backend backend) {
+    public String address(Backend backend) {
         return addresses.computeIfAbsent(backend, this::find);
     }
 
     /** A proxy, and the address of a server through it. */
-    record Proxied(DelayProxy proxy, String address) {}
+    public record Proxied(DelayProxy proxy, String address) {}
 
     /** Starts a proxy in front of a server. The caller closes it. */
-    Proxied behindProxy(Backend backend, Duration delay) throws IOException {
-        String direct = address(backend);
+    public Proxied behindProxy(Backend backend, Duration delay) throws IOException {
+        return behindProxy(address(backend), backend, delay);
+    }
+
+    /** Starts a proxy in front of the HTTP API of Locker's server. The caller closes it. */
+    public Proxied httpBehindProxy(Duration delay) throws IOException {
+        String unused = address(Backend.LOCKER);
+        return behindProxy(httpUrl, Backend.LOCKER, delay);
+    }
+
+    private static Proxied behindProxy(String direct, Backend backend, Duration delay) throws IOException {
         Matcher server = HOST_AND_PORT.matcher(direct);
         if (!server.find()) {
             throw new IllegalArgumentException("A proxy needs an address with a host and a port.");
@@ -119,8 +130,11 @@ final class Servers implements AutoCloseable {
             case ETCD -> ComparedService.ETCD.start(1, List.of()).leader().server();
             case ZOOKEEPER ->
                 ComparedService.ZOOKEEPER.start(1, NO_CLEAN_UP).leader().server();
-            case LOCKER ->
-                ComparedService.LOCKER.start(1, lockerOptions).leader().server();
+            case LOCKER -> {
+                Cluster cluster = ComparedService.LOCKER.start(1, lockerOptions);
+                httpUrl = cluster.httpUrls().get(0);
+                yield cluster.leader().server();
+            }
             case KAFKA -> TestServers.own(KafkaLaunchConfig.PLAIN);
             case RABBITMQ -> TestServers.own(RabbitLaunchConfig.PLAIN);
             case H2 -> TestServers.own(new H2LaunchConfig());
