@@ -45,8 +45,7 @@ public final class LocksEndpoint {
     public Map<String, Object> locks(@Nullable String prefix, @Nullable String after) {
         List<LockName> names = locker.names(Objects.toString(prefix, ""), Objects.toString(after, ""), PAGE);
         Map<String, Object> page = new LinkedHashMap<>();
-        List<LockInfo> locks =
-                names.stream().map(name -> locker.lock(name.value()).inspect()).toList();
+        List<LockInfo> locks = locker.inspectAll(names);
         page.put("locks", locks.stream().map(LocksEndpoint::describe).toList());
         JobReader reader = new JobReader(locker::statusOf, locker.capabilities().has(Capability.STORE_TIME));
         List<Map<String, Object>> jobs = reader.jobsIn(locks).values().stream()
