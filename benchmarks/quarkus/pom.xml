@@ -64,11 +64,6 @@
       <version>${locker.version}</version>
     </dependency>
     <dependency>
-      <groupId>io.locker</groupId>
-      <artifactId>locker-guards</artifactId>
-      <version>${locker.version}</version>
-    </dependency>
-    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>

@@ -14,17 +14,17 @@ import java.util.Set;
 /** An interface through which programs use Locker. */
 enum Api {
     JAVA("Java", Feature.values()),
-    SPRING("Spring", Feature.MULTI, Feature.TICK, Feature.SKIP, Feature.GUARD, Feature.LIST),
-    QUARKUS("Quarkus", Feature.TICK, Feature.SKIP),
-    COMMAND("command", Feature.TICK, Feature.SKIP, Feature.LIST),
-    HTTP("HTTP", Feature.LIST),
-    PYTHON("Python"),
-    NODE("Node");
+    SPRING("Spring", Feature.PERMIT, Feature.MULTI, Feature.TICK, Feature.SKIP, Feature.GUARD, Feature.LIST),
+    QUARKUS("Quarkus", Feature.MULTI, Feature.TICK, Feature.SKIP, Feature.GUARD),
+    COMMAND("command", Feature.PERMIT, Feature.TICK, Feature.SKIP, Feature.LIST),
+    HTTP("HTTP", Feature.PERMIT, Feature.LIST),
+    PYTHON("Python", Feature.PERMIT),
+    NODE("Node", Feature.PERMIT);
 
     static final String QUARKUS_JAR = "benchmarks/quarkus/target/quarkus-app/quarkus-run.jar";
 
     private final String label;
-    private final Set<Feature> features = EnumSet.of(Feature.LOCK, Feature.SHARED, Feature.PERMIT);
+    private final Set<Feature> features = EnumSet.of(Feature.LOCK, Feature.SHARED);
 
     Api(String label, Feature... further) {
         this.label = label;
@@ -42,9 +42,6 @@ enum Api {
 
     /** An annotation makes one job of a method, so only Java runs many jobs. */
     boolean offers(Row row) {
-        if (this == QUARKUS && row.feature() == Feature.PERMIT) {
-            return false;
-        }
         return features.contains(row.feature()) && (this == JAVA || !row.feature().isJob() || row.size() == 1);
     }
 

@@ -9,7 +9,10 @@ import io.quarkus.scheduler.Scheduler;
 import io.quarkus.scheduler.Trigger;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /** Makes a call for each line of its input, which has the feature, the name, the size and the tick. */
 @QuarkusMain
@@ -32,16 +35,20 @@ public class Main implements QuarkusApplication {
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             String[] words = line.split(" ", -1);
             int expectedRuns = methods.runs() + (words[0].equals("tick") ? 1 : 0);
-            perform(words[0], words[1], Instant.parse(words[3]));
+            perform(words[0], words[1], Integer.parseInt(words[2]), Instant.parse(words[3]));
             System.out.println(methods.runs() == expectedRuns ? "done" : "wrong number of runs");
         }
         return 0;
     }
 
-    private void perform(String feature, String name, Instant tick) {
+    private void perform(String feature, String name, int size, Instant tick) throws SQLException {
+        List<String> names =
+                IntStream.range(0, size).mapToObj(index -> name + index).toList();
         switch (feature) {
             case "lock" -> methods.lock(name);
             case "shared" -> methods.shared(name);
+            case "multi" -> methods.multi(names);
+            case "guard" -> methods.write(names);
             case "tick", "skip" -> methods.run(new Execution(scheduler.getScheduledJob("job"), tick, tick));
             default -> throw new IllegalArgumentException("The feature is unknown. feature=" + feature);
         }
