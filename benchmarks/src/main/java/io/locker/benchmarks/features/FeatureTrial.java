@@ -61,9 +61,9 @@ public final class FeatureTrial implements Trial {
         rows = Row.ALL.stream()
                 .filter(row -> row.equals(Row.PLAIN_LOCK) || features.contains(row.feature().title()))
                 .toList();
-        warmUp = Duration.ofMillis(settings.number("warmup-millis", 1_500));
+        warmUp = Duration.ofMillis(settings.number("warmup-millis", 1_000));
         rounds = settings.number("rounds", 3);
-        length = Duration.ofMillis(settings.number("millis", 120));
+        length = Duration.ofMillis(settings.number("millis", 100));
         delay = Duration.ofMillis(settings.number("delay", 1));
         checkout = Path.of(settings.text("checkout", ".")).toAbsolutePath();
         servers = new Servers(settings);

@@ -3,7 +3,6 @@ package io.locker.benchmarks.features;
 import com.zaxxer.hikari.HikariDataSource;
 import io.locker.Locker;
 import io.locker.api.Candidate;
-import io.locker.api.Hold;
 import io.locker.api.LockStatus;
 import io.locker.api.MergeOptions;
 import io.locker.api.MergePoint;
@@ -104,9 +103,7 @@ final class JavaCaller implements Caller {
                 Connection connection = database.getConnection();
                 PreparedStatement update = connection.prepareStatement(Call.UPDATE)) {
             connection.setAutoCommit(false);
-            for (Hold hold : rows.holds()) {
-                guard.check(connection, hold.name().value(), hold);
-            }
+            guard.check(connection, rows);
             update.setInt(1, call.size());
             call.require(update.executeUpdate() == call.size());
             connection.commit();
