@@ -21,8 +21,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /**
  * Reads the files that users write: passwords, tokens, settings, rules, certificates and keys.
  *
- * <p>Such a file is a regular file or a pipe of at most {@value #MAX_BYTES} bytes. A small heap lowers that limit, and
- * the heap also limits the words of a text, so that parsing does not exhaust it. The message of each exception is a
+ * <p>Such a file is a regular file or a pipe of at most {@value #MAX_BYTES} bytes. The message of each exception is a
  * complete sentence for the user, without the file's name or any of its contents. This class is thread-safe.
  */
 public final class UserFile {
@@ -31,16 +30,6 @@ public final class UserFile {
 
     /** The character that some editors write at the start of a file. */
     public static final char BYTE_ORDER_MARK = '\ufeff';
-
-    private static final long HEAP = Runtime.getRuntime().maxMemory();
-
-    /** A sixteenth of the heap, rounded up to whole MiB. Decoding takes up to eight times the size of a file. */
-    private static final int BYTE_LIMIT = (int) Math.min(MAX_BYTES >> 20, ((HEAP - 1) >> 24) + 1) << 20;
-
-    /** A parser builds objects of several hundred bytes for a word, however short it is. */
-    private static final long WORD_LIMIT = HEAP / 1024;
-
-    private static final String MORE_HEAP = " Shorten the file, or raise the JVM's -Xmx.";
 
     private static final int FILE_TYPE = 0170000;
     private static final int PIPE = 0010000;
@@ -121,7 +110,7 @@ public final class UserFile {
         if (attributes.isOther() && !isPipe(file) && !READABLE_DEVICES.contains(file.toString())) {
             throw new IOException("The path names a device or a socket, not a file.");
         }
-        if (attributes.size() > BYTE_LIMIT) {
+        if (attributes.size() > MAX_BYTES) {
             throw tooLarge();
         }
         return attributes;
@@ -135,8 +124,8 @@ public final class UserFile {
     private static byte[] readUpToLimit(Path file) throws IOException {
         // The filter reads in a plain loop. In Java 21, the file's own readNBytes seeks, which fails on a pipe.
         try (InputStream in = new FilterInputStream(Files.newInputStream(file)) {}) {
-            byte[] bytes = in.readNBytes(BYTE_LIMIT + 1);
-            if (bytes.length > BYTE_LIMIT) {
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
                 throw tooLarge();
             }
             return bytes;
@@ -144,15 +133,14 @@ public final class UserFile {
     }
 
     private static IOException tooLarge() {
-        return new IOException("The file is too large; the limit is " + (BYTE_LIMIT >> 20) + " MiB."
-                + (BYTE_LIMIT < MAX_BYTES ? MORE_HEAP : ""));
+        return new IOException("The file is too large; the limit is " + (MAX_BYTES >> 20) + " MiB.");
     }
 
     /**
      * Decodes the contents of a file as UTF-8.
      *
      * @return the text without a byte order mark, in which each line break is a line feed
-     * @throws IllegalArgumentException if the contents are not text in that encoding, or have too many words
+     * @throws IllegalArgumentException if the contents are not text in that encoding
      */
     public static String decode(byte[] bytes) {
         CharBuffer out = CharBuffer.allocate(bytes.length);
@@ -167,29 +155,7 @@ public final class UserFile {
                     + text.chars().takeWhile(c -> c != 0).filter(c -> c == '\n').count();
             throw new IllegalArgumentException("The file is not UTF-8 text; save it as UTF-8. line=" + line);
         }
-        if (countWords(text) > WORD_LIMIT) {
-            throw new IllegalArgumentException(
-                    "The file has too many words for this heap." + MORE_HEAP + " limit=" + WORD_LIMIT);
-        }
         return hasByteOrderMark(bytes) ? text.substring(1) : text;
-    }
-
-    /** Counts the words, which blanks or commas separate. An empty line and a line of comment count as one. */
-    private static int countWords(String text) {
-        int words = 0;
-        boolean inComment = false;
-        char last = '\n';
-        for (int at = 0; at < text.length(); at++) {
-            char next = text.charAt(at);
-            if (last == '\n') {
-                inComment = next == '#';
-                words++;
-            } else if (!inComment && !isBlank(next) && (isBlank(last) || ",[{".indexOf(last) >= 0)) {
-                words++;
-            }
-            last = next;
-        }
-        return words;
     }
 
     /** Returns whether the contents of a file begin with the byte order mark of UTF-8. */
