@@ -27,6 +27,10 @@
       <artifactId>locker-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>commons-codec</groupId>
+      <artifactId>commons-codec</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.locker</groupId>
       <artifactId>locker-test-support</artifactId>
       <scope>test</scope>

@@ -1,5 +1,6 @@
 package io.locker.nis;
 
+import org.apache.commons.codec.digest.Sha2Crypt;
 import io.locker.internal.text.UserFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -67,9 +68,9 @@ final class AccountPasswordDeriver {
         return mac("password:" + entry.name() + ":" + entry.gecos());
     }
 
-    /** The hash of that password. No password is used twice, so a single salt suffices. */
+    /** The hash of that password. It is random, long and used once, so one salt and the fewest rounds suffice. */
     String passwordHash(PasswdEntry entry) {
-        return Sha256Crypt.hash(password(entry), "locker");
+        return Sha2Crypt.sha256Crypt(password(entry).getBytes(StandardCharsets.UTF_8), "$5$rounds=1000$locker");
     }
 
     /** Returns a fingerprint that identifies the secret, and is safe to publish. */
