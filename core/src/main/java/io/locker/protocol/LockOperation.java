@@ -1,7 +1,6 @@
 package io.locker.protocol;
 
 import io.locker.api.LockMode;
-import io.locker.api.LockName;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
 import java.util.Collections;
@@ -66,9 +65,6 @@ public sealed interface LockOperation {
      * @param lingerMicros how much longer the lock stays taken, in microseconds; 0 to free it now
      */
     record Release(ClaimId id, long lingerMicros) implements LockOperation {}
-
-    /** An operation that releases one of a claim's several locks; requires a backend that orders all locks. */
-    record ReleaseOne(ClaimId id, LockName lock) implements LockOperation {}
 
     /**
      * An operation that changes the mode of a hold.

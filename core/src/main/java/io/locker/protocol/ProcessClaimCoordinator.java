@@ -299,8 +299,7 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
     protected final void onHoldReply(C claim, LockOperation operation, Reply reply) {
         if (reply instanceof Reply.Converted converted) {
             converted(claim, converted.grant());
-        } else if (reply instanceof Reply.Done
-                || (operation instanceof LockOperation.ReleaseOne && reply instanceof Reply.Released)) {
+        } else if (reply instanceof Reply.Done) {
             tell(new ClaimUpdate.Done(operation.id()));
         } else if (operation instanceof LockOperation.Settle && reply instanceof Reply.Busy) {
             tell(new ClaimUpdate.Done(operation.id(), true));

@@ -1,6 +1,5 @@
 package io.locker.tableclient;
 
-import io.locker.api.LockName;
 import io.locker.service.ServiceMessage.LockDetails;
 import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.LockState;
@@ -13,9 +12,7 @@ import java.util.TreeSet;
 /** The status of this process's claims, from a local replica of the table or from a service's messages. */
 interface ClaimStatusSource {
 
-    /**
-     * Returns the status of a claim. For a claim on several locks, this is its status at the first lock that has it.
-     */
+    /** Returns the status of a claim. */
     Reply standing(TableClaim claim);
 
     /** Returns whether the table may still contain the claim, its result, or the notice that its hold was broken. */
@@ -40,14 +37,7 @@ interface ClaimStatusSource {
     record TableClaimStatus(LockTable table) implements ClaimStatusSource {
         @Override
         public Reply standing(TableClaim claim) {
-            for (LockName name : claim.names()) {
-                Reply standing =
-                        table.lock(name).map(lock -> lock.standing(claim.id())).orElse(Reply.UNKNOWN);
-                if (!(standing instanceof Reply.Unknown)) {
-                    return standing;
-                }
-            }
-            return Reply.UNKNOWN;
+            return table.lock(claim.name()).map(lock -> lock.standing(claim.id())).orElse(Reply.UNKNOWN);
         }
 
         @Override
@@ -62,9 +52,7 @@ interface ClaimStatusSource {
 
         @Override
         public boolean mayBeKept(TableClaim claim) {
-            return claim.names().stream()
-                    .anyMatch(name ->
-                            table.lock(name).filter(LockView::hasKeptGrant).isPresent());
+            return table.lock(claim.name()).filter(LockView::hasKeptGrant).isPresent();
         }
 
         @Override

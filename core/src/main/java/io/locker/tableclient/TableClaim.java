@@ -8,8 +8,6 @@ import io.locker.statemachine.Claim;
 import io.locker.statemachine.LockAttachment;
 import io.locker.statemachine.Reply;
 import io.locker.tableclient.PendingRequests.PendingRequest;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A claim of this process in a lock table. */
@@ -36,13 +34,6 @@ final class TableClaim extends ProcessWideClaim {
 
     TableClaim(LockName name, Claim first, LockOperation.WaitMode waitMode) {
         super(name, first, waitMode);
-    }
-
-    /** Returns the names of all locks that the claim requests. */
-    List<LockName> names() {
-        List<LockName> names = new ArrayList<>(List.of(name()));
-        names.addAll(asked().together());
-        return names;
     }
 
     /** Records the answer to the claim's acquire, which the table gave at the given time in microseconds. */

@@ -79,8 +79,6 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         if (operation instanceof LockOperation.Release release) {
             long atLeast = release.lingerMicros() == 0 ? 0 : claim.heldMicros(now) + release.lingerMicros();
             requests.send(operation, at, request -> new Command.Release(request, at, atLeast));
-        } else if (operation instanceof LockOperation.ReleaseOne releaseOne) {
-            requests.send(operation, at, request -> new Command.ReleaseOne(request, at, releaseOne.lock()));
         } else if (operation instanceof LockOperation.Convert convert) {
             claim.floor = claim.mayBeConverted ? claim.floor : tokens.highest();
             boolean mayWait = convert.waitMode() != LockOperation.WaitMode.TRY;

@@ -131,20 +131,6 @@ final class SessionResumptionTest {
     }
 
     @Test
-    void keepsAHoldOfSeveralLocksOfWhichTheFirstWasLetGo() {
-        open();
-        ClaimId claim = a.acquire("a1", LockOperation.WaitMode.QUEUE, List.of(OTHER));
-        service.settle();
-        a.serviceClient.want(LOCK, new LockOperation.ReleaseOne(claim, LOCK), service.now);
-        service.settle();
-        a.disconnect();
-        service.pass(MOMENT);
-
-        assertThat(a.updates(ClaimUpdate.Lost.class, claim)).isNull();
-        assertThat(service.table.lock(OTHER)).isPresent();
-    }
-
-    @Test
     void keepsAHoldWhoseChangeOfModeMayHaveBeenMade() {
         open();
         ClaimId claim = new ClaimId("a1", 50);
