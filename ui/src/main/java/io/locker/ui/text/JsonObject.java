@@ -48,7 +48,8 @@ public final class JsonObject {
         return escapeUnsafe(text.toString());
     }
 
-    private static void write(JsonGenerator out, @Nullable Object value) throws IOException {
+    /** Writes a value as {@link #put} describes, with the escapes of the given generator. */
+    public static void write(JsonGenerator out, @Nullable Object value) throws IOException {
         if (value == null || value instanceof Number || value instanceof Boolean) {
             out.writeObject(value);
         } else if (value instanceof JsonObject object) {

@@ -1,5 +1,6 @@
 package io.locker.server.http.request;
 
+import io.locker.ui.text.JsonObject;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +56,7 @@ public final class Json {
     public static byte[] bytes(Map<String, ?> object) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(256);
         try (JsonGenerator generator = FACTORY.createGenerator(out)) {
-            write(object, generator);
+            JsonObject.write(generator, object);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -66,31 +66,6 @@ public final class Json {
     /** Writes an object as text on one line. */
     public static String text(Map<String, ?> object) {
         return new String(bytes(object), StandardCharsets.UTF_8);
-    }
-
-    private static void write(@Nullable Object value, JsonGenerator out) throws IOException {
-        if (value instanceof Map<?, ?> object) {
-            out.writeStartObject();
-            for (Map.Entry<?, ?> field : object.entrySet()) {
-                out.writeFieldName(String.valueOf(field.getKey()));
-                write(field.getValue(), out);
-            }
-            out.writeEndObject();
-        } else if (value instanceof List<?> list) {
-            out.writeStartArray();
-            for (Object element : list) {
-                write(element, out);
-            }
-            out.writeEndArray();
-        } else if (value instanceof Integer || value instanceof Long) {
-            out.writeNumber(((Number) value).longValue());
-        } else if (value instanceof Boolean bool) {
-            out.writeBoolean(bool);
-        } else if (value == null) {
-            out.writeNull();
-        } else {
-            out.writeString(value.toString());
-        }
     }
 
     /** Parses one flat object of strings, integers and booleans. A null field has the value {@link #ABSENT}. */
