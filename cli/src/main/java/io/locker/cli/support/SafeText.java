@@ -14,10 +14,7 @@ public final class SafeText {
      */
     public static String of(String text) {
         StringBuilder safe = new StringBuilder(text.length());
-        for (int i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
-            int c = text.codePointAt(i);
-            safe.appendCodePoint(UnsafeCharacters.include(c) ? '?' : c);
-        }
+        text.codePoints().forEach(c -> safe.appendCodePoint(UnsafeCharacters.include(c) ? '?' : c));
         return safe.toString();
     }
 

@@ -90,17 +90,12 @@ public final class Json {
                     ? ""
                     : " line=" + e.getLocation().getLineNr() + " column="
                             + e.getLocation().getColumnNr();
-            throw Problem.malformed("The body is not valid JSON." + where + " why=\"" + firstLine(e) + "\"")
+            String why = String.valueOf(e.getOriginalMessage()).split("\n", 2)[0];
+            throw Problem.malformed("The body is not valid JSON." + where + " why=\"" + why + "\"")
                     .refused();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static String firstLine(JsonProcessingException e) {
-        String message = String.valueOf(e.getOriginalMessage());
-        int end = message.indexOf('\n');
-        return end < 0 ? message : message.substring(0, end);
     }
 
     private static Object value(String key, JsonParser in) throws IOException {

@@ -51,18 +51,9 @@ final class RequestFields {
         if (!(value instanceof String text)) {
             throw Problem.malformed("This field must be a string. field=" + key).refused();
         }
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            boolean pair = Character.isHighSurrogate(c)
-                    && i + 1 < text.length()
-                    && Character.isLowSurrogate(text.charAt(i + 1));
-            if (pair) {
-                i++;
-            } else if (Character.isISOControl(c) || Character.isSurrogate(c)) {
-                throw Problem.malformed(
-                                "A string must not contain control characters or unpaired surrogates. field=" + key)
-                        .refused();
-            }
+        if (text.codePoints().anyMatch(c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE)) {
+            throw Problem.malformed("A string must not contain control characters or unpaired surrogates. field=" + key)
+                    .refused();
         }
         return text;
     }
