@@ -12,6 +12,7 @@ import io.locker.api.LockName;
 import io.locker.api.Loss;
 import io.locker.api.Ticket;
 import io.locker.driver.ClientThreads;
+import io.locker.driver.RecentBreaks;
 import io.locker.hold.AcquireOptionValidation;
 import io.locker.hold.AcquiredHold;
 import io.locker.hold.ClaimWaits;
@@ -61,6 +62,10 @@ final class ClientLock implements DistributedLock {
         this.services = services;
         this.name = name;
         this.mode = mode;
+    }
+
+    RecentBreaks breaks() {
+        return services.breaker().recent();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.driver.ClaimHandle;
 import io.locker.driver.ClientContext;
+import io.locker.driver.RecentBreaks;
 import io.locker.hold.ClaimWaits;
 import io.locker.hold.ClientHold;
 import io.locker.hold.LockFailureTranslator;
@@ -32,6 +33,10 @@ final class HoldBreaker {
         this.client = client;
         this.backend = backend;
         this.acquirer = acquirer;
+    }
+
+    RecentBreaks recent() {
+        return client.breaks();
     }
 
     /** Returns the lock as it was before. */

@@ -21,6 +21,7 @@ public final class ClientContext {
     private final ClientThreads threads = new ClientThreads();
     private final AtomicBoolean closed = new AtomicBoolean();
     private final BackendBugReporter bugs = new BackendBugReporter(this);
+    private final RecentBreaks breaks = new RecentBreaks();
 
     /** Creates the context of an open client. Starts no thread. */
     public ClientContext(ClientSettings settings, Capabilities capabilities) {
@@ -65,6 +66,10 @@ public final class ClientContext {
 
     BackendBugReporter bugs() {
         return bugs;
+    }
+
+    public RecentBreaks breaks() {
+        return breaks;
     }
 
     /** Returns the name of the client, as shown to other clients. */

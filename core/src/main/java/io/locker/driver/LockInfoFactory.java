@@ -62,6 +62,13 @@ public final class LockInfoFactory {
         return truncatedAs(inspected, of(lock, lock, inspected.now()));
     }
 
+    /** Does the same, and records the breaks that the response shows. */
+    static LockInfo of(LockName name, LockInspected inspected, RecentBreaks breaks) {
+        LockView lock = ServiceMessageTranslator.lock(name, inspected);
+        breaks.addNotesOf(lock);
+        return truncatedAs(inspected, of(lock, lock, inspected.now()));
+    }
+
     /** Returns the other claims in a service's response. */
     static LockInfo without(ClaimId own, LockName name, LockInspected inspected) {
         return truncatedAs(inspected, without(own, ServiceMessageTranslator.lock(name, inspected), inspected.now()));

@@ -54,6 +54,7 @@ final class LogAdapter extends LockTableAdapter implements SessionObserver {
         this.suspender = suspender;
         this.log = log;
         participant = new LogParticipant(settings, now());
+        participant.reportBreaksTo(broken -> client.breaks().add(broken.lock(), broken.note()));
         feed = new LogFollower(this, log);
     }
 

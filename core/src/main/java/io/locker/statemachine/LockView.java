@@ -213,6 +213,16 @@ public abstract sealed class LockView permits LockState {
         return notes.get(id) instanceof Reply.Settled settled ? Optional.of(settled.result()) : Optional.empty();
     }
 
+    /** Returns the notes of the broken holds whose holders have not read them yet. */
+    public final List<Reply.Broken> brokenNotes() {
+        return notes.isEmpty()
+                ? List.of()
+                : notes.values().stream()
+                        .filter(Reply.Broken.class::isInstance)
+                        .map(Reply.Broken.class::cast)
+                        .toList();
+    }
+
     /** Returns who broke the hold of a claim, and why; empty if there is no such note. */
     public final Optional<Reply.Broken> brokenNote(ClaimId id) {
         return notes.get(id) instanceof Reply.Broken broken ? Optional.of(broken) : Optional.empty();

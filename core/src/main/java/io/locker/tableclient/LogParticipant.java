@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -97,6 +98,7 @@ public final class LogParticipant {
     private final Set<String> stoppedSessions = new TreeSet<>();
 
     private long ownEntryAt;
+    private Consumer<Event.Broken> breaks = broken -> {};
 
     /** Creates a participant that has not read the log yet. */
     public LogParticipant(ParticipantSettings settings, long now) {
@@ -379,8 +381,16 @@ public final class LogParticipant {
             if (event instanceof Event.ClaimEvent ofClaim) {
                 claims.onEvent(ofClaim, now);
             }
+            if (event instanceof Event.Broken broken) {
+                breaks.accept(broken);
+            }
         }
         claims.tokens().observe(table().grants());
+    }
+
+    /** Sets the consumer of each break that this participant applies, whichever client had the hold. */
+    public void reportBreaksTo(Consumer<Event.Broken> consumer) {
+        breaks = consumer;
     }
 
     private void seenOwn(LogEntry entry, List<Reply> replies, long now) {
