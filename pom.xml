@@ -109,6 +109,7 @@
     <protobufjs.version>7.5.4</protobufjs.version>
     <rocksdb.version>8.11.4</rocksdb.version>
     <servlet.version>5.0.0</servlet.version>
+    <selenium.version>4.53.0</selenium.version>
     <slf4j.version>2.0.17</slf4j.version>
     <snappy.version>1.1.10.12</snappy.version>
     <sofa.common.version>2.1.1</sofa.common.version>
@@ -524,6 +525,18 @@
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-chrome-driver</artifactId>
+        <version>${selenium.version}</version>
+        <exclusions>
+          <!-- It downloads browsers and reports usage. The tests use the machine's Chromium. -->
+          <exclusion>
+            <groupId>org.seleniumhq.selenium</groupId>
+            <artifactId>selenium-manager</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.grpc</groupId>

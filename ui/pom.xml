@@ -16,7 +16,6 @@
   <properties>
     <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.ui</module.name>
-    <selenium.version>4.53.0</selenium.version>
   </properties>
 
   <dependencies>
@@ -48,13 +47,6 @@
       <artifactId>selenium-chrome-driver</artifactId>
       <version>${selenium.version}</version>
       <scope>test</scope>
-      <exclusions>
-        <!-- It downloads browsers and reports usage. The tests use the machine's Chromium. -->
-        <exclusion>
-          <groupId>org.seleniumhq.selenium</groupId>
-          <artifactId>selenium-manager</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 </project>

@@ -7,6 +7,7 @@ import io.locker.api.LockStatus;
 import io.locker.internal.setup.NotSetUp;
 import io.locker.ui.model.LockSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A source that shows a missing store as an empty one, for an address that cannot be mistyped. */
@@ -36,6 +37,11 @@ record EmptyUntilSetUp(LockSource source) implements LockSource {
     @Override
     public boolean hasQueues() {
         return source.hasQueues();
+    }
+
+    @Override
+    public Optional<String> breakReason(LockName name, FencingToken token) {
+        return source.breakReason(name, token);
     }
 
     @Override

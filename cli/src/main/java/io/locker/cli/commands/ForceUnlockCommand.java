@@ -34,7 +34,8 @@ final class ForceUnlockCommand implements Callable<Integer> {
     @Option(
             names = "--token",
             paramLabel = "TOKEN",
-            description = "Break the lock only if it is still held with this token, as printed by locker show.")
+            description = "Break the lock only if one of its holders has this token, as printed by locker show. All"
+                    + " holds end, also those with other tokens.")
     @Nullable
     String token;
 
@@ -63,6 +64,10 @@ final class ForceUnlockCommand implements Callable<Integer> {
                     before.isFree()
                             ? "The lock is not held. name=" + checked
                             : "The lock was broken. name=" + checked + ": " + HolderText.heldBy(before.holders()));
+            if (before.holders().size() > 1) {
+                Terminal.say("All holds have ended, whatever their tokens. holds="
+                        + before.holders().size());
+            }
             LockText.noteOnSeries(before).ifPresent(Terminal::say);
         }
         return ExitCode.OK;

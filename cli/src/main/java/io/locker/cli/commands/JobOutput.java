@@ -11,6 +11,7 @@ import io.locker.jobs.history.JobHistory;
 import io.locker.jobs.history.JobRun;
 import io.locker.jobs.history.JobSchedule;
 import io.locker.jobs.history.JobStart;
+import io.locker.ui.model.JobStatus;
 import io.locker.ui.text.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,9 +28,10 @@ final class JobOutput {
     /**
      * Returns one line with the state, any current run, the last success unless the state says it, and the next run.
      */
-    static String line(JobHistory history) {
+    static String line(JobStatus job) {
+        JobHistory history = job.history();
         List<String> parts = new ArrayList<>();
-        JobState state = history.state();
+        JobState state = job.state();
         history.status().describePause(holder -> HolderText.who(holder, "")).ifPresent(parts::add);
         if (state == JobState.UNKNOWN) {
             parts.add("no recorded runs");
@@ -42,6 +44,9 @@ final class JobOutput {
             int others = history.running().size() - 1;
             parts.add(running(oldest) + (others == 0 ? "" : " (and " + others + " more)"));
         });
+        job.describeUnrecordedRun(
+                        since -> Durations.describe(since.until(job.readAt())), holder -> HolderText.who(holder, ""))
+                .ifPresent(parts::add);
         if (state != JobState.UNKNOWN && state != JobState.SUCCEEDED) {
             parts.add(
                     history.lastSuccess().map(run -> "last success " + ago(run)).orElse("no recorded success"));
@@ -68,8 +73,9 @@ final class JobOutput {
     }
 
     /** Returns {@link #line}, and one more line for each run and each recent missed tick. */
-    static String page(JobHistory history) {
-        StringBuilder page = new StringBuilder(line(history));
+    static String page(JobStatus job) {
+        JobHistory history = job.history();
+        StringBuilder page = new StringBuilder(line(job));
         for (int i = history.running().size() - 1; i >= 0; i--) {
             JobStart start = history.running().get(i);
             page.append(row(start.startedAt(), running(start), start.token()));
@@ -103,12 +109,13 @@ final class JobOutput {
         return Durations.describe(sinceEnd.abs()) + (sinceEnd.isNegative() ? " in the future" : " ago");
     }
 
-    static String json(JobHistory history) {
+    static String json(JobStatus job) {
+        JobHistory history = job.history();
         Optional<JobSchedule> schedule = history.schedule();
         JobScheduleInfo ticks = history.status().info();
         return new JsonObject()
                 .put("name", history.job().value())
-                .put("state", history.state().label())
+                .put("state", job.state().label())
                 .put(
                         "periodMillis",
                         schedule.map(each -> each.period().toMillis()).filter(millis -> millis > 0))

@@ -4,6 +4,7 @@ import io.locker.Locker;
 import io.locker.api.JobState;
 import io.locker.api.Liveness;
 import io.locker.api.LockName;
+import io.locker.api.LockStatus;
 import io.locker.api.NotPermittedException;
 import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.CommandException;
@@ -14,10 +15,14 @@ import io.locker.jobs.LockJob;
 import io.locker.jobs.history.JobHistory;
 import io.locker.jobs.history.JobReader;
 import io.locker.spi.Capability;
+import io.locker.ui.model.JobStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -80,22 +85,22 @@ final class JobsCommand implements Callable<Integer> {
         }
         Duration limit =
                 succeededWithin == null ? null : Durations.parsePositive("--succeeded-within", succeededWithin);
-        List<JobHistory> histories = read(jobs);
-        print(histories, jobs.isEmpty() || check || limit != null);
+        List<JobStatus> found = read(jobs);
+        print(found, jobs.isEmpty() || check || limit != null);
         // A program that reads JSON may get both streams as one.
         boolean isForPeople = !json || Terminal.isTerminal();
-        if (isForPeople && !jobs.isEmpty() && histories.stream().allMatch(JobsCommand::hasNoRecords)) {
+        if (isForPeople && !jobs.isEmpty() && found.stream().allMatch(job -> hasNoRecords(job.history()))) {
             where.reportNone("runs or schedules of the named jobs");
         }
         if (check || limit != null) {
             // A job that only waits for its first tick fails no check, unless it is named.
             return check(
-                    histories.stream()
-                            .filter(job -> !jobs.isEmpty() || job.state() != JobState.UNKNOWN)
+                    found.stream()
+                            .filter(job -> !jobs.isEmpty() || job.history().state() != JobState.UNKNOWN)
                             .toList(),
                     limit);
         }
-        if (isForPeople && histories.isEmpty()) {
+        if (isForPeople && found.isEmpty()) {
             where.reportNone("recorded jobs");
         }
         return ExitCode.OK;
@@ -106,9 +111,11 @@ final class JobsCommand implements Callable<Integer> {
     }
 
     /** A check stays until it knows whether each running job is alive. */
-    private List<JobHistory> read(List<LockName> jobs) throws InterruptedException {
+    private List<JobStatus> read(List<LockName> jobs) throws InterruptedException {
         if (where.reportMissingStore()) {
-            return jobs.stream().map(job -> new JobHistory(job, List.of())).toList();
+            return jobs.stream()
+                    .map(job -> JobStatus.of(new JobHistory(job, List.of()), Optional.empty()))
+                    .toList();
         }
         try (Locker locker = where.open()) {
             List<JobHistory> histories = read(locker, jobs);
@@ -117,14 +124,41 @@ final class JobsCommand implements Callable<Integer> {
                     .map(JobHistory::job)
                     .toList();
             if (!check || doubtful.isEmpty()) {
-                return histories;
+                return withLocks(locker, histories);
             }
             try {
                 boolean unused = locker.expireDeadSessions(doubtful);
             } catch (NotPermittedException refused) {
-                return histories; // A user may have the right to inspect a history, but not its job.
+                // A user may have the right to inspect a history, but not its job.
+                return withLocks(locker, histories);
             }
-            return read(locker, jobs);
+            return withLocks(locker, read(locker, jobs));
+        }
+    }
+
+    /** Only its lock shows a run that records nothing. A name without any record is not a job, even if it is held. */
+    private static List<JobStatus> withLocks(Locker locker, List<JobHistory> histories) {
+        List<LockName> resting = histories.stream()
+                .filter(job -> job.running().isEmpty())
+                .filter(job -> !hasNoRecords(job) || job.status().info().pause().isPresent())
+                .map(JobHistory::job)
+                .toList();
+        Map<LockName, LockStatus> locks = new HashMap<>();
+        permittedStatusOf(locker, resting).forEach(lock -> locks.put(lock.info().name(), lock));
+        return histories.stream()
+                .map(job -> JobStatus.of(job, Optional.ofNullable(locks.get(job.job()))))
+                .toList();
+    }
+
+    private static List<LockStatus> permittedStatusOf(Locker locker, List<LockName> names) {
+        try {
+            return locker.statusOf(names);
+        } catch (NotPermittedException refused) {
+            return names.size() < 2
+                    ? List.of()
+                    : names.stream()
+                            .flatMap(name -> permittedStatusOf(locker, List.of(name)).stream())
+                            .toList();
         }
     }
 
@@ -146,30 +180,30 @@ final class JobsCommand implements Callable<Integer> {
                 .toList();
     }
 
-    private void print(List<JobHistory> histories, boolean brief) {
+    private void print(List<JobStatus> jobs, boolean brief) {
         if (json) {
-            String all = histories.stream().map(JobOutput::json).collect(Collectors.joining(",\n", "[\n", "\n]"));
-            Terminal.out().println(histories.isEmpty() ? "[]" : all);
+            String all = jobs.stream().map(JobOutput::json).collect(Collectors.joining(",\n", "[\n", "\n]"));
+            Terminal.out().println(jobs.isEmpty() ? "[]" : all);
         } else {
-            histories.forEach(
-                    history -> Terminal.out().println(brief ? JobOutput.line(history) : JobOutput.page(history)));
+            jobs.forEach(job -> Terminal.out().println(brief ? JobOutput.line(job) : JobOutput.page(job)));
         }
     }
 
     /** An empty list fails the check: monitoring must not pass because it uses the wrong address. */
-    private int check(List<JobHistory> histories, @Nullable Duration limit) {
-        if (histories.isEmpty()) {
+    private int check(List<JobStatus> jobs, @Nullable Duration limit) {
+        if (jobs.isEmpty()) {
             where.reportNone("recorded jobs");
             return ExitCode.UNEXPECTED;
         }
         List<String> complaints = new ArrayList<>();
-        for (JobHistory job : histories) {
+        for (JobStatus job : jobs) {
+            LockName name = job.history().job();
             if (check && job.state().needsAttention()) {
-                complaints.add("The job needs attention. name=" + job.job() + " state="
+                complaints.add("The job needs attention. name=" + name + " state="
                         + job.state().label());
             }
-            if (limit != null && !job.hasSucceededWithin(limit)) {
-                complaints.add("The job has no recorded success within this time. name=" + job.job()
+            if (limit != null && !job.history().hasSucceededWithin(limit)) {
+                complaints.add("The job has no recorded success within this time. name=" + name
                         + " --succeeded-within=" + succeededWithin);
             }
         }

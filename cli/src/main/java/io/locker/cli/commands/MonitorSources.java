@@ -55,9 +55,9 @@ final class MonitorSources {
         private static ClusterMonitor.Node node(ClusterAdminClient.Node node) {
             ClusterAdminClient.NodeStatus status = node.status();
             Long lag = node.lag().isPresent() ? node.lag().getAsLong() : null;
-            String detail = status.failure().isEmpty()
-                    ? status.view().map(ClusterAdminClient.View::waitsFor).orElse("")
-                    : status.failure();
+            String detail = status.view()
+                    .map(view -> status.failure().isEmpty() ? view.waitsFor() : status.failure())
+                    .orElseGet(() -> UnreachableNode.cause(status.failure()));
             return new ClusterMonitor.Node(
                     node.name().isEmpty() ? status.address() : node.name(),
                     node.role().word(),

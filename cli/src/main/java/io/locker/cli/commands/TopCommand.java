@@ -48,7 +48,7 @@ final class TopCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "TEXT",
-            description = "List only locks whose name, client or purpose contains this text.")
+            description = "List only locks whose name, client, purpose or mark contains this text.")
     String text = "";
 
     @Override

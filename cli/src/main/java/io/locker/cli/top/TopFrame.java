@@ -35,6 +35,7 @@ public final class TopFrame {
     private static final int MAX_COLUMN = 40;
 
     private static final String UNSEEN = "Unseen waiters: polls, upgrades, threads behind their own process.";
+    private static final String UNORDERED = "It is not known which wait is the longest: those with >= began earlier.";
     private static final String NO_QUEUES = "Unseen waiters: all, because this backend has no queues.";
 
     private final View view;
@@ -67,7 +68,11 @@ public final class TopFrame {
         List<String> lines = new ArrayList<>();
         sentences.forEach(sentence -> lines.addAll(TextWidth.wrap(SafeText.of(sentence), columns)));
         if (view.age().isPresent()) {
-            List<String> footer = TextWidth.wrap(view.hasQueues() ? UNSEEN : NO_QUEUES, columns);
+            List<String> footer = new ArrayList<>();
+            if (!all.isOrderOfWaitsKnown()) {
+                footer.addAll(TextWidth.wrap(UNORDERED, columns));
+            }
+            footer.addAll(TextWidth.wrap(view.hasQueues() ? UNSEEN : NO_QUEUES, columns));
             int room = rows - lines.size() - footer.size() - 3;
             addLocks(lines, Math.max(1, Math.min(maxLocks, room)), columns);
             lines.addAll(footer);
@@ -83,7 +88,12 @@ public final class TopFrame {
     }
 
     private void addStatus(List<String> lines) {
-        lines.add(view.address() + (view.state() == View.State.STARTING ? "  connecting" : ""));
+        lines.add(view.address()
+                + switch (view.state()) {
+                    case STARTING -> "  connecting";
+                    case CHECKING -> "  checking for cycles and elections without a leader";
+                    case LIVE, UNAVAILABLE -> "";
+                });
         view.error().ifPresent(error -> {
             lines.add("UNAVAILABLE: "
                     + nodes.flatMap(ClusterMonitor.Nodes::outage).orElse(error));
@@ -119,9 +129,13 @@ public final class TopFrame {
         if (read.error() != null) {
             lines.add("The nodes cannot be read: " + read.error());
         }
+        if (read.unhealthy() > 0) {
+            lines.add("UNHEALTHY: " + read.unhealthy() + " of "
+                    + count(read.items().size(), "node"));
+        }
         for (ClusterMonitor.Node node : read.items()) {
             Optional<Long> lag = Optional.ofNullable(node.numbers()).map(ClusterMonitor.Numbers::lag);
-            lines.add("Node " + node.name() + "  " + node.role()
+            lines.add("Node " + node.name() + "  " + node.label()
                     + lag.map(entries -> " lag=" + entries).orElse("")
                     + (node.detail() == null ? "" : "  " + node.detail()));
         }
@@ -207,7 +221,7 @@ public final class TopFrame {
 
     private void addLocks(List<String> lines, int max, int columns) {
         List<ObservedLock> matches =
-                all.locks().stream().filter(search::matches).toList();
+                all.locks().stream().filter(lock -> search.matches(lock, view)).toList();
         lines.add("");
         if (matches.isEmpty()) {
             lines.add("No locks were found"

@@ -8,6 +8,7 @@ import io.locker.api.LockName;
 import io.locker.jobs.history.JobHistory;
 import io.locker.jobs.history.JobRun;
 import io.locker.jobs.history.ScheduleStatus;
+import io.locker.ui.model.JobStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -42,7 +43,8 @@ final class JobOutputTest {
         JobScheduleInfo ticks = new JobScheduleInfo(Optional.empty(), 0, List.of(), Optional.empty());
         ScheduleStatus status = new ScheduleStatus(
                 ticks, isAnnounced, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-        return JobOutput.page(new JobHistory(new LockName("job"), List.of(runs), List.of(), Optional.empty(), status))
+        JobHistory history = new JobHistory(new LockName("job"), List.of(runs), List.of(), Optional.empty(), status);
+        return JobOutput.page(JobStatus.of(history, Optional.empty()))
                 .lines()
                 .skip(1)
                 .map(row -> row.replaceAll(".*Z  | after .*", ""))

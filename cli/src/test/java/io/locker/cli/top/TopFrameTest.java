@@ -130,6 +130,18 @@ final class TopFrameTest {
     }
 
     @Test
+    void aFrameWarnsOfUnhealthyNodesAndOfAnUnknownOrder() {
+        View view = view(lock("a", "host", "s1", "s2"), lock("b", "host", "s1", "s3"));
+        List<ClusterMonitor.Node> nodes = List.of(
+                new ClusterMonitor.Node("n1", "serves", true, null, null),
+                new ClusterMonitor.Node("n2", "unreachable", false, null, null));
+
+        assertThat(new TopFrame(view, new Search(""), Optional.of(new ClusterMonitor.Nodes(nodes, null, 0))).lines(20))
+                .contains("UNHEALTHY: 1 of 2 nodes", "Node n1  leader")
+                .anyMatch(line -> line.startsWith("It is not known which wait is the longest"));
+    }
+
+    @Test
     void aSingleFrameWaitsOnlyToConfirmAnAlarm() {
         SkippingTime time = new SkippingTime();
 

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 /** Lists the nodes, by asking each member for its {@link NodeReport}. One read may run at a time. */
 final class ClusterNodes {
     private static final String NO_REPORT = "The node reports no figures; it is starting, or has ui=off.";
+    private static final String NOT_FOLLOWING = "The node does not answer the leader; it may be starting or stopping.";
 
     private final NodeAdministration engine;
 
@@ -48,8 +49,16 @@ final class ClusterNodes {
         Node other(String name, Optional<String> text) {
             return text.flatMap(NodeReport::parse)
                     .map(report -> node(name, report))
-                    .orElseGet(() ->
-                            new Node(name, responding.contains(name) ? "follows" : "unknown", null, null, NO_REPORT));
+                    .orElseGet(() -> withoutReport(name));
+        }
+
+        private Node withoutReport(String name) {
+            if (responding.contains(name)) {
+                return new Node(name, "follows", null, null, NO_REPORT);
+            }
+            return own.role().equals("serves")
+                    ? new Node(name, "unreachable", false, null, NOT_FOLLOWING)
+                    : new Node(name, "unknown", null, null, NO_REPORT);
         }
 
         Node silent(String name) {

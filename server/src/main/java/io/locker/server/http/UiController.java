@@ -11,6 +11,10 @@ import io.locker.server.access.Permission;
 import io.locker.server.access.UserRights;
 import io.locker.server.http.request.ApiRequestParser.Arrived;
 import io.locker.server.http.request.Response;
+import io.locker.statemachine.Command;
+import io.locker.statemachine.Event;
+import io.locker.statemachine.LockTable;
+import io.locker.statemachine.Reply;
 import io.locker.ui.model.ClusterMonitor;
 import io.locker.ui.model.LockSource;
 import io.locker.ui.model.Monitor;
@@ -68,6 +72,19 @@ final class UiController implements AutoCloseable {
         monitor = new Monitor(source, Monitor.INTERVAL, node.time(), (int) capacity);
         api = new UiApi(monitor, new ClusterMonitor(new ClusterNodes(node.engine())::read, node.time()));
         keepsObserving = settings.keepsObserving();
+        node.engine().observe((command, result, table) -> recordBreaks(monitor, command, result));
+    }
+
+    /** A holder that is alive reads and removes the note of its break before the monitor's next round. */
+    private static void recordBreaks(Monitor monitor, Command command, LockTable.CommandResult result) {
+        if (command instanceof Command.BreakHolds) {
+            for (Event event : result.events()) {
+                if (event instanceof Event.Broken broken) {
+                    Reply.Broken note = broken.note();
+                    monitor.recordBreak(broken.lock(), new FencingToken(note.token()), note.reason());
+                }
+            }
+        }
     }
 
     /** Starts the monitor if it runs without viewers. On a follower, it reads nothing until that node leads. */

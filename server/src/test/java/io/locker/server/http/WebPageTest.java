@@ -39,7 +39,7 @@ final class WebPageTest {
             """;
 
     private static final Pattern FOLLOWER = Pattern.compile(
-            "\"role\":\"follows\",\"healthy\":true,\"lag\":0,\"term\":[0-9]+,\"sessions\":[0-9]+,\"locks\":2");
+            "\"role\":\"follower\",\"healthy\":true,\"lag\":0,\"term\":[0-9]+,\"sessions\":[0-9]+,\"locks\":2");
 
     @TempDir
     Path root;
@@ -260,7 +260,8 @@ final class WebPageTest {
         cluster.stop((viewed + 1) % 3);
         Await.until(Await.EVENTUALLY, "the page shows the three roles", () -> {
             String nodes = send("GET /ui/api/nodes", "", as("root"));
-            return Stream.of("serves", "follows", "unreachable").allMatch(nodes::contains);
+            return Stream.of("leader", "follower", "unreachable")
+                    .allMatch(role -> nodes.contains("\"role\":\"" + role + "\""));
         });
 
         cluster.stop((viewed + 2) % 3);

@@ -8,6 +8,7 @@ import io.locker.testkit.Await;
 import io.locker.testkit.ChildJvm;
 import io.locker.testkit.TestProcess;
 import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.VirtualNetwork;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,8 +5,10 @@ import io.locker.Locker;
 import io.locker.api.FencingToken;
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
+import io.locker.client.BreakReasons;
 import io.locker.spi.Capability;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,16 @@ public final class ClientSource implements LockSource {
     @Override
     public boolean hasQueues() {
         return hasQueues;
+    }
+
+    @Override
+    public Optional<String> breakReason(LockName name, FencingToken token) {
+        mutex.lock();
+        try {
+            return Optional.ofNullable(client).flatMap(open -> BreakReasons.of(open.lock(name.value()), token));
+        } finally {
+            mutex.unlock();
+        }
     }
 
     @Override

@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterMonitor {
     private static final long INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
+
+    /** The usual error is a user without the right to see the nodes, and the server audits each refusal. */
+    private static final long RETRY_NANOS = Duration.ofSeconds(20).toNanos();
+
     private static final long TOO_OLD_NANOS = Duration.ofSeconds(30).toNanos();
 
     private final Supplier<List<Node>> source;
@@ -34,7 +38,17 @@ public final class ClusterMonitor {
             String role,
             @Nullable Boolean healthy,
             @Nullable Numbers numbers,
-            @Nullable String detail) {}
+            @Nullable String detail) {
+
+        /** Returns the role for people. The role itself is the word that the nodes report. */
+        public String label() {
+            return switch (role) {
+                case "serves" -> "leader";
+                case "follows" -> "follower";
+                default -> role;
+            };
+        }
+    }
 
     /**
      * The statistics that a node reports. The lag is the number of entries that it is behind the leader, or null if
@@ -46,6 +60,13 @@ public final class ClusterMonitor {
     public record Nodes(List<Node> items, @Nullable String error, long readAt) {
         private static final Set<String> ABSENT =
                 Set.of("unreachable", "stopped", "waits-to-join", "not-a-member", "other-cluster");
+
+        /** Returns the number of nodes that are known to be unhealthy. Any viewer may see it. */
+        public long unhealthy() {
+            return items.stream()
+                    .filter(node -> Boolean.FALSE.equals(node.healthy()))
+                    .count();
+        }
 
         /**
          * Returns why no node serves clients. Empty if one does, or if no node has responded, which says nothing about
@@ -81,7 +102,9 @@ public final class ClusterMonitor {
     /** Returns the last result if it is recent, and starts a read in the background at most every two seconds. */
     public synchronized Optional<Nodes> look() {
         long now = time.nanos();
-        if (!reading && (latest == null || now - latest.readAt() >= INTERVAL_NANOS)) {
+        if (!reading
+                && (latest == null
+                        || now - latest.readAt() >= (latest.error() == null ? INTERVAL_NANOS : RETRY_NANOS))) {
             reading = true;
             DaemonThreads.start("locker-node-monitor", () -> publish(read()));
         }

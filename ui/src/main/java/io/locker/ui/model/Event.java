@@ -29,18 +29,29 @@ public record Event(
 
     /** The kind of an event. */
     public enum Kind {
-        GRANTED,
-        /** A hold was released, expired, or was broken other than through this monitor. */
-        ENDED,
-        QUEUED,
+        GRANTED("granted"),
+        /** A hold was released or has expired, or it was broken and the backend has not told that. */
+        ENDED("hold ended"),
+        QUEUED("queued"),
         /** A waiter left the queue and does not hold the lock. */
-        LEFT,
-        DIED,
-        BROKEN,
-        JOB,
-        STARTED,
-        PAUSED,
-        UNAVAILABLE,
-        RECOVERED
+        LEFT("left the queue"),
+        DIED("client died"),
+        BROKEN("broken"),
+        JOB("job finished"),
+        STARTED("observing began"),
+        PAUSED("observing paused"),
+        UNAVAILABLE("backend unavailable"),
+        RECOVERED("backend recovered");
+
+        private final String label;
+
+        Kind(String label) {
+            this.label = label;
+        }
+
+        /** Returns the words for people. */
+        public String label() {
+            return label;
+        }
     }
 }

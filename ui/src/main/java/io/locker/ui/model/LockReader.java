@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a backend in rounds of bounded size, on one thread. A round continues the pass over all names, and then reads
+ * Reads a backend in rounds of bounded size, one at a time. A round continues the pass over all names, and then reads
  * one batch of the locks that matter most: those that viewers have opened, and contended ones.
  */
 final class LockReader {
@@ -52,6 +52,11 @@ final class LockReader {
     private int batch = BATCH;
     private boolean complete;
     private boolean failing;
+
+    /** Whether no round has succeeded since a failure or a pause. The scan then describes the last known locks. */
+    private boolean interrupted;
+
+    private OptionalLong observedBy = OptionalLong.empty();
     private Scan scan = Snapshot.empty().scan();
     private OptionalLong readAt = OptionalLong.empty();
     private volatile OptionalLong busySince = OptionalLong.empty();
@@ -92,11 +97,12 @@ final class LockReader {
             }
             read(mostImportant());
             scan = currentScan();
+            observedBy = complete ? observedBy : OptionalLong.empty();
+            interrupted = false;
         } catch (RuntimeException e) {
             failure = e;
-            scan = failing ? scan : currentScan();
-            pass = null;
-            complete = false;
+            scan = interrupted ? scan : currentScan();
+            interrupt();
         }
         busySince = OptionalLong.empty();
         if (failing != (failure != null)) {
@@ -106,7 +112,23 @@ final class LockReader {
                     null,
                     failure == null ? null : failure.getMessage());
         }
-        return new Snapshot(List.copyOf(locks.values()), Map.copyOf(watched), scan, readAt, failure);
+        return snapshot(new Snapshot.Reading(readAt, observedBy, failure, false));
+    }
+
+    /** Notes that no round follows for some time, and returns the last known locks. */
+    Snapshot pause() {
+        interrupt();
+        return snapshot(new Snapshot.Reading(readAt, observedBy, null, true));
+    }
+
+    private void interrupt() {
+        pass = null;
+        complete = false;
+        interrupted = true;
+    }
+
+    private Snapshot snapshot(Snapshot.Reading reading) {
+        return new Snapshot(List.copyOf(locks.values()), Map.copyOf(watched), scan, reading);
     }
 
     /** Returns whether the pass has more pages. */
@@ -124,6 +146,7 @@ final class LockReader {
             return true;
         }
         current.unseen.forEach(this::markUnused);
+        observedBy = complete ? observedBy : OptionalLong.of(time.nanos());
         current.took = Duration.ofNanos(time.nanos() - current.startedAt);
         lastPass = current;
         pass = null;
@@ -137,7 +160,7 @@ final class LockReader {
             LockInfo empty = new LockInfo(name, 0, List.of(), List.of(), Optional.empty(), false, false);
             ObservedLock lock = new LockTracker(time.nanos(), Map.of()).observe(new LockStatus(empty, Map.of()), last);
             watched.remove(name);
-            timeline.addChanges(last, lock);
+            timeline.addChanges(last, lock, source);
             if (!lock.isIdle()) {
                 locks.put(name, lock);
             }
@@ -179,7 +202,7 @@ final class LockReader {
             ObservedLock previous = previous(status.info().name());
             ObservedLock lock = tracker.observe(status, previous);
             if (previous != null) {
-                timeline.addChanges(previous, lock);
+                timeline.addChanges(previous, lock, source);
             }
             keep(lock);
         }

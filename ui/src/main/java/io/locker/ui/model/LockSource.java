@@ -5,6 +5,7 @@ import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The backend operations that a {@link Monitor} requires. Methods block, and throw {@link LockException} on failure.
@@ -28,6 +29,11 @@ public interface LockSource extends AutoCloseable {
     /** Returns whether the backend records waiters; true until a read has shown otherwise. No I/O. */
     default boolean hasQueues() {
         return true;
+    }
+
+    /** Returns why a hold was broken, if the reads so far have revealed that it was. No I/O. */
+    default Optional<String> breakReason(LockName name, FencingToken token) {
+        return Optional.empty();
     }
 
     /** Breaks a lock if it is held with the given token, and returns whether it did. May be called during a read. */

@@ -39,6 +39,9 @@ final class LockTracker {
     /** An election whose last candidate has gone leaves nothing in the backend. It is remembered for this long. */
     static final Duration ELECTION_MEMORY = Duration.ofMinutes(15);
 
+    /** Between reads that are further apart, a lock that has changed hands may have been in any state. */
+    private static final long CONTINUOUS_NANOS = Duration.ofSeconds(10).toNanos();
+
     private static final int MAX_VALUE = 256;
 
     /** The purpose of a shard member's claims: its name and a random suffix. */
@@ -59,18 +62,18 @@ final class LockTracker {
         LockInfo info = status.info();
         Since firstSeen = new Since(now, previous == null || now - previous.readAt() > PRECISE_NANOS);
         List<Holder> holders = holders(status, previous == null ? List.of() : previous.holders(), firstSeen);
-        List<Waiter> waiters = info.waiters().isEmpty()
-                ? List.of()
-                : waiters(
-                        status,
-                        previous == null ? List.of() : previous.waiters(),
-                        previous != null && tokens(previous.holders()).equals(tokens(holders)),
-                        firstSeen);
+        boolean sameGrants = previous != null && tokens(previous.holders()).equals(tokens(holders));
+        Claims past = previous != null && (sameGrants || now - previous.readAt() <= CONTINUOUS_NANOS)
+                ? previous.claims()
+                : Claims.NONE;
+        List<Waiter> waiters =
+                info.waiters().isEmpty() ? List.of() : waiters(status, past.waiters(), sameGrants, firstSeen);
         Value value = info.value().map(attached -> value(info, attached)).orElse(null);
-        Since before = previous == null ? null : previous.claims().leaderless();
+        Since before = past.leaderless();
         Since leaderless = before == null ? firstSeen : before;
         boolean isRemembered = previous != null
                 && previous.kind() == Kind.ELECTION
+                && now - previous.readAt() < ELECTION_MEMORY.toNanos()
                 && holders.isEmpty()
                 && waiters.isEmpty()
                 && leaderless.until(now).compareTo(ELECTION_MEMORY) < 0;
@@ -85,7 +88,9 @@ final class LockTracker {
     }
 
     private static Set<FencingToken> tokens(List<Holder> holders) {
-        return holders.stream().map(Holder::token).collect(Collectors.toSet());
+        return holders.size() == 1
+                ? Set.of(holders.get(0).token())
+                : holders.stream().map(Holder::token).collect(Collectors.toSet());
     }
 
     private List<Holder> holders(LockStatus status, List<Holder> before, Since firstSeen) {

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A monitor of one backend, shared by any number of viewers. Viewers are answered from memory. One thread reads the
  * backend in rounds of bounded size, from a viewer's first request until ten seconds after the last one, or
- * {@linkplain #keepObserving() all the time}. Thread-safe.
+ * {@linkplain #keepObserving() all the time}. The last known locks outlast a pause, because the next viewer may come
+ * while the backend is down. Thread-safe.
  */
 public final class Monitor implements AutoCloseable {
     /** The default polling interval. */
@@ -39,8 +40,8 @@ public final class Monitor implements AutoCloseable {
     private final LockSource source;
     private final Duration interval;
     private final TimeSource time;
-    private final int capacity;
     private final Timeline timeline;
+    private final LockReader reader;
     private final WaiterHistory waiters;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
@@ -54,7 +55,7 @@ public final class Monitor implements AutoCloseable {
     private boolean keepsObserving;
 
     @GuardedBy("this")
-    private @Nullable LockReader reader;
+    private boolean reading;
 
     @GuardedBy("this")
     private Overview overview = new Overview(Snapshot.empty(), null);
@@ -74,11 +75,11 @@ public final class Monitor implements AutoCloseable {
      * with dead holders may exceed it by a quarter. No I/O.
      */
     public Monitor(LockSource source, Duration interval, TimeSource time, int capacity) {
-        this.capacity = capacity;
         this.source = source;
         this.interval = interval;
         this.time = time;
         timeline = new Timeline(time);
+        reader = new LockReader(source, timeline, time, capacity);
         waiters = new WaiterHistory(time.nanos());
         lookedAt = time.nanos() - IDLE.toNanos();
     }
@@ -95,9 +96,9 @@ public final class Monitor implements AutoCloseable {
         do {
             snapshot = successful(reader.round(Set.of(), LockReader.MAX_PAGES_PER_ROUND));
         } while (!snapshot.scan().complete());
-        long observedBy = time.nanos();
+        long scannedAt = time.nanos();
         Overview all = new Overview(snapshot, null);
-        while (time.nanos() - observedBy < MAX_CONFIRMATION.toNanos() && all.hasUnconfirmedAlarm(observedBy)) {
+        while (time.nanos() - scannedAt < MAX_CONFIRMATION.toNanos() && !all.isConclusive()) {
             Uninterruptibly.pause(time, INTERVAL.toNanos());
             all = new Overview(successful(reader.round(Set.of(), 1)), null);
         }
@@ -114,15 +115,12 @@ public final class Monitor implements AutoCloseable {
     /** Returns the view of the visible locks, or of all for null, and keeps the background reader running. No I/O. */
     public View look(@Nullable Predicate<LockName> visible) {
         Overview shared;
-        OptionalLong busySince;
         synchronized (this) {
             lookedAt = time.nanos();
-            if (reader == null && !closed.isDone()) {
-                start();
-            }
+            start();
             shared = overview;
-            busySince = reader == null ? OptionalLong.empty() : reader.busySince();
         }
+        OptionalLong busySince = reader.busySince();
         long now = time.nanos();
         Overview own = visible == null ? shared : new Overview(shared.snapshot(), visible);
         return new View(
@@ -136,9 +134,7 @@ public final class Monitor implements AutoCloseable {
     /** Starts the reader, and keeps it running without viewers, in smaller rounds at twice the interval. No I/O. */
     public synchronized void keepObserving() {
         keepsObserving = true;
-        if (reader == null && !closed.isDone()) {
-            start();
-        }
+        start();
     }
 
     /** Returns whether the reader runs without viewers. */
@@ -175,27 +171,34 @@ public final class Monitor implements AutoCloseable {
         return source;
     }
 
-    /** Adds a break to the timeline. The client is the holder that lost the lock, if it is known. */
-    public void recordBreak(LockName name, @Nullable String client, FencingToken token, String reason) {
-        timeline.add(Event.Kind.BROKEN, new Event.Subject(name, client, token), reason);
+    /** Adds the break of a hold to the timeline, unless it is already there. No I/O. */
+    public void recordBreak(LockName name, FencingToken token, String reason) {
+        String client =
+                latest().lock(name).flatMap(lock -> lock.clientWith(token)).orElse(null);
+        timeline.addBreak(new Event.Subject(name, client, token), reason);
+    }
+
+    private synchronized Overview latest() {
+        return overview;
     }
 
     @GuardedBy("this")
     private void start() {
-        LockReader started = new LockReader(source, timeline, time, capacity);
-        reader = started;
-        timeline.add(Event.Kind.STARTED, null, null);
-        DaemonThreads.start("locker-monitor", () -> run(started));
+        if (!reading && !closed.isDone()) {
+            reading = true;
+            timeline.add(Event.Kind.STARTED, null, null);
+            DaemonThreads.start("locker-monitor", this::run);
+        }
     }
 
     /** After a long round, the backend still gets half an interval without requests. */
-    private void run(LockReader running) {
+    private void run() {
         try {
             while (isWanted()) {
                 long start = time.nanos();
                 boolean isViewed = isViewed();
                 int pages = isViewed ? LockReader.MAX_PAGES_PER_ROUND : LockReader.UNATTENDED_PAGES_PER_ROUND;
-                Overview latest = new Overview(running.round(watched(), pages), null);
+                Overview latest = new Overview(reader.round(watched(), pages), null);
                 if (latest.snapshot().failure() == null) {
                     waiters.add(time.nanos(), latest.blockedWaiters());
                 }
@@ -204,7 +207,7 @@ public final class Monitor implements AutoCloseable {
                 long pause = Math.max(period / 2, start + period - time.nanos());
                 time.await(time.nanos() + pause, closed);
             }
-            publish(new Overview(Snapshot.empty(), null));
+            publish(new Overview(reader.pause(), null));
             source.close();
         } finally {
             stopped();
@@ -230,8 +233,10 @@ public final class Monitor implements AutoCloseable {
     }
 
     private synchronized void stopped() {
-        reader = null;
-        overview = new Overview(Snapshot.empty(), null);
+        reading = false;
+        if (!overview.snapshot().reading().paused()) {
+            overview = new Overview(Snapshot.empty(), null); // the reader has crashed
+        }
         timeline.add(Event.Kind.PAUSED, null, null);
     }
 

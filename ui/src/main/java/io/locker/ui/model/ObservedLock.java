@@ -68,6 +68,33 @@ public record ObservedLock(
         return claims.holders();
     }
 
+    /** Returns the holders that a waiter with the given mode waits for. */
+    Stream<Holder> holdersAgainst(LockMode mode) {
+        return holders().stream()
+                .filter(holder -> limit > 0 || holder.who().share().mode().conflictsWith(mode));
+    }
+
+    /** Returns the name of the client that holds the lock with a token. */
+    Optional<String> clientWith(FencingToken token) {
+        return holders().stream()
+                .filter(holder -> holder.token().equals(token))
+                .map(holder -> holder.who().client().name())
+                .findFirst();
+    }
+
+    /** Returns whether a {@linkplain Claimant.Client#program() program} holds the lock. */
+    public boolean isHeldBy(String program) {
+        return holders().stream()
+                .anyMatch(holder ->
+                        !holder.released() && holder.who().client().program().equals(program));
+    }
+
+    /** Returns whether a {@linkplain Claimant.Client#program() program} is in the queue. */
+    public boolean isAwaitedBy(String program) {
+        return waiters().stream()
+                .anyMatch(waiter -> waiter.who().client().program().equals(program));
+    }
+
     /** Returns the waiters in queue order. */
     public List<Waiter> waiters() {
         return claims.waiters();
@@ -103,6 +130,15 @@ public record ObservedLock(
                 .filter(holder ->
                         successor().map(holder.who().purpose()::equals).orElse(true))
                 .findFirst();
+    }
+
+    /** Returns what the leader of an election publishes. A former leader leaves its value behind. */
+    public Optional<String> published() {
+        return Optional.ofNullable(value)
+                .map(Value::leader)
+                .filter(note -> note.kind() == LeaderAttachment.Kind.VALUE)
+                .filter(note -> leader().map(Holder::token).equals(Optional.of(note.token())))
+                .map(LeaderAttachment::text);
     }
 
     /** Returns the candidate to which the last leader of an election has transferred the leadership. */

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ public final class Overview {
     private final List<ShardAssignment> shardGroups;
     private final int held;
     private final int deadHolders;
+    private final boolean conclusive;
 
     Overview(Snapshot snapshot, @Nullable Predicate<LockName> visible) {
         this.snapshot = snapshot;
@@ -67,6 +69,8 @@ public final class Overview {
         shardGroups = ShardAssignment.of(locks);
         held = (int) locks.stream().filter(lock -> !lock.holders().isEmpty()).count();
         deadHolders = locks.stream().mapToInt(ObservedLock::deadHolders).sum();
+        OptionalLong observedBy = snapshot.reading().observedBy();
+        conclusive = observedBy.isPresent() && !hasUnconfirmedAlarm(observedBy.getAsLong());
     }
 
     private static Optional<ObservedLock> find(Snapshot snapshot, LockName name) {
@@ -107,6 +111,22 @@ public final class Overview {
         return contended;
     }
 
+    /**
+     * Returns whether the order of the {@linkplain #contended() contended} locks is that of their real waits. A wait
+     * that began before it was observed may be longer than any that precedes it.
+     */
+    public boolean isOrderOfWaitsKnown() {
+        return contended.stream()
+                .skip(1)
+                .flatMap(lock -> lock.blocked().stream())
+                .noneMatch(waiter -> waiter.since().atLeast());
+    }
+
+    /** Returns the programs that others wait for, the worst first. Each call computes them anew. */
+    public List<Blocker> blockers() {
+        return Blocker.of(contended, graph);
+    }
+
     /** Returns the number of blocked waiters. */
     public int blockedWaiters() {
         return contended.stream().mapToInt(lock -> lock.blocked().size()).sum();
@@ -142,16 +162,31 @@ public final class Overview {
         return elections.stream().filter(lock -> lock.leaderless().isPresent()).toList();
     }
 
+    /**
+     * Returns whether the absence of an alarm means something: all locks have been read, and each cycle or vacancy that
+     * was found then has either ended or been reported.
+     */
+    public boolean isConclusive() {
+        return conclusive;
+    }
+
     /** Returns whether a state that was observed by the given time would be reported if it persisted for longer. */
-    boolean hasUnconfirmedAlarm(long observedBy) {
-        WaitGraph suspected =
-                new WaitGraph(contended, locks, (lock, waiter) -> waiter.stalledSince() - observedBy <= 0);
-        return suspected.cycles().size() > graph.cycles().size()
-                || suspected.selfWaits().size() > graph.selfWaits().size()
+    private boolean hasUnconfirmedAlarm(long observedBy) {
+        return hasUnconfirmedCycle(observedBy)
                 || elections.stream()
                         .filter(lock -> lock.leaderless().isEmpty())
                         .map(lock -> lock.claims().leaderless())
                         .anyMatch(since -> since != null && since.nanos() - observedBy <= 0);
+    }
+
+    private boolean hasUnconfirmedCycle(long observedBy) {
+        if (contended.stream().allMatch(lock -> lock.hasPersisted(observedBy))) {
+            return false;
+        }
+        WaitGraph suspected =
+                new WaitGraph(contended, locks, (lock, waiter) -> waiter.stalledSince() - observedBy <= 0);
+        return suspected.cycles().size() > graph.cycles().size()
+                || suspected.selfWaits().size() > graph.selfWaits().size();
     }
 
     /** Returns the shard groups, ordered by name. */

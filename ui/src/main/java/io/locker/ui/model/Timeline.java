@@ -32,6 +32,10 @@ final class Timeline {
     @GuardedBy("this")
     private long lastId;
 
+    /** The holds that have an entry of the kind {@link Kind#BROKEN}, without their clients. */
+    @GuardedBy("this")
+    private final Set<Subject> broken = new HashSet<>();
+
     Timeline(TimeSource time) {
         this.time = time;
     }
@@ -39,20 +43,44 @@ final class Timeline {
     synchronized void add(Kind kind, @Nullable Subject subject, @Nullable String detail) {
         events.addFirst(new Event(new Event.When(++lastId, time.nanos(), Instant.now()), kind, subject, detail));
         if (events.size() > CAPACITY) {
-            events.removeLast();
+            Event oldest = events.removeLast();
+            if (oldest.kind() == Kind.BROKEN && oldest.subject() != null) {
+                broken.remove(withoutClient(oldest.subject()));
+            }
         }
+    }
+
+    /** Adds the break of a hold. It is the only entry for the end of that hold, however often that is reported. */
+    synchronized void addBreak(Subject hold, String reason) {
+        Subject key = withoutClient(hold);
+        if (broken.add(key)) {
+            events.removeIf(event -> event.kind() == Kind.ENDED
+                    && event.subject() != null
+                    && key.equals(withoutClient(event.subject())));
+            add(Kind.BROKEN, hold, reason);
+        }
+    }
+
+    private synchronized void addEnd(Subject hold) {
+        if (!broken.contains(withoutClient(hold))) {
+            add(Kind.ENDED, hold, null);
+        }
+    }
+
+    private static Subject withoutClient(Subject hold) {
+        return new Subject(hold.lock(), null, hold.token());
     }
 
     synchronized List<Event> newestFirst() {
         return List.copyOf(events);
     }
 
-    /** Adds what differs between two reads of a lock. */
-    void addChanges(ObservedLock before, ObservedLock after) {
+    /** Adds what differs between two reads of a lock. The source may know why a hold has ended. */
+    void addChanges(ObservedLock before, ObservedLock after, LockSource source) {
         if (after.job().isPresent()) {
             addRuns(before, after.job().get());
         } else if (before.job().isEmpty() && !after.storesSchedule()) {
-            addHolds(before, after);
+            addHolds(before, after, source);
             if (!before.waiters().isEmpty() || !after.waiters().isEmpty()) {
                 addWaits(before, after);
             }
@@ -72,12 +100,15 @@ final class Timeline {
         }
     }
 
-    private void addHolds(ObservedLock before, ObservedLock after) {
+    private void addHolds(ObservedLock before, ObservedLock after, LockSource source) {
         Map<Subject, Holder> earlier = bySubject(before);
         Map<Subject, Holder> current = bySubject(after);
-        earlier.keySet().stream()
-                .filter(hold -> !current.containsKey(hold))
-                .forEach(hold -> add(Kind.ENDED, hold, null));
+        earlier.forEach((hold, holder) -> {
+            if (!current.containsKey(hold)) {
+                source.breakReason(hold.lock(), holder.token())
+                        .ifPresentOrElse(reason -> addBreak(hold, reason), () -> addEnd(hold));
+            }
+        });
         current.forEach((hold, holder) -> {
             Holder known = earlier.get(hold);
             if (known == null) {

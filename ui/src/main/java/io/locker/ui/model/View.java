@@ -18,8 +18,10 @@ public final class View {
 
     /** Whether the overview is current. */
     public enum State {
-        /** Nothing has been read yet, so an empty overview does not imply that there are no locks. */
+        /** The reader has not finished a round yet. The overview is empty, or the last one before a pause. */
         STARTING,
+        /** The overview is current, but not yet {@linkplain Overview#isConclusive() conclusive}. */
+        CHECKING,
         LIVE,
         /** The last read failed or is overdue. The overview is the last known one. */
         UNAVAILABLE
@@ -54,7 +56,18 @@ public final class View {
         if (error != null) {
             return State.UNAVAILABLE;
         }
-        return overview.snapshot().readAt().isPresent() ? State.LIVE : State.STARTING;
+        if (overview.snapshot().readAt().isEmpty()
+                || overview.snapshot().reading().paused()) {
+            return State.STARTING;
+        }
+        return overview.isConclusive() ? State.LIVE : State.CHECKING;
+    }
+
+    /** Returns a number of cycles or of other lasting faults, or empty if it is zero only for lack of observation. */
+    public Optional<Integer> measured(int faults) {
+        return faults > 0 || (overview.isConclusive() && state() != State.STARTING)
+                ? Optional.of(faults)
+                : Optional.empty();
     }
 
     /** Returns why the backend is unavailable. */
@@ -74,12 +87,12 @@ public final class View {
     }
 
     /**
-     * Returns how long a hold or a wait has lasted. During an outage the current state is unknown, so the time is
-     * measured up to the last read.
+     * Returns how long a hold or a wait has lasted. During an outage or a pause the current state is unknown, so the
+     * time is measured up to the last read.
      */
     public Duration elapsed(Since since) {
-        return since.until(
-                error == null ? lookedAt : overview.snapshot().readAt().orElse(lookedAt));
+        boolean isCurrent = error == null && !overview.snapshot().reading().paused();
+        return since.until(isCurrent ? lookedAt : overview.snapshot().readAt().orElse(lookedAt));
     }
 
     /** Returns the entries of the timeline that the viewer may see, newest first. */

@@ -56,7 +56,12 @@ public final class WaitGraph {
             Reason reason, Client from, Client to, @Nullable Wait waiting) {}
 
     /** A wait for a lock, which may be a semaphore, by a claim that may be a nested {@code locker run}. */
-    public record Wait(LockName lock, Since since, boolean semaphore, boolean nested) {}
+    public record Wait(LockName lock, Since since, boolean semaphore, boolean nested) {
+        static Wait of(ObservedLock lock, Waiter waiter) {
+            return new Wait(
+                    lock.name(), waiter.since(), lock.limit() > 0, waiter.who().inside() != null);
+        }
+    }
 
     /**
      * A name that waits for several locks that are held under the same name. The backend does not show which of the
@@ -121,7 +126,7 @@ public final class WaitGraph {
         Waiter ahead = null;
         for (Waiter waiter : lock.blocked()) {
             Claimant who = waiter.who();
-            Wait wait = new Wait(lock.name(), waiter.since(), lock.limit() > 0, who.inside() != null);
+            Wait wait = Wait.of(lock, waiter);
             boolean isStuck = canBeStuck && lasts.test(lock, waiter);
             List<Holder> blockers = conflicting.computeIfAbsent(who.share().mode(), mode -> blockers(lock, mode));
             for (Holder holder : blockers) {
@@ -146,9 +151,7 @@ public final class WaitGraph {
     }
 
     private List<Holder> blockers(ObservedLock lock, LockMode mode) {
-        return lock.holders().stream()
-                .filter(holder ->
-                        lock.limit() > 0 || holder.who().share().mode().conflictsWith(mode))
+        return lock.holdersAgainst(mode)
                 .sorted(Comparator.comparing(holder -> !waits(holder)))
                 .limit(MAX_HOLDERS_PER_WAITER)
                 .toList();
@@ -161,7 +164,7 @@ public final class WaitGraph {
         }
     }
 
-    /** Returns all edges: those in cycles, then the others by the longest wait for their lock. */
+    /** Returns the edges: those in cycles, then the others by the longest wait for their lock. */
     public List<Edge> edges() {
         return Collections.unmodifiableList(edges);
     }

@@ -5,7 +5,9 @@ import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.ui.model.Blocker;
 import io.locker.ui.model.ClusterMonitor;
+import io.locker.ui.model.Grants;
 import io.locker.ui.model.Monitor;
 import io.locker.ui.model.ObservedLock;
 import io.locker.ui.model.Overview;
@@ -74,45 +76,42 @@ public final class UiApi {
         Overview all = view.overview();
         ViewJson json = new ViewJson(view);
         Search search = new Search(query.text("q"));
-        JsonObject status =
-                json.status(viewer, cluster != null, error(view)).put("keepsObserving", monitor.keepsObserving());
+        Optional<ClusterMonitor.Nodes> nodes = Optional.ofNullable(cluster).flatMap(ClusterMonitor::look);
+        JsonObject status = json.status(viewer, cluster != null, nodes).put("keepsObserving", monitor.keepsObserving());
         Listing out = new Listing(new JsonObject().put("status", status), query);
         return switch (route) {
             case "locks" -> locks(out, view, viewer);
             case "lock" -> oneLock(out.response(), view, query.lockName(), viewer);
-            case "blocking" -> blocking(out.response(), all.graph(), json);
-            case "clients" -> out.page(all.clients(), search::matches, Columns.CLIENTS, json::client);
-            case "elections" -> out.page(all.elections(), search::matches, Columns.none(), json::election);
-            case "shards" ->
-                out.page(
-                        all.shardGroups(), group -> search.matches(group.name()), Columns.none(), ViewJson::shardGroup);
-            case "jobs" ->
-                out.page(all.jobs(), job -> search.matches(job.history().job().value()), Columns.JOBS, json::job);
+            case "blocking" -> blocking(out.response(), all, json);
+            case "clients" -> out.page(all.clients(), one -> search.matches(one, view), Columns.CLIENTS, json::client);
+            case "elections" ->
+                out.page(all.elections(), one -> search.matchesElection(one, view), Columns.none(), json::election);
+            case "shards" -> out.page(all.shardGroups(), search::matches, Columns.none(), ViewJson::shardGroup);
+            case "jobs" -> out.page(all.jobs(), job -> search.matches(job, view), Columns.JOBS, json::job);
             case "timeline" -> out.page(view.events(), search::matches, Columns.none(), json::event);
             case "nodes" -> nodes(out.response(), view, viewer);
             default -> out.response();
         };
     }
 
-    /** A node without a leader refuses a read only as "not the leader", so the nodes must supply the reason. */
-    private Optional<String> error(View view) {
-        return view.error()
-                .map(error -> Optional.ofNullable(cluster)
-                        .flatMap(ClusterMonitor::look)
-                        .flatMap(ClusterMonitor.Nodes::outage)
-                        .orElse(error));
-    }
-
     /** The history counts the waiters of all locks, so a viewer with limited rights does not get it. */
     private JsonObject locks(Listing out, View view, Viewer viewer) {
         ViewJson json = new ViewJson(view);
         String prefix = out.query().text("prefix");
+        String heldBy = out.query().text("heldBy");
+        String awaitedBy = out.query().text("awaitedBy");
+        Search search = new Search(out.query().text("q"));
         Predicate<ObservedLock> filter = only(out.query().text("only"))
                 .and(lock -> lock.name().value().startsWith(prefix))
-                .and(new Search(out.query().text("q"))::matches);
+                .and(lock -> heldBy.isEmpty() || lock.isHeldBy(heldBy))
+                .and(lock -> awaitedBy.isEmpty() || lock.isAwaitedBy(awaitedBy))
+                .and(lock -> search.matches(lock, view));
         boolean grouped = out.query().number("group", 0, 1, 0) == 1;
         out.response()
                 .put("grouped", grouped)
+                .put("heldBy", heldBy)
+                .put("awaitedBy", awaitedBy)
+                .put("orderKnown", view.overview().isOrderOfWaitsKnown())
                 .put("history", viewer.restriction().isPresent() ? null : ViewJson.history(monitor.waiterHistory()));
         if (!grouped) {
             return out.page(view.overview().locks(), filter, Columns.LOCKS, lock -> json.lock(lock, CLAIMS_IN_LIST));
@@ -122,11 +121,21 @@ public final class UiApi {
         return out.page(PrefixGroup.of(matches, prefix), group -> true, Columns.GROUPS, json::group);
     }
 
-    private static JsonObject blocking(JsonObject response, WaitGraph graph, ViewJson json) {
+    /** The page of a follower that does not know {@code blockers} shows {@code total} and {@code edges}. */
+    private static JsonObject blocking(JsonObject response, Overview all, ViewJson json) {
+        WaitGraph graph = all.graph();
+        List<Blocker> blockers = all.blockers();
+        List<Blocker> worst = blockers.subList(0, Math.min(DEFAULT_ITEMS, blockers.size()));
         return response.put("total", graph.edges().size())
                 .put(
                         "edges",
                         graph.edges().stream().limit(MAX_ITEMS).map(json::edge).toList())
+                .put("blockerCount", blockers.size())
+                .put(
+                        "blockers",
+                        worst.stream()
+                                .map(blocker -> json.blocker(blocker, MAX_ITEMS / worst.size()))
+                                .toList())
                 .put("cycles", graph.cycles().stream().map(json::cycle).toList())
                 .put(
                         "selfWaits",
@@ -182,6 +191,7 @@ public final class UiApi {
                 .map(json::event);
         return response.put("known", lock.isPresent())
                 .put("lock", lock.map(known -> json.lock(known, MAX_ITEMS)))
+                .put("grants", lock.map(Grants::of).map(Grants::digest))
                 .put("mayBreak", viewer.breaking() == Viewer.Breaking.ON && viewer.mayBreak(name))
                 .put("job", job.findFirst())
                 .put("events", events.limit(DEFAULT_ITEMS).toList());
@@ -223,28 +233,34 @@ public final class UiApi {
         if (reason.isBlank() || reason.length() > MAX_REASON || reason.chars().anyMatch(Character::isISOControl)) {
             throw RefusedException.badRequest("The reason must be one line of 1 to 200 characters.");
         }
-        String holder = holderOf(name, token);
         try {
+            Grants current = currentGrants(name, viewer);
+            String shown = form.text("grants");
+            if (viewer.mayBreak(name) && !shown.isEmpty() && !shown.equals(current.digest())) {
+                return UiResponse.error(
+                        409, "holders-changed", "The holders have changed, so nothing was broken. name=" + name);
+            }
             if (!viewer.breakHolds(name, reason, token)) {
                 return UiResponse.error(
                         409,
                         "hold-changed",
                         "The lock is no longer held with this token. name=" + name + " token=" + token);
             }
+            current.tokens().forEach(ended -> monitor.recordBreak(name, ended, reason));
         } catch (LockException e) {
             return failure(e);
         }
-        monitor.recordBreak(name, holder, token, reason);
         return UiResponse.json(200, new JsonObject().put("broken", true));
     }
 
-    private @Nullable String holderOf(LockName name, FencingToken token) {
-        return monitor.look(null).overview().lock(name).stream()
-                .flatMap(lock -> lock.holders().stream())
-                .filter(holder -> holder.token().equals(token))
-                .map(holder -> holder.who().client().name())
-                .findFirst()
-                .orElse(null);
+    /**
+     * Reads the backend, because the monitor is up to a round behind. A backend checks only one token as it breaks a
+     * lock, so a holder that joins after this read loses the lock too. A viewer who will be refused learns nothing.
+     */
+    private Grants currentGrants(LockName name, Viewer viewer) {
+        return viewer.mayBreak(name)
+                ? Grants.of(monitor.source().statusOf(List.of(name)).get(0).info())
+                : new Grants(List.of());
     }
 
     private static UiResponse failure(LockException failure) {

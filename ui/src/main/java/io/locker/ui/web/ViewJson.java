@@ -1,7 +1,7 @@
 package io.locker.ui.web;
 
-import io.locker.election.LeaderAttachment;
 import io.locker.jobs.history.JobRun;
+import io.locker.ui.model.Blocker;
 import io.locker.ui.model.Claimant;
 import io.locker.ui.model.ClientSummary;
 import io.locker.ui.model.ClusterMonitor;
@@ -44,7 +44,9 @@ final class ViewJson {
         graph = view.overview().graph();
     }
 
-    JsonObject status(Viewer viewer, boolean hasNodes, Optional<String> error) {
+    /** The nodes are empty if there are none, or if they have not been read yet. */
+    JsonObject status(Viewer viewer, boolean hasNodes, Optional<ClusterMonitor.Nodes> nodes) {
+        boolean isChecking = view.state() == View.State.CHECKING;
         Scan scan = view.overview().scan();
         JsonObject progress = new JsonObject()
                 .put("complete", scan.complete())
@@ -58,28 +60,40 @@ final class ViewJson {
                 .put("breaking", viewer.breaking());
         return new JsonObject()
                 .put("address", view.address())
-                .put("state", view.state())
-                .put("error", error)
+                .put("state", isChecking ? View.State.LIVE : view.state())
+                .put("checking", isChecking || (hasNodes && nodes.isEmpty()))
+                .put("error", error(nodes))
                 .put("ageMillis", view.age())
                 .put("scan", progress)
                 .put("counts", counts(view.overview()))
                 .put("hasNodes", hasNodes)
+                .put("nodes", nodes.filter(read -> read.error() == null).map(ViewJson::health))
                 .put("hasQueues", view.hasQueues())
                 .put("viewer", rights);
     }
 
-    private static JsonObject counts(Overview all) {
+    /** A node without a leader refuses a read only as "not the leader", so the nodes must supply the reason. */
+    private Optional<String> error(Optional<ClusterMonitor.Nodes> nodes) {
+        return view.error()
+                .map(error -> nodes.flatMap(ClusterMonitor.Nodes::outage).orElse(error));
+    }
+
+    private static JsonObject health(ClusterMonitor.Nodes nodes) {
+        return new JsonObject().put("count", nodes.items().size()).put("unhealthy", nodes.unhealthy());
+    }
+
+    private JsonObject counts(Overview all) {
         return new JsonObject()
                 .put("locks", all.locks().size())
                 .put("held", all.held())
                 .put("contended", all.contended().size())
                 .put("waiters", all.blockedWaiters())
                 .put("deadHolders", all.deadHolders())
-                .put("cycles", all.graph().cycles().size())
-                .put("selfWaits", all.graph().selfWaits().size())
+                .put("cycles", view.measured(all.graph().cycles().size()))
+                .put("selfWaits", view.measured(all.graph().selfWaits().size()))
                 .put("clients", all.clients().size())
                 .put("elections", all.elections().size())
-                .put("leaderless", all.leaderless().size())
+                .put("leaderless", view.measured(all.leaderless().size()))
                 .put("shardGroups", all.shardGroups().size())
                 .put("jobs", all.jobs().size())
                 .put(
@@ -196,6 +210,14 @@ final class ViewJson {
         return waiting(json, "waitMillis", wait.map(WaitGraph.Wait::since)).put("inCycle", graph.isInCycle(edge));
     }
 
+    JsonObject blocker(Blocker blocker, int maxEdges) {
+        return session(blocker.client())
+                .put("clientCount", blocker.clientCount())
+                .put("waitCount", blocker.waitCount())
+                .put("inCycle", graph.isInCycle(blocker.client()))
+                .put("edges", blocker.edges().limit(maxEdges).map(this::edge).toList());
+    }
+
     JsonObject cycle(Cycle cycle) {
         return new JsonObject()
                 .put("verdict", cycle.isLikelyDeadlock() ? "likely" : "possible")
@@ -206,6 +228,7 @@ final class ViewJson {
 
     JsonObject client(ClientSummary client) {
         JsonObject json = session(client.client())
+                .put("program", client.client().program())
                 .put("liveness", client.liveness())
                 .put("inside", client.inside())
                 .put("sessionCount", client.sessions().size())
@@ -219,17 +242,12 @@ final class ViewJson {
                 .put("inCycle", graph.isInCycle(client.client()));
     }
 
-    /** A former leader leaves its value behind. */
     JsonObject election(ObservedLock lock) {
-        Optional<LeaderAttachment> note = Optional.ofNullable(lock.value()).map(ObservedLock.Value::leader);
         Optional<Holder> leader = lock.leader();
-        Optional<String> value = note.filter(one -> one.kind() == LeaderAttachment.Kind.VALUE)
-                .filter(one -> leader.map(Holder::token).equals(Optional.of(one.token())))
-                .map(LeaderAttachment::text);
         return new JsonObject()
                 .put("name", lock.name())
                 .put("leader", leader.map(this::holder))
-                .put("value", value)
+                .put("value", lock.published())
                 .put("transferTo", leader.isPresent() ? null : lock.successor())
                 .put("leaderlessMillis", lock.leaderless().map(view::elapsed))
                 .put(
@@ -297,14 +315,15 @@ final class ViewJson {
                 .put("lock", subject.map(Event.Subject::lock))
                 .put("client", subject.map(Event.Subject::client))
                 .put("token", subject.map(Event.Subject::token))
-                .put("detail", event.detail());
+                .put("detail", event.detail())
+                .put("label", event.kind().label());
     }
 
     static JsonObject node(ClusterMonitor.Node node) {
         Optional<ClusterMonitor.Numbers> numbers = Optional.ofNullable(node.numbers());
         return new JsonObject()
                 .put("name", node.name())
-                .put("role", node.role())
+                .put("role", node.label())
                 .put("healthy", node.healthy())
                 .put("lag", numbers.map(ClusterMonitor.Numbers::lag))
                 .put("term", numbers.map(ClusterMonitor.Numbers::term))

@@ -3,6 +3,8 @@
 const TOKEN_KEY = `locker-token ${location.pathname}`;
 const TIMEOUT_MILLIS = 15_000;
 
+let tokenRefused = false;
+
 /** A request that failed. Its status is 0 if no answer arrived. */
 export class ApiError extends Error {
     /**
@@ -24,8 +26,14 @@ export function hasToken() {
     return sessionStorage.getItem(TOKEN_KEY) !== null;
 }
 
+/** Whether the last login has ended because the server refused its token. */
+export function wasTokenRefused() {
+    return tokenRefused;
+}
+
 /** @param {string | null} token null to log out */
 export function setToken(token) {
+    tokenRefused = false;
     if (token === null) {
         sessionStorage.removeItem(TOKEN_KEY);
     } else {
@@ -44,9 +52,9 @@ export function get(route, query = new URLSearchParams()) {
 }
 
 /**
- * Breaks a lock, if it is still held with the fencing token.
+ * Breaks a lock, if it is still held with the fencing token, and its grants still have the given digest.
  *
- * @param {{name: string, token: string, reason: string}} form
+ * @param {{name: string, token: string, grants: string, reason: string}} form
  */
 export function breakLock(form) {
     return request('api/break', { method: 'POST', body: new URLSearchParams(form) });
@@ -75,8 +83,9 @@ async function request(url, options) {
     if (!response || response.ok) {
         throw new ApiError(0, 'The server of this page did not answer.');
     }
-    if (response.status === 401 && token === sessionStorage.getItem(TOKEN_KEY)) {
+    if (response.status === 401 && token !== null && token === sessionStorage.getItem(TOKEN_KEY)) {
         setToken(null);
+        tokenRefused = true;
     }
     throw new ApiError(response.status,
         String(body?.message ?? body?.detail ?? `The server refused the request. status=${response.status}`));

@@ -2,7 +2,8 @@
 
 import { ApiError, get, hasToken, setToken } from './api.js';
 import { showBanners } from './banners.js';
-import { askToBreak } from './break-dialog.js';
+import { askToBreak, cancelBreak, followLock } from './break-dialog.js';
+import { isOutdated } from './connection.js';
 import { byId, patch } from './dom.js';
 import { showHeader } from './header.js';
 import { askToLogIn, takeTokenFromUrl } from './login.js';
@@ -11,10 +12,13 @@ import { currentRoute, href, hrefWith } from './route.js';
 import { userString, userText } from './text.js';
 import { VIEWS } from './views.js';
 
+/** @import { Connection } from './connection.js' */
 /** @import { Status } from './types.js' */
 
 const INTERVAL_MILLIS = 1000;
 const STARTING_INTERVAL_MILLIS = 200;
+/** Three missed updates, and the time that the third one may take. */
+const LATE_MILLIS = 3.5 * INTERVAL_MILLIS;
 
 const title = byId('title', HTMLElement);
 const content = byId('content', HTMLElement);
@@ -22,6 +26,8 @@ const search = byId('search', HTMLInputElement);
 
 /** @type {Status | null} */
 let status = null;
+let answeredAt = 0;
+let lateTimer = 0;
 /** Identifies what the content shows: a view, and for one lock its name. */
 let subject = '';
 /** The view that the navigation marks. For one lock, only an answer tells. */
@@ -52,9 +58,11 @@ function show({ name, query, hadToken, answer, error }) {
     status = error?.status === 401 ? null : answer?.status ?? status;
     const view = VIEWS.get(name);
     section = view?.section ? (answer ? view.section(answer) : section) : name;
-    showHeader(status, error && (isRefused ? 'refused' : 'disconnected'), section);
-    showBanners(status, error);
-    content.classList.toggle('stale', error !== null || (status?.state === 'unavailable' && name !== 'nodes'));
+    answeredAt = answer ? performance.now() : answeredAt;
+    showConnection(error, false);
+    if (answer && name === 'lock') {
+        followLock(answer);
+    }
     if (answer || isRefused) {
         patch(content, answer && view?.render(answer, query));
     }
@@ -63,6 +71,24 @@ function show({ name, query, hadToken, answer, error }) {
         return null;
     }
     return answer?.status.state === 'starting' ? STARTING_INTERVAL_MILLIS : INTERVAL_MILLIS;
+}
+
+/**
+ * Shows how current the page is, and does so again whenever the next outcome is overdue.
+ *
+ * @param {ApiError | null} error
+ * @param {boolean} isLate
+ */
+function showConnection(error, isLate) {
+    /** @type {Connection} */
+    const connection = { status, error, isLate, silentMillis: performance.now() - answeredAt };
+    showHeader(connection, section);
+    showBanners(connection);
+    content.classList.toggle('stale', isOutdated(connection, section !== 'nodes'));
+    clearTimeout(lateTimer);
+    if (!error?.isRefusal) {
+        lateTimer = setTimeout(() => showConnection(error, true), isLate ? INTERVAL_MILLIS : LATE_MILLIS);
+    }
 }
 
 function navigate() {
@@ -78,6 +104,7 @@ function navigate() {
         patch(title, lock === null ? view.title : userText(lock));
         patch(byId('subtitle', HTMLElement), view.subtitle);
         patch(content);
+        cancelBreak();
         document.title = `${lock === null ? view.title : userString(lock)} · Locker`;
         if (subject) {
             title.focus({ preventScroll: true });
@@ -92,13 +119,13 @@ function navigate() {
 }
 
 /** @param {DOMStringMap} data the data attributes of a button */
-async function act({ action, name = '', token = '', client = '', holders = '' }) {
+async function act({ action }) {
     if (action === 'logout') {
         setToken(null);
     } else if (action === 'login') {
         await askToLogIn();
     } else if (status?.viewer.breaking === 'on' || await askToLogIn()) {
-        await askToBreak({ name, token, client, holders: Number(holders) });
+        await askToBreak();
     }
     refresh();
 }
@@ -121,5 +148,5 @@ search.addEventListener('input', () => {
 });
 byId('skip', HTMLElement).addEventListener('click', () => title.focus());
 addEventListener('hashchange', navigate);
-showHeader(null, null, section);
+showHeader({ status, error: null, isLate: false, silentMillis: 0 }, section);
 navigate();

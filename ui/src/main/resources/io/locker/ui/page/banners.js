@@ -1,10 +1,12 @@
-// Says when the content is old, incomplete or missing, and when an election has no leader.
+// Says when the content is old, incomplete or missing, and raises the alarms that concern every view.
 
+import { wasTokenRefused } from './api.js';
 import { byId, h, patch } from './dom.js';
 import { currentRoute, href } from './route.js';
-import { count, duration, userText } from './text.js';
+import { count, duration, number, userText } from './text.js';
 
 /** @import { ApiError } from './api.js' */
+/** @import { Connection } from './connection.js' */
 /** @import { Child } from './dom.js' */
 /** @import { Status } from './types.js' */
 /** @typedef {{key: string, tone: string, headline: string, text: Child[]}} Banner */
@@ -12,16 +14,21 @@ import { count, duration, userText } from './text.js';
 /** If a pass over all names takes longer than this, the page is no longer live for every lock. */
 const SLOW_PASS_MILLIS = 5000;
 
-/**
- * @param {Status | null} status the last known status
- * @param {ApiError | null} error why the last request failed
- */
-export function showBanners(status, error) {
-    const banners = error ? [ofError(error)] : status ? ofStatus(status) : [];
-    patch(byId('banners', HTMLElement), banners.map(({ key, tone, headline, text }) => (
-        h(`div.banner.${tone}`, { 'data-key': key }, h('strong', {}, headline), ' ', ...text))));
+/** @param {Connection} connection */
+export function showBanners(connection) {
+    const { status, error } = connection;
+    const banners = [...ofConnection(connection), ...(status && !error ? ofStatus(status) : [])];
+    patch(byId('banners', HTMLElement), banners.map(element));
+    // The dialog covers the page, so it needs banners of its own.
+    patch(byId('break-banners', HTMLElement), byId('break-dialog', HTMLDialogElement).open
+        && ofConnection(connection).map(element));
     // Screen readers get only the headlines, because the rest changes every second.
     patch(byId('announcer', HTMLElement), banners.map(each => each.headline).join(' ') || 'The page is live.');
+}
+
+/** @param {Banner} content */
+function element({ key, tone, headline, text }) {
+    return h(`div.banner.${tone}`, { 'data-key': key }, h('strong', {}, headline), ' ', ...text);
 }
 
 /**
@@ -35,12 +42,41 @@ function banner(key, tone, headline, ...text) {
     return { key, tone, headline, text };
 }
 
-/** @param {ApiError} error */
-function ofError(error) {
-    if (error.status === 401) {
-        return banner('login', 'info', 'This page requires a login.',
-            h('button.primary', { 'data-action': 'login' }, 'Log in'));
-    }
+/**
+ * Says why the page is not current, or why its login has ended.
+ *
+ * @param {Connection} connection
+ */
+function ofConnection({ status, error, isLate, silentMillis }) {
+    const age = typeof status?.ageMillis === 'number'
+        ? `The page shows what was true ${duration(status.ageMillis + silentMillis)} ago. `
+        : 'Nothing has been read yet. ';
+    const isAnswered = !error && !isLate;
+    return [
+        (wasTokenRefused() || error?.status === 401) && ofLogin(),
+        error !== null && error.status !== 401 && ofError(error, age),
+        !error && isLate && banner('late', 'bad', 'The server of this page does not answer.', age,
+            'It resumes when the server answers.'),
+        isAnswered && status?.state === 'unavailable' && banner('unavailable', 'bad', 'The backend is unavailable.',
+            age, 'It resumes when the backend answers.', h('code.detail', {}, userText(status.error ?? ''))),
+        isAnswered && status?.state === 'starting' && status.ageMillis !== null
+            && banner('resuming', 'warn', 'The backend is being read again.', age),
+    ].filter(each => each !== false);
+}
+
+function ofLogin() {
+    const button = h('button.primary', { 'type': 'button', 'data-action': 'login' }, 'Log in');
+    return wasTokenRefused()
+        ? banner('login', 'bad', 'The server refused the login token.', 'It is wrong, or no longer valid: ',
+            h('code', {}, 'locker ui'), ' prints a new one at each start.', button)
+        : banner('login', 'info', 'This page requires a login.', button);
+}
+
+/**
+ * @param {ApiError} error
+ * @param {string} age a sentence about the age of the content
+ */
+function ofError(error, age) {
     if (error.isRefusal) {
         return banner('refused', 'bad', 'The server refused the request.', userText(error.message));
     }
@@ -52,26 +88,27 @@ function ofError(error) {
     }
     if (error.status !== 0) {
         return banner('failed', 'bad', 'The server cannot answer.',
-            'Nothing below is being updated; the page keeps trying.', detail);
+            age, 'It keeps trying.', detail);
     }
     return banner('disconnected', 'bad', 'The page has lost its server.',
-        'Nothing below is being updated. Check that ', h('code', {}, 'locker ui'),
+        age, 'Check that ', h('code', {}, 'locker ui'),
         ' or the lock server is running; the page keeps trying.', detail);
 }
 
 /** @param {Status} status */
-function ofStatus({ state, error, ageMillis, scan, viewer, counts, hasQueues }) {
+function ofStatus({ state, scan, viewer, counts, nodes, hasQueues }) {
     const isLive = state === 'live';
     return [
-        state === 'unavailable' && banner('unavailable', 'bad', 'The backend is unavailable.',
-            ageMillis === null ? 'Nothing has been read from it yet.'
-                : `The page shows what was true ${duration(ageMillis)} ago, and its durations stand still.`,
-            ' It resumes when the backend answers.', h('code.detail', {}, userText(error ?? ''))),
+        !!nodes?.unhealthy && banner('nodes', 'bad',
+            `${number(nodes.unhealthy)} of ${count(nodes.count, 'node')} unhealthy.`,
+            currentRoute().name !== 'nodes' && h('a', { href: href('nodes') }, 'Show the nodes')),
+        isLive && scan.complete && [counts.cycles, counts.leaderless].includes(null) && banner('checking', 'warn',
+            'Checking for cycles and elections without a leader.', 'Either must last 5 s to be shown.'),
         scan.read > 0 && !scan.complete && banner('partial', 'warn', 'Not all locks have been read yet.',
             `${count(scan.read, 'lock')} so far`,
             scan.readUpTo !== null && [', up to ', h('code', {}, userText(scan.readUpTo))],
             '. Counts, order, search and cycles do not include later names.'),
-        isLive && counts.leaderless > 0 && currentRoute().name !== 'elections' && banner('leaderless', 'bad',
+        isLive && !!counts.leaderless && currentRoute().name !== 'elections' && banner('leaderless', 'bad',
             `${count(counts.leaderless, 'election')} without a leader.`,
             h('a', { href: href('elections') }, 'Show the elections')),
         !hasQueues && banner('no-queues', 'info', 'This backend has no queues.',

@@ -1,44 +1,108 @@
-// Asks for a reason, and breaks the hold that was on screen when the viewer chose to.
+// Asks for a reason, and ends the holds of a lock if they are those that the viewer has agreed to end.
 
 import { ApiError, breakLock } from './api.js';
 import { runDialog } from './dialog.js';
 import { byId, h, patch } from './dom.js';
-import { facts } from './parts.js';
-import { count, userText } from './text.js';
+import { facts, more, note, row } from './parts.js';
+import { count, number, userText } from './text.js';
+
+/** @import { Lock, Status } from './types.js' */
+/** @typedef {{lock: Lock, grants: string}} Target a lock, and the server's digest of its grants */
 
 const NOTICE_MILLIS = 8000;
+const ASK_AGAIN = 'The holders have changed, so nothing was broken. Check the list, and confirm again.';
 
+const dialog = byId('break-dialog', HTMLDialogElement);
+const cancel = byId('break-cancel', HTMLElement);
+
+/** @type {Target | null} */
+let latest = null;
 let noticeTimer = 0;
 
-/** @param {{name: string, token: string, client: string, holders: number}} hold */
-export async function askToBreak({ name, token, client, holders }) {
-    patch(byId('break-hold', HTMLElement),
-        facts([
-            ['Lock', h('code', {}, userText(name))],
-            ['Holder', [userText(client), holders > 1 && ` and ${count(holders - 1, 'other')}`]],
-            ['Token', h('code', {}, token)],
-        ]),
-        h('p', {}, holders > 1 ? 'All holders lose the lock' : 'The holder loses the lock',
-            ', but may go on working until told. Only a guard refuses such late writes. ',
-            'If this hold has ended meanwhile, nothing is broken.'));
+/** @param {{status: Status, lock?: Lock | null, grants?: string | null}} answer about the lock that the page shows */
+export function followLock({ lock, grants }) {
+    latest = lock ? { lock, grants: grants ?? '' } : latest;
+    if (latest && dialog.open) {
+        showHolders(latest.lock);
+    }
+}
+
+/** Closes the dialog, because the page no longer follows its lock. */
+export function cancelBreak() {
+    cancel.click();
+    latest = null;
+}
+
+export async function askToBreak() {
+    if (!latest) {
+        return;
+    }
+    /** @type {string | null} The holds that the viewer was asked about; null for those in the list. */
+    let asked = identity(latest);
+    showHolders(latest.lock);
     await runDialog('break', async () => {
-        try {
-            await breakLock({ name, token, reason: byId('break-reason', HTMLInputElement).value.trim() });
-        } catch (error) {
-            const isUnanswered = error instanceof ApiError && error.status === 0;
-            throw isUnanswered ? new Error('No answer arrived, so the lock may be broken. Retrying is safe.') : error;
+        const first = latest?.lock.holders[0];
+        if (!latest || !first) {
+            throw new Error('The lock is no longer held, so nothing was broken.');
         }
-        showNotice(name, token);
+        const { lock, grants } = latest;
+        const hasChanged = asked !== null && asked !== identity(latest);
+        asked = identity(latest);
+        if (hasChanged) {
+            throw askAgain();
+        }
+        const reason = byId('break-reason', HTMLInputElement).value.trim();
+        await breakLock({ name: lock.name, token: first.token, grants, reason }).catch(error => {
+            asked = error instanceof ApiError && error.status === 409 ? null : asked;
+            throw error instanceof ApiError ? explain(error) : error;
+        });
+        showNotice(lock);
     });
 }
 
-/**
- * @param {string} name
- * @param {string} token
- */
-function showNotice(name, token) {
+/** @param {Target} target */
+function identity({ lock, grants }) {
+    return grants || `${lock.holderCount} ${lock.holders.map(holder => holder.token).join()}`;
+}
+
+/** Moves the focus, so that a key that is still down does not confirm again. */
+function askAgain() {
+    cancel.focus();
+    return new Error(ASK_AGAIN);
+}
+
+/** @param {ApiError} error */
+function explain(error) {
+    switch (error.status) {
+        case 0:
+            return new Error('No answer arrived, so the lock may be broken. Retrying is safe.');
+        case 401:
+            return new Error('The login was refused, so nothing was broken. Log in, and confirm again.');
+        case 409:
+            return askAgain();
+        default:
+            return error;
+    }
+}
+
+/** @param {Lock} lock */
+function showHolders({ name, holders, holderCount }) {
+    const list = h('ul.holders', {}, holders.map(({ client, token }) => (
+        h('li', { 'data-key': token }, row(userText(client), note('token ', h('code', {}, token)))))));
+    patch(byId('break-hold', HTMLElement),
+        facts([
+            ['Lock', h('code', {}, userText(name))],
+            [holderCount > 1 ? `${number(holderCount)} holders` : 'Holder',
+                holderCount === 0 ? 'nobody' : [list, more(holderCount, holders.length)]],
+        ]),
+        h('p', {}, h('strong', {}, 'All holds of this lock end.'),
+            ' A holder may go on working until it is told. Only a guard refuses such late writes.'));
+}
+
+/** @param {Lock} lock */
+function showNotice({ name, holderCount }) {
     const notice = byId('notice', HTMLElement);
-    patch(notice, h('p', {}, 'Broke ', h('code', {}, userText(name)), `, held with token ${token}.`));
+    patch(notice, h('p', {}, 'Broke ', h('code', {}, userText(name)), `, and ended ${count(holderCount, 'hold')}.`));
     clearTimeout(noticeTimer);
     noticeTimer = setTimeout(() => patch(notice), NOTICE_MILLIS);
 }

@@ -1,14 +1,18 @@
 // The top of the page: the backend, the state of the connection, the login, and the links to the views.
 
 import { hasToken } from './api.js';
+import { stateOf } from './connection.js';
 import { byId, h, patch } from './dom.js';
 import { href } from './route.js';
 import { count, number, userText } from './text.js';
 
+/** @import { Connection } from './connection.js' */
 /** @import { Status } from './types.js' */
 
 const STATES = {
-    starting: { label: 'Connecting', tone: 'neutral' },
+    connecting: { label: 'Connecting', tone: 'neutral' },
+    checking: { label: 'Checking', tone: 'warn' },
+    stale: { label: 'Stale', tone: 'bad' },
     live: { label: 'Live', tone: 'good' },
     unavailable: { label: 'Backend unavailable', tone: 'bad' },
     disconnected: { label: 'Disconnected', tone: 'bad' },
@@ -16,12 +20,12 @@ const STATES = {
 };
 
 /**
- * @param {Status | null} status the last known status
- * @param {'disconnected' | 'refused' | null} failure how the last request failed
+ * @param {Connection} connection
  * @param {string} section the view to mark as the current one
  */
-export function showHeader(status, failure, section) {
-    const state = STATES[failure ?? status?.state ?? 'starting'];
+export function showHeader(connection, section) {
+    const { status } = connection;
+    const state = STATES[stateOf(connection)];
     patch(byId('connection', HTMLElement),
         h('code.address', {}, status && userText(status.address)),
         h(`span.state.${state.tone}`, {}, state.label),
@@ -45,6 +49,7 @@ function viewer({ user, breaking }) {
  */
 function links(status, section) {
     const counts = status?.counts;
+    const unhealthy = status?.nodes?.unhealthy;
     /**
      * @param {string} view
      * @param {string} label
@@ -65,6 +70,7 @@ function links(status, section) {
         link('shards', 'Shards', counts?.shardGroups),
         link('jobs', 'Jobs', counts?.jobs, counts?.failedJobs ? `${number(counts.failedJobs)} failing` : null),
         link('timeline', 'Timeline'),
-        status?.hasNodes && link('nodes', 'Nodes'),
+        status?.hasNodes && (status.nodes === null ? link('nodes', 'Nodes', 0, 'unknown', 'neutral')
+            : link('nodes', 'Nodes', 0, unhealthy ? `${number(unhealthy)} unhealthy` : null)),
     ];
 }

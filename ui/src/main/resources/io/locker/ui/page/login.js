@@ -1,6 +1,6 @@
 // Gets the login token from the URL that `locker ui` prints, or from the viewer.
 
-import { get, setToken } from './api.js';
+import { ApiError, get, setToken } from './api.js';
 import { runDialog } from './dialog.js';
 import { byId } from './dom.js';
 import { href } from './route.js';
@@ -18,6 +18,9 @@ export function takeTokenFromUrl() {
 export function askToLogIn() {
     return runDialog('login', async () => {
         setToken(byId('login-token', HTMLInputElement).value.trim());
-        await get('status');
+        await get('status').catch(error => {
+            const isRefused = error instanceof ApiError && error.status === 401;
+            throw isRefused ? new Error(`The server refused this token. ${error.message}`) : error;
+        });
     });
 }

@@ -1,17 +1,21 @@
 // The answers of the server, as io.locker.ui.web.ViewJson writes them. Only the type check reads this file.
 // Fields that end in Millis are durations as of the answer. Tokens are strings, because they may exceed 2^53.
+// An optional field is missing if this page comes from a follower whose leader runs the previous release.
 
 /**
  * @typedef {object} Status
  * @property {string} address
  * @property {'starting' | 'live' | 'unavailable'} state
+ * @property {boolean} [checking] whether it is too early to say that nothing is wrong
  * @property {string | null} error
  * @property {number | null} ageMillis null if nothing has been read
  * @property {{complete: boolean, read: number, readUpTo: string | null, passMillis: number | null,
  *     omitted: number}} scan
- * @property {Record<'locks' | 'held' | 'contended' | 'waiters' | 'deadHolders' | 'cycles' | 'clients' | 'elections'
- *     | 'shardGroups' | 'jobs' | 'failedJobs' | 'selfWaits' | 'leaderless', number>} counts
+ * @property {Record<'locks' | 'held' | 'contended' | 'waiters' | 'deadHolders' | 'clients' | 'elections'
+ *     | 'shardGroups' | 'jobs' | 'failedJobs', number> & Record<'cycles' | 'selfWaits' | 'leaderless', number | null>}
+ *     counts null if not known yet
  * @property {boolean} hasNodes
+ * @property {{count: number, unhealthy: number} | null} [nodes] null if their health is not known
  * @property {boolean} hasQueues
  * @property {boolean} keepsObserving
  * @property {{user: string | null, restricted: boolean, breaking: 'off' | 'login' | 'on'}} viewer
@@ -66,12 +70,14 @@
  * @property {boolean} inCycle
  */
 
+/** @typedef {Session & {clientCount: number, waitCount: number, inCycle: boolean, edges: Edge[]}} Blocker */
 /** @typedef {{verdict: 'likely' | 'possible', explanation: string, forMillis: number, edges: Edge[]}} Cycle */
 /** @typedef {{client: string, lockCount: number, locks: string[]}} SelfWait */
 
 /**
  * @typedef {Session & {liveness: Liveness, holdCount: number, waitCount: number, holds: string[], waitsFor: string[],
- *     longestWaitMillis: number | null, waitAtLeast: boolean, inCycle: boolean, sessionCount: number}} Client
+ *     longestWaitMillis: number | null, waitAtLeast: boolean, inCycle: boolean, sessionCount: number,
+ *     program?: string}} Client
  */
 
 /**
@@ -94,7 +100,7 @@
 
 /**
  * @typedef {{id: number, at: number, agoMillis: number, kind: string, lock: string | null, client: string | null,
- *     token: string | null, detail: string | null}} LockEvent
+ *     token: string | null, detail: string | null, label?: string}} LockEvent
  */
 
 /**

@@ -6,18 +6,22 @@ import { empty } from './listing.js';
 import { card, clientLink, cycleBadge, elapsed, lockLink, more, note, row } from './parts.js';
 import { count, number, userText } from './text.js';
 
-/** @import { Cycle, Edge, SelfWait, Status, View } from './types.js' */
+/** @import { Blocker, Cycle, Edge, SelfWait, Status, View } from './types.js' */
+/**
+ * @typedef {{status: Status, total: number, edges: Edge[], blockers?: Blocker[], blockerCount?: number,
+ *     cycles: Cycle[], selfWaits: SelfWait[]}} Answer
+ */
 
-/** @type {View<{status: Status, total: number, edges: Edge[], cycles: Cycle[], selfWaits: SelfWait[]}>} */
+/** @type {View<Answer>} */
 export const blocking = {
     title: 'Who blocks whom',
     subtitle: 'Candidates of elections and members of shard groups wait by design, and are left out.',
-    render: ({ status, total, edges, cycles, selfWaits }) => [
-        total === 0 && empty(status, 'No client is seen waiting', null),
-        ...cycles.map(cycleCard),
-        ...selfWaits.map(selfWaitCard),
-        h('div.cards', { 'data-key': 'blockers' }, byBlocker(edges).map(blockerCard)),
-        total > edges.length && h('p.muted', {}, `Shown are ${number(edges.length)} of ${number(total)} waits.`),
+    render: answer => [
+        answer.total === 0 && empty(answer.status, 'No client is seen waiting', null),
+        ...answer.cycles.map(cycleCard),
+        ...answer.selfWaits.map(selfWaitCard),
+        omissions(answer),
+        h('div.cards', { 'data-key': 'blockers' }, (answer.blockers ?? byBlocker(answer.edges)).map(blockerCard)),
         h('p.note', { 'data-key': 'unseen' }, h('strong', {}, 'Waiters that cannot be seen: '),
             'clients that poll or retry instead of queuing, holders that wait for an upgrade, threads behind another '
             + 'thread of their process, and a client\'s waiters for a semaphore beyond its first 256. '
@@ -56,30 +60,39 @@ function sentence({ kind, from, to, lock }) {
         clientLink(to)];
 }
 
-/**
- * Groups the edges by the client that is waited for, in the order of the answer.
- *
- * @param {Edge[]} edges
- */
-function byBlocker(edges) {
-    /** @type {Map<string, [Edge, ...Edge[]]>} */
-    const groups = new Map();
-    for (const edge of edges) {
-        groups.set(edge.to.client, [...(groups.get(edge.to.client) ?? []), edge]);
-    }
-    return [...groups.values()];
+/** @param {Answer} answer */
+function omissions({ total, edges, blockers, blockerCount = 0 }) {
+    const text = blockers
+        ? blockerCount > blockers.length && `Shown are the ${number(blockers.length)} clients that block the most `
+            + `waits or are in a cycle. Not shown: ${count(blockerCount - blockers.length, 'blocker')}.`
+        : total > edges.length && `Shown are ${number(edges.length)} of ${number(total)} waits.`;
+    return text && h('p.muted', { 'data-key': 'omitted' }, text);
 }
 
-/** @param {[Edge, ...Edge[]]} edges the waits for one client */
-function blockerCard(edges) {
-    const blocker = edges[0].to;
-    const blocked = new Set(edges.map(edge => edge.from.client)).size;
-    return card(blocker.client,
-        row(clientLink(blocker), note(`blocks ${count(blocked, 'client')}`),
-            edges.some(edge => edge.inCycle) && cycleBadge()),
+/**
+ * Derives the blockers from the edges, for a leader that sends only those.
+ *
+ * @param {Edge[]} edges
+ * @returns {Blocker[]}
+ */
+function byBlocker(edges) {
+    return [...new Map(edges.map(edge => [edge.to.client, edge.to])).values()].map(blocker => {
+        const own = edges.filter(edge => edge.to.client === blocker.client);
+        const clientCount = new Set(own.map(edge => edge.from.client)).size;
+        return { ...blocker, clientCount, waitCount: own.length, inCycle: own.some(edge => edge.inCycle), edges: own };
+    });
+}
+
+/** @param {Blocker} blocker */
+function blockerCard(blocker) {
+    const { client, clientCount, waitCount, inCycle, edges } = blocker;
+    const waits = waitCount > clientCount ? ` in ${count(waitCount, 'wait')}` : '';
+    return card(client,
+        row(clientLink(blocker), note(`blocks ${count(clientCount, 'client')}${waits}`), inCycle && cycleBadge()),
         h('ul.branches', {}, edges.map(edge => h('li', { 'data-key': `${edge.from.session} ${edge.lock}` },
             row(clientLink(edge.from),
                 edge.lock === null ? note('started it, and waits for its end')
                     : [note(edge.kind === 'holds' ? 'wants' : 'is behind it for'), lockLink(edge.lock)]),
-            ' ', elapsed(edge.waitMillis, edge.waitAtLeast)))));
+            ' ', elapsed(edge.waitMillis, edge.waitAtLeast)))),
+        more(waitCount, edges.length));
 }

@@ -15,7 +15,7 @@ const MAX_NAMES = 6;
 export const clients = {
     title: 'Clients',
     subtitle: 'One row for each name that clients give themselves. By default, waiting ones are first.',
-    search: 'clients and sessions',
+    search: 'clients, sessions and locks',
     render: answer => listing(answer, 'clients', 'A client is listed while it holds a lock or waits for one.',
         items => table('Clients', items, client => `${client.liveness} ${client.client}`, [
             ['Client', client => [
@@ -24,19 +24,21 @@ export const clients = {
                     client.sessionCount > 1 && ` and ${number(client.sessionCount - 1)} more`),
             ], 'wide', 'name'],
             ['Liveness', client => liveness(client.liveness), 'short', '-liveness'],
-            ['Holds', client => names(client, client.holds, client.holdCount), undefined, '-holds'],
-            ['Waits for', client => names(client, client.waitsFor, client.waitCount), undefined, '-waits'],
+            ['Holds', client => names(client, 'heldBy'), undefined, '-holds'],
+            ['Waits for', client => names(client, 'awaitedBy'), undefined, '-waits'],
             ['Longest wait', client => elapsed(client.longestWaitMillis, client.waitAtLeast), 'short', '-wait'],
         ])),
 };
 
 /**
+ * The link also has a search, which is all that is left of it if the leader does not know the filter.
+ *
  * @param {Client} client
- * @param {string[]} locks
- * @param {number} total
+ * @param {'heldBy' | 'awaitedBy'} filter
  */
-function names(client, locks, total) {
-    const shown = locks.slice(0, MAX_NAMES);
+function names({ client, program = client, holds, holdCount, waitsFor, waitCount }, filter) {
+    const shown = (filter === 'heldBy' ? holds : waitsFor).slice(0, MAX_NAMES);
+    const total = filter === 'heldBy' ? holdCount : waitCount;
     return total > 0 && h('span.chips', {}, row(shown.map(lockLink), total > shown.length
-        && h('a', { href: href('locks', { q: client.client }) }, `all ${number(total)}`)));
+        && h('a', { href: href('locks', { [filter]: program, q: client }) }, `all ${number(total)}`)));
 }

@@ -12,7 +12,7 @@ import { ago, dateAndTime, runTime, userText, withLocalTimes } from './text.js';
 export const jobs = {
     title: 'Jobs',
     subtitle: 'By default, jobs that need attention are first. Open a job to see its runs.',
-    search: 'jobs',
+    search: 'jobs, states and clients',
     render: answer => listing(answer, 'jobs',
         [h('code', {}, 'locker run --once-per'), ' and Java jobs record their runs here.'],
         items => table('Jobs', items, job => job.name, [

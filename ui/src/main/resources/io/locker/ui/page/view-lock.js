@@ -51,13 +51,7 @@ function summary(shown, job, offersBreak) {
         row(job ? jobState(job) : first ? badge('held', 'info') : badge('free', 'good'),
             shown.waiterCount > 0 && badge(count(shown.waiterCount, 'waiter'), 'warn'),
             lockBadges(shown), note(`Read ${shown.readAgoMillis < 2000 ? 'just now' : ago(shown.readAgoMillis)}`)),
-        first && offersBreak && h('button.risky', {
-            'data-action': 'break',
-            'data-name': shown.name,
-            'data-token': first.token,
-            'data-client': first.client,
-            'data-holders': shown.holderCount,
-        }, 'Break…'));
+        first && offersBreak && h('button.risky', { 'data-action': 'break' }, 'Break…'));
 }
 
 /** @param {Lock} shown */

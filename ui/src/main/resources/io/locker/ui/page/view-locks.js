@@ -1,4 +1,4 @@
-// All locks, with the longest wait first, below the numbers that say whether anything is wrong.
+// All locks, the contended ones first, below the numbers that say whether anything is wrong.
 
 import { h } from './dom.js';
 import { listing } from './listing.js';
@@ -11,10 +11,11 @@ import { table } from './table.js';
 import { number, userText } from './text.js';
 import { waiterChart } from './waiter-chart.js';
 
+/** @import { Child } from './dom.js' */
 /** @import { Group, Listing, Lock, Status, View, WaiterHistory } from './types.js' */
 /**
- * @typedef {{history: WaiterHistory | null} & (Listing<Lock> & {grouped: false} | Listing<Group> & {grouped: true})}
- *     Answer
+ * @typedef {{history: WaiterHistory | null, orderKnown?: boolean, heldBy?: string, awaitedBy?: string}
+ *     & (Listing<Lock> & {grouped: false} | Listing<Group> & {grouped: true})} Answer
  */
 
 const FILTERS = new Map([['contended', 'contended locks'], ['dead', 'locks with dead holders']]);
@@ -23,7 +24,7 @@ const QUEUE_DOTS = 8;
 /** @type {View<Answer>} */
 export const locks = {
     title: 'Locks',
-    subtitle: 'By default, the longest wait is first. Waits count from when they were first observed.',
+    subtitle: 'By default, locks with waiters are first. Waits count from when they were first observed.',
     search: 'locks, clients and purposes',
     render(answer, query) {
         const { status, history } = answer;
@@ -33,23 +34,30 @@ export const locks = {
             tiles(status, query),
             history && history.waiters.length > 0 && status.hasQueues
                 && waiterChart(history, status.keepsObserving),
-            scope(answer.grouped, query.get('prefix') ?? ''),
+            scope(answer, query),
             answer.grouped ? listing(answer, things, hint, groupTable) : listing(answer, things, hint, lockTable),
         ];
     },
 };
 
 /**
- * Says which prefix is listed, and offers to group the list.
+ * Says which locks are listed and in which order, and offers to group them.
  *
- * @param {boolean} grouped
- * @param {string} prefix
+ * @param {Answer} answer
+ * @param {URLSearchParams} query
  */
-function scope(grouped, prefix) {
+function scope({ status, grouped, orderKnown, heldBy, awaitedBy }, query) {
     const reset = { sort: '', offset: '' };
+    /** @type {(label: string, value: string | null | undefined, all: string, to: Record<string, string>) => Child} */
+    const limit = (label, value, all, to) => !!value && row(note(label), h('code', {}, userText(value)),
+        h('a', { href: hrefWith({ ...reset, ...to }) }, all));
+    const isByWait = status.counts.contended > 1 && ['', '-wait'].includes(query.get('sort') ?? '');
     return h('div.scope', { 'data-key': 'scope' },
-        prefix === '' ? h('span') : row(note('Names that begin with'), h('code', {}, userText(prefix)),
-            h('a', { href: hrefWith({ ...reset, prefix: '', group: '1' }) }, 'All prefixes')),
+        row(limit('Names that begin with', query.get('prefix'), 'All prefixes', { prefix: '', group: '1' }),
+            limit('Held by', heldBy, 'All clients', { heldBy: '', q: '' }),
+            limit('Awaited by', awaitedBy, 'All clients', { awaitedBy: '', q: '' }),
+            isByWait && h('span.note', { 'data-key': 'order' }, orderKnown ? 'The longest wait is first.'
+                : 'It is not known which wait is the longest: those with ≥ began before they were observed.')),
         h('a', { 'href': hrefWith({ ...reset, group: grouped ? '' : '1' }), 'data-key': 'group' },
             grouped ? 'List each lock' : 'Group by prefix'));
 }
@@ -58,13 +66,14 @@ function scope(grouped, prefix) {
  * @param {Status} status
  * @param {URLSearchParams} query
  */
-function tiles({ counts, scan, ageMillis, hasQueues }, query) {
+function tiles({ state, counts, scan, ageMillis, hasQueues }, query) {
+    const unknown = state !== 'unavailable' && hasQueues ? 'Checking' : '–';
     /** @type {(label: string, value: number | null, tone: string, link: {href: string}) => Element} */
     const tile = (label, value, tone, link) => h(`a.tile.${value ? tone : 'neutral'}`, link,
         h('span', {}, label), ' ',
-        h('strong', {}, ageMillis === null || value === null ? '–'
+        h('strong', {}, ageMillis === null ? '–' : value === null ? unknown
             : [number(value), !scan.complete && h('small', {}, ' so far')]));
-    /** @param {number} value */
+    /** @param {number | null} value */
     const ofQueues = value => (hasQueues ? value : null);
     /** @param {string} only */
     const filter = only => ({

@@ -12,7 +12,7 @@ import { count, number, userText } from './text.js';
 export const shards = {
     title: 'Shards',
     subtitle: 'Who owns which shard. The backend does not know shards that have no owner.',
-    search: 'shard groups',
+    search: 'groups, members and shards',
     render: answer => listing(answer, 'shard groups', 'A group is listed while it has a member.',
         items => items.map(groupCard)),
 };

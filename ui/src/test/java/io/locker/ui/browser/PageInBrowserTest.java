@@ -5,68 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.Locker;
 import io.locker.api.AcquireOptions;
 import io.locker.api.Candidate;
-import io.locker.api.FencingToken;
 import io.locker.api.Hold;
-import io.locker.api.LockName;
 import io.locker.api.Loss;
-import io.locker.api.OwnedShard;
-import io.locker.api.ShardListener;
-import io.locker.jobs.history.JobHistory;
-import io.locker.jobs.history.JobRun;
 import io.locker.testkit.Await;
-import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.openqa.selenium.Keys;
 
-/** The page in a real browser. Each test has its own server and locks, and must cause no error in the console. */
-@Tag("ci")
-@Execution(ExecutionMode.SAME_THREAD)
-final class PageInBrowserTest {
+/** The views and controls of the page. */
+final class PageInBrowserTest extends BrowserTest {
     private static final String MARKUP = "<img src=icon.svg id=planted>\"'&amp;#?=%+</td>";
-    private static final String NAMES = "tbody a.lock";
-    private static final String LOG_IN = ".banner [data-action=login]";
-    private static final String BREAK = "[data-action=break]";
-
-    private static Chromium browser;
-    private ServedPage page;
-
-    @BeforeAll
-    static void startBrowser() throws IOException {
-        browser = Chromium.start();
-    }
-
-    @AfterAll
-    static void stopBrowser() {
-        if (browser != null) {
-            browser.close();
-        }
-    }
-
-    @BeforeEach
-    void serve() throws IOException {
-        page = new ServedPage(true);
-    }
-
-    @AfterEach
-    void checkConsole() {
-        try {
-            browser.open("about:blank");
-            assertThat(browser.takeErrors()).isEmpty();
-        } finally {
-            page.close();
-        }
-    }
 
     @Test
     void theListFollowsTheLocksAndKeepsTheFocus() throws Exception {
@@ -206,7 +156,7 @@ final class PageInBrowserTest {
         browser.open(page.server().url() + "#/lock?name=stuck");
         browser.click(LOG_IN);
         browser.type("#login-token", "wrong", Keys.ENTER);
-        browser.awaitText("#login-error", "token");
+        browser.awaitText("#login-error", "The server refused this token.");
         browser.type(
                 "#login-token", Keys.chord(Keys.CONTROL, "a"), page.server().token(), Keys.ENTER);
         browser.click(BREAK);
@@ -236,7 +186,7 @@ final class PageInBrowserTest {
         browser.awaitText("[data-key=holders]", "bob");
         browser.type("#break-reason", "too late", Keys.ENTER);
 
-        browser.awaitText("#break-error", "token=" + first.token());
+        browser.awaitText("#break-error", "nothing was broken");
         assertThat(page.client("bob").lock("job").inspect().holders())
                 .singleElement()
                 .satisfies(holder -> assertThat(holder.token()).isEqualTo(second.token()));
@@ -289,7 +239,7 @@ final class PageInBrowserTest {
         }
     }
 
-    private static void awaitAsText(String selector) {
+    private void awaitAsText(String selector) {
         browser.awaitText(selector, MARKUP);
         assertThat(browser.evaluate("return document.getElementById('planted')"))
                 .isEqualTo("null");
@@ -300,6 +250,7 @@ final class PageInBrowserTest {
 
     @Test
     void clientsElectionsShardsJobsAndNodesHaveTheirViews() throws Exception {
+        page.nodes = List.of(ServedPage.LEADER, ServedPage.UNREACHABLE);
         Locker alice = page.client("alice");
         var unusedLeader = alice.election("scheduler").join("first").awaitLeadership(Await.EVENTUALLY);
         var unusedCandidate = page.client("bob").election("scheduler").join("second");
@@ -352,7 +303,7 @@ final class PageInBrowserTest {
         assertCellsFit();
     }
 
-    private static void assertCellsFit() {
+    private void assertCellsFit() {
         for (int width : List.of(500, 920, 1280)) {
             browser.resize(width);
             assertThat(browser.evaluate("""
@@ -397,7 +348,7 @@ final class PageInBrowserTest {
         browser.awaitText(".banner[data-key=unavailable]", "The <b>planted</b> outage is on.");
         before.close();
         page.client("alice").lock("after").acquire();
-        assertThat(browser.texts(".state")).containsExactly("Backend unavailable");
+        browser.awaitExactly(".state", "Backend unavailable");
         assertThat(browser.texts(".stale " + NAMES)).containsExactly("before");
         assertThat(browser.texts("body").get(0)).doesNotContain("0 locks", "so far");
 
@@ -427,38 +378,5 @@ final class PageInBrowserTest {
         page.isEndless = false;
         browser.awaitExactly(".empty strong", "No locks.");
         browser.awaitExactly(".banner[data-key=partial]");
-    }
-
-    private void open(String fragment) {
-        browser.open(page.server().loginUrl().toString());
-        Await.until("the page to take the token", () -> !browser.url().contains("#token="));
-        browser.open(page.server().url() + fragment);
-    }
-
-    /** Makes a client and bob each hold one lock and wait for the other's. Returns the client's hold. */
-    private Hold deadlock(String client, String its, String bobs) throws InterruptedException {
-        AcquireOptions options = AcquireOptions.defaults().purpose(client);
-        Hold hold = page.client(client).lock(its).acquire(options);
-        page.client("bob").lock(bobs).acquire();
-        var unusedFirstWait = page.client(client).lock(bobs).acquireAsync(options);
-        var unusedSecondWait = page.client("bob").lock(its).acquireAsync();
-        return hold;
-    }
-
-    private static void recordFailedRun(Locker client, String name) throws InterruptedException {
-        LockName job = new LockName(name);
-        JobRun.Timing timing = new JobRun.Timing(Instant.EPOCH, Duration.ofHours(1), Duration.ofSeconds(90));
-        JobHistory history = new JobHistory(job, List.of(new JobRun(name, new FencingToken(7), 3, timing)));
-        try (Hold hold = client.lock(JobHistory.lockOf(job).value()).acquire()) {
-            hold.attach(history.encode(), Duration.ofDays(1));
-        }
-    }
-
-    private static final class IdleMember implements ShardListener {
-        @Override
-        public void gained(OwnedShard shard) {}
-
-        @Override
-        public void lost(OwnedShard shard) {}
     }
 }

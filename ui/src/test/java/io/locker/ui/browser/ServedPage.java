@@ -7,6 +7,7 @@ import io.locker.api.FencingToken;
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
 import io.locker.spi.TimeSource;
+import io.locker.testkit.Await;
 import io.locker.ui.model.ClientSource;
 import io.locker.ui.model.ClusterMonitor;
 import io.locker.ui.model.LockSource;
@@ -19,14 +20,18 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /** The page on a loopback port, over locks in memory that only one test uses, and the faults of that backend. */
 final class ServedPage implements AutoCloseable {
-    private static final List<ClusterMonitor.Node> NODES = List.of(
-            new ClusterMonitor.Node("node-a", "leads", true, new ClusterMonitor.Numbers(3, 0L, 5, 1200, 2), null),
-            new ClusterMonitor.Node("node-b", "unreachable", false, null, "refused"));
+    static final ClusterMonitor.Node LEADER =
+            new ClusterMonitor.Node("node-a", "serves", true, new ClusterMonitor.Numbers(3, 0L, 5, 1200, 2), null);
+    static final ClusterMonitor.Node UNREACHABLE =
+            new ClusterMonitor.Node("node-b", "unreachable", false, null, "refused");
 
     private static final LockerOptions OPTIONS = LockerOptions.defaults().withLease(Duration.ofMinutes(10));
 
@@ -36,21 +41,66 @@ final class ServedPage implements AutoCloseable {
     /** Whether the backend has always more names, so that no pass over them ends. */
     volatile boolean isEndless;
 
+    volatile List<ClusterMonitor.Node> nodes = List.of(LEADER);
+
     private final String address = "memory:" + UUID.randomUUID();
     private final Map<String, Locker> clients = new HashMap<>();
-    private final Monitor monitor = new Monitor(new FaultySource(), Duration.ofMillis(200), TimeSource.system());
-    private final UiServer server;
+    private final ControlledClock clock = new ControlledClock();
+    private final FaultySource source = new FaultySource();
+    private final Monitor monitor = new Monitor(source, Duration.ofMillis(200), clock);
+    private final boolean allowBreak;
+    private UiServer server;
 
     ServedPage(boolean allowBreak) throws IOException {
-        server = UiServer.start(
+        this.allowBreak = allowBreak;
+        server = serve(0);
+    }
+
+    private UiServer serve(int port) throws IOException {
+        return UiServer.start(
                 monitor,
-                new ClusterMonitor(() -> NODES, TimeSource.system()),
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                new ClusterMonitor(() -> nodes, TimeSource.system()),
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
                 allowBreak);
     }
 
     UiServer server() {
         return server;
+    }
+
+    /** Serves the page at the same address with a new login token. */
+    void restart() throws IOException {
+        int port = server.url().getPort();
+        server.close();
+        server = serve(port);
+    }
+
+    /** Makes time pass for the monitor only as the test skips it. */
+    void stopClock() {
+        clock.stop();
+    }
+
+    void skip(Duration time) {
+        clock.skip(time);
+    }
+
+    /** Lets time pass until the monitor has paused. No browser may show the page. */
+    void awaitPause() {
+        int closes = source.closes.get();
+        Await.until("the monitor pauses", () -> {
+            clock.skip(Duration.ofSeconds(11));
+            return source.closes.get() > closes;
+        });
+    }
+
+    /** Stops the monitor's rounds, so that the page keeps showing what it shows. */
+    void holdRounds() {
+        source.rounds = new CompletableFuture<>();
+        Await.until("the monitor is between two rounds", () -> source.rounds.getNumberOfDependents() > 0);
+    }
+
+    void resumeRounds() {
+        source.rounds.complete(null);
     }
 
     /** Returns the client with this name, and opens it on first use. */
@@ -60,12 +110,16 @@ final class ServedPage implements AutoCloseable {
 
     @Override
     public void close() {
+        resumeRounds();
         server.close();
         monitor.close();
         clients.values().forEach(Locker::close);
     }
 
     private final class FaultySource implements LockSource {
+        final AtomicInteger closes = new AtomicInteger();
+        volatile CompletableFuture<Void> rounds = CompletableFuture.completedFuture(null);
+
         private final LockSource real = new ClientSource(address, () -> Locker.open(address, OPTIONS));
 
         @Override
@@ -75,6 +129,7 @@ final class ServedPage implements AutoCloseable {
 
         @Override
         public List<LockName> names(String after, int limit) {
+            rounds.join();
             failIfDown();
             return isEndless
                     ? IntStream.range(0, limit)
@@ -96,6 +151,11 @@ final class ServedPage implements AutoCloseable {
         }
 
         @Override
+        public Optional<String> breakReason(LockName name, FencingToken token) {
+            return real.breakReason(name, token);
+        }
+
+        @Override
         public boolean breakHolds(LockName name, String reason, FencingToken token) {
             return real.breakHolds(name, reason, token);
         }
@@ -103,6 +163,7 @@ final class ServedPage implements AutoCloseable {
         @Override
         public void close() {
             real.close();
+            closes.incrementAndGet();
         }
     }
 }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.FencingToken;
 import io.locker.api.LockName;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,10 +61,37 @@ final class OverviewTest {
     void aSearchFindsTextInNamesClientsAndPurposes(String text, String found) {
         source.set("orders/42", "s1:nightly backup").set("mail", "s2", "w");
 
-        List<ObservedLock> matches =
-                rounds.next().locks().stream().filter(new Search(text)::matches).toList();
+        View view = new View(source, rounds.next(), null, rounds.time.nanos(), List.of());
+
+        List<ObservedLock> matches = view.overview().locks().stream()
+                .filter(lock -> new Search(text).matches(lock, view))
+                .toList();
 
         assertThat(String.join(" ", Rounds.names(matches))).isEqualTo(found);
+    }
+
+    @Test
+    void aWaitStartsAnewIfTheLockChangedHandsDuringAPause() {
+        source.set("same", "holder", "waiter").set("other", "first", "second", "third");
+        rounds.next();
+        rounds.time.advance(Duration.ofSeconds(59));
+        source.set("other", new FencingToken(2048), "second", "third");
+
+        assertThat(rounds.next().locks())
+                .extracting(lock -> lock.longestWait().orElseThrow().until(rounds.time.nanos()))
+                .containsExactly(Duration.ofMinutes(1), Duration.ZERO);
+    }
+
+    @Test
+    void everyHolderOfALargeSemaphoreCountsAsABlocker() {
+        List<String> holders = IntStream.range(0, 30).mapToObj(i -> "h" + i).toList();
+        source.semaphore("pool", holders, "w").set("single", "h29", "v");
+
+        List<Blocker> blockers = rounds.next().blockers();
+
+        assertThat(blockers).hasSize(30);
+        assertThat(blockers.get(0).client().name()).isEqualTo("host-h29");
+        assertThat(blockers.get(0).waitCount()).isEqualTo(2);
     }
 
     @Test

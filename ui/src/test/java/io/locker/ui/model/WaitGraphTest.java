@@ -96,7 +96,8 @@ final class WaitGraphTest {
         assertThat(all.graph().cycles()).hasSize(1);
         assertThat(steps(all.graph().cycles().get(0))).containsExactly("b HOLDS a.lease", "a HOLDS b.lease");
         assertThat(all.clients()).hasSize(2).allMatch(client -> all.graph().isInCycle(client.client()));
-        assertThat(all.clients().stream().filter(new Search("A.LEASE")::matches))
+        View view = new View(source, all, null, 0, List.of());
+        assertThat(all.clients().stream().filter(client -> new Search("A.LEASE").matches(client, view)))
                 .hasSize(1);
     }
 

@@ -1,9 +1,8 @@
-package io.locker.server.process;
+package io.locker.testsupport.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.TestProcess;
-import io.locker.testsupport.server.Programs;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -13,7 +12,7 @@ import java.util.stream.Stream;
  * Simulated machines on a switch, each a network namespace of this test. Their links can be cut, and their outgoing
  * packets dropped. Clients run on the switch. Needs root.
  */
-final class VirtualNetwork implements AutoCloseable {
+public final class VirtualNetwork implements AutoCloseable {
 
     private final String id = "lk" + UUID.randomUUID().toString().substring(0, 6);
     private final int machines;
@@ -23,7 +22,7 @@ final class VirtualNetwork implements AutoCloseable {
     }
 
     /** Creates the network; aborts the test if that is not permitted. */
-    static VirtualNetwork of(int machines) {
+    public static VirtualNetwork of(int machines) {
         Programs.need("ip", "ip", "/usr/sbin/ip");
         VirtualNetwork network = new VirtualNetwork(machines);
         try {
@@ -59,38 +58,38 @@ final class VirtualNetwork implements AutoCloseable {
         return id + "-" + number;
     }
 
-    static String address(int machine) {
+    public static String address(int machine) {
         return "10.77.0." + (1 + machine);
     }
 
     /** Returns the prefix that runs a command on a machine. */
-    List<String> on(int machine) {
+    public List<String> on(int machine) {
         return List.of("ip", "netns", "exec", machine(machine));
     }
 
     /** Returns the prefix that runs a command on the switch. */
-    List<String> onSwitch() {
+    public List<String> onSwitch() {
         return List.of("ip", "netns", "exec", hub());
     }
 
-    void pull(int machine) {
+    public void pull(int machine) {
         ip("-n " + hub() + " link set cable" + machine + " down");
     }
 
-    void plug(int machine) {
+    public void plug(int machine) {
         ip("-n " + hub() + " link set cable" + machine + " up");
     }
 
     /**
      * Drops a machine's outgoing packets, but not its incoming ones, by giving it wrong MAC addresses for all others.
      */
-    void mute(int machine) {
+    public void mute(int machine) {
         others(machine)
                 .forEach(other -> ip("-n " + machine(machine) + " neigh replace " + other
                         + " lladdr 02:00:00:00:00:01 dev eth0 nud permanent"));
     }
 
-    void unmute(int machine) {
+    public void unmute(int machine) {
         others(machine).forEach(other -> ip("-n " + machine(machine) + " neigh del " + other + " dev eth0"));
     }
 
