@@ -96,6 +96,10 @@ final class ClientBackend {
         return session;
     }
 
+    boolean hasLockTable() {
+        return router.any().hasLockTable();
+    }
+
     int maxTries() {
         return router.any().maxTries();
     }

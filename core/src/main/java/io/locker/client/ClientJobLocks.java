@@ -41,6 +41,14 @@ record ClientJobLocks(LockClient client, ClientBackend backend, JobBacklog backl
         backend.prepareClaim(name);
     }
 
+    /** A log takes one append at a time anyway, and a test that controls the outages needs requests in one order. */
+    @Override
+    public void runBeside(Runnable request) {
+        if (!backend.hasLockTable() && retriesOutages()) {
+            backlog.threads().execute(request);
+        }
+    }
+
     @Override
     public Duration requestTimeout() {
         return client.context().requestTimeout();

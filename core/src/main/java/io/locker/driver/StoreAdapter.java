@@ -428,10 +428,14 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
 
     @Override
     public Optional<ValueSwap.Reading> readForSwap(LockName name) {
+        long requestedAt = client.time().nanos();
+        return Optional.of(readingOf(name, reading(name, () -> store.read(name)), requestedAt));
+    }
+
+    ValueSwap.Reading readingOf(LockName name, LockRecord record, long requestedAt) {
         return reading(name, () -> {
-            long requestedAt = client.time().nanos();
-            DecodedRecord read = decode(name, store.read(name));
-            return Optional.of(new ValueSwap.Reading(describe(name, read), StoreValueSwap.of(this, read, requestedAt)));
+            DecodedRecord read = decode(name, record);
+            return new ValueSwap.Reading(describe(name, read), StoreValueSwap.of(this, read, requestedAt));
         });
     }
 

@@ -6,13 +6,17 @@ import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
 import io.locker.protocol.DecodedRecord;
 import io.locker.protocol.StoreLockSettings;
+import io.locker.spi.LockRecord;
 import io.locker.spi.Swap;
+import io.locker.spi.SwapResult;
 import io.locker.statemachine.LockAttachment;
 import io.locker.statemachine.LockDocumentCodec;
 import io.locker.statemachine.LockState;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link ValueSwap} as one swap of the store protocol. It grants nothing, so it needs no session, and may leave any
@@ -22,6 +26,9 @@ final class StoreValueSwap implements ValueSwap {
     private final StoreAdapter adapter;
     private final DecodedRecord read;
     private final long requestedAt;
+    private volatile @Nullable Response confirmation;
+
+    private record Response(LockRecord record, long requestedAt) {}
 
     private StoreValueSwap(StoreAdapter adapter, DecodedRecord read, long requestedAt) {
         this.adapter = adapter;
@@ -55,10 +62,19 @@ final class StoreValueSwap implements ValueSwap {
         }
         Swap swap = new Swap(
                 next.name(), read.record().revision(), LockDocumentCodec.encode(next), Swap.Taken.NOTHING, Set.of());
+        long sentAt = adapter.client().time().nanos();
         BackendResponse response = adapter.send(new BackendRequest.Write(swap, null), StoreLockDriver.NO_LISTENER);
         if (response instanceof BackendResponse.Failed failed) {
             throw failed.why();
         }
-        return ((BackendResponse.Written) response).result().applied();
+        SwapResult result = ((BackendResponse.Written) response).result();
+        confirmation = result.applied() ? new Response(result.record(), sentAt) : null;
+        return result.applied();
+    }
+
+    @Override
+    public Reading written() {
+        Response response = Objects.requireNonNull(confirmation);
+        return adapter.readingOf(read.written().name(), response.record, response.requestedAt);
     }
 }

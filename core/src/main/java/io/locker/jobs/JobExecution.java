@@ -185,6 +185,16 @@ public final class JobExecution {
         }
     }
 
+    /** Returns whether the history has the end of the work. */
+    boolean hasRecordedEnd() {
+        return recorded != null;
+    }
+
+    /** Returns the recorder of the run. */
+    RecordedRun recorder() {
+        return run;
+    }
+
     /** Releases the lock. The client repeats a release that fails. */
     void release() {
         if (outage != null || client.backlog().isInOutage()) {

@@ -190,7 +190,7 @@ public final class LockJob implements DistributedJob {
 
     /** Returns the recorder of one run. No I/O. */
     public RecordedRun newRun(Supplier<Optional<JobSchedule>> schedule) {
-        return new RecordedRun(client, history, schedule);
+        return new RecordedRun(client, name, schedule);
     }
 
     /** Returns the rule for a run that was requested at the given time on the client's clock. No I/O. */

@@ -2,16 +2,21 @@ package io.locker.jobs;
 
 import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
+import io.locker.api.LockInfo;
 import io.locker.api.LockLostException;
 import io.locker.api.Waiting;
 import io.locker.jobs.history.JobClient;
 import io.locker.jobs.history.JobSchedule;
 import io.locker.jobs.history.JobWrite;
+import io.locker.jobs.history.SideRequest;
+import io.locker.jobs.history.TickCompletion;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>After {@link #claim}, the caller either {@linkplain #abandon abandons} the run, or begins it and later calls
  * {@link #workEnded} and {@link #finish}. Each step may run on another thread, if the caller orders them.
+ *
+ * <p>On a store, a short run takes six round trips, each of which needs the result of the one before: the check with
+ * the read of the pause, the acquire, the claim with the read of the history, the start, the end, and the release with
+ * the write that follows the run.
  */
 public final class RunAttempt {
 
@@ -41,7 +50,7 @@ public final class RunAttempt {
     private final RunCondition condition;
     private final Supplier<Optional<JobSchedule>> schedule;
     private final OutageListener outages;
-    private Optional<Supplier<JobWrite>> completion = Optional.empty();
+    private Optional<Supplier<TickCompletion>> completion = Optional.empty();
     private @Nullable Hold hold;
     private @Nullable JobExecution execution;
     private boolean begun;
@@ -57,7 +66,7 @@ public final class RunAttempt {
     }
 
     /** Sets the write that follows the run, and returns this attempt. */
-    public RunAttempt followedBy(Supplier<JobWrite> write) {
+    public RunAttempt followedBy(Supplier<TickCompletion> write) {
         completion = Optional.of(write);
         return this;
     }
@@ -84,12 +93,18 @@ public final class RunAttempt {
     /** Takes the job's lock and claims the run. Keeps neither unless it returns {@link Outcome#CLAIMED}. */
     public Outcome claim(BooleanSupplier hasExpired) throws InterruptedException {
         job.requireSupport();
-        // Before the lock, or an instance that only checks an old tick could make another skip a new one.
-        if (!condition.isDue()) {
-            return Outcome.NOT_DUE;
-        }
-        if (job.currentPause().isPresent()) {
-            return Outcome.PAUSED;
+        SideRequest<Boolean> paused =
+                SideRequest.start(client, () -> job.currentPause().isPresent());
+        try {
+            // Before the lock, or an instance that only checks an old tick could make another skip a new one.
+            if (!condition.isDue()) {
+                return Outcome.NOT_DUE;
+            }
+            if (paused.await()) {
+                return Outcome.PAUSED;
+            }
+        } finally {
+            paused.drop();
         }
         if (condition.followsRivalClosely()) {
             client.prepareClaim(job.name());
@@ -105,6 +120,7 @@ public final class RunAttempt {
         condition.lockAcquired(taken.token());
         Outcome outcome;
         try {
+            execution().recorder().readAhead();
             outcome =
                     hasExpired.getAsBoolean() ? Outcome.EXPIRED : condition.claim() ? Outcome.CLAIMED : Outcome.NOT_DUE;
         } catch (Throwable failure) {
@@ -178,14 +194,27 @@ public final class RunAttempt {
     /** Records the end, releases the lock, and sends what follows the run. Owes the writes that fail. */
     public void finish() {
         JobExecution ended = execution();
-        Optional<JobWrite> last = completion.map(Supplier::get);
+        Optional<TickCompletion> settlement = completion.map(Supplier::get);
         ended.recordEnd();
         if (hold().isValid()) {
             ended.attempt(condition::runEnded);
         }
+        Optional<JobWrite> last = settlement.map(this::startBesideRelease);
         ended.release();
         ended.correctEnd();
         last.ifPresent(ended::sendAfterRun);
+    }
+
+    /** No other run can have written the job's records since this one, while it holds the lock. */
+    private JobWrite startBesideRelease(TickCompletion write) {
+        if (!execution().hasRecordedEnd() || isInOutage() || !hold().isValid()) {
+            return write;
+        }
+        List<LockInfo> current = Stream.of(
+                        condition.ticksJustWritten(), execution().recorder().justWritten())
+                .flatMap(Optional::stream)
+                .toList();
+        return write.start(client, current);
     }
 
     /** Throws a {@link LockLostException} if a loss is known to have hit the work. No I/O. */

@@ -1,6 +1,8 @@
 package io.locker.jobs;
 
 import io.locker.api.FencingToken;
+import io.locker.api.LockInfo;
+import java.util.Optional;
 
 /** Decides whether a scheduled call runs the job. Failures of the backend reach the caller. */
 public interface RunCondition {
@@ -18,6 +20,11 @@ public interface RunCondition {
 
     /** Checks again and, if the run is due, records that it has started. The caller holds the job's lock. */
     boolean claim() throws InterruptedException;
+
+    /** Returns the record of the started ticks, if the claim has swapped it moments ago. No I/O. */
+    default Optional<LockInfo> ticksJustWritten() {
+        return Optional.empty();
+    }
 
     /** Called if the work will not begin under this hold, so that a claim does not use the run up. No I/O. */
     void abandon();

@@ -1,6 +1,7 @@
 package io.locker.jobs;
 
 import io.locker.api.FencingToken;
+import io.locker.api.LockInfo;
 import io.locker.api.LockInfo.AttachedValue;
 import io.locker.api.LockName;
 import io.locker.internal.failure.LogThrottle;
@@ -137,6 +138,11 @@ public final class TickCondition implements RunCondition {
         written = true;
         write(draft, started);
         return true;
+    }
+
+    @Override
+    public Optional<LockInfo> ticksJustWritten() {
+        return record.justSeen();
     }
 
     @Override

@@ -27,4 +27,7 @@ public interface ValueSwap {
      * @throws LockException if the store fails or refuses
      */
     boolean send(String text, Duration keepFor);
+
+    /** Returns the lock as the store has shown it when it confirmed this write. No I/O. */
+    Reading written();
 }

@@ -67,6 +67,9 @@ public interface JobClient {
         }
     }
 
+    /** Offers a {@link SideRequest} to another thread, or does nothing. */
+    void runBeside(Runnable request);
+
     /** Returns whether the backend knows the age of a value, and can let it expire. */
     default boolean backendHasClock() {
         return capabilities().has(Capability.STORE_TIME);

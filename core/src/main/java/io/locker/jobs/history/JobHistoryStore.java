@@ -4,6 +4,7 @@ import io.locker.api.FencingToken;
 import io.locker.api.JobState;
 import io.locker.api.Liveness;
 import io.locker.api.LockException;
+import io.locker.api.LockInfo;
 import io.locker.api.LockInfo.AttachedValue;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
@@ -29,6 +30,10 @@ public final class JobHistoryStore {
         record = new JobRecord(client, job, JobRecordKind.RUNS);
     }
 
+    JobRecord record() {
+        return record;
+    }
+
     /** Returns the history with the status of the schedule. It has no runs if none is recorded. */
     public JobHistory read() {
         return new JobReader(client::statusOf, client.backendHasClock()).withSchedule(readRuns());
@@ -36,8 +41,13 @@ public final class JobHistoryStore {
 
     /** Returns the history without the status of the schedule. */
     public JobHistory readRuns() {
+        return runsIn(record.inspect());
+    }
+
+    /** Returns the history in a record that was just read. */
+    JobHistory runsIn(LockInfo stored) {
         return new JobReader(client::statusOf, client.backendHasClock())
-                .historiesIn(List.of(record.inspect()))
+                .historiesIn(List.of(stored))
                 .getOrDefault(JobHistory.lockOf(job), new JobHistory(job, List.of()));
     }
 

@@ -96,7 +96,7 @@ public final class JobReader {
                 .map(LockStatus::info));
     }
 
-    private static StartedTicks ticksIn(Optional<LockInfo> lock) {
+    static StartedTicks ticksIn(Optional<LockInfo> lock) {
         return lock.flatMap(LockInfo::value)
                 .flatMap(value -> StartedTicks.decode(value.text()))
                 .orElseGet(StartedTicks::new);

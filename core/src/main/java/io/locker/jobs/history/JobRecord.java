@@ -5,6 +5,7 @@ import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.api.LockInfo;
+import io.locker.api.LockInfo.AttachedValue;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
 import io.locker.api.NotPermittedException;
@@ -17,12 +18,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes one record of one job. All I/O throws a {@link LockException} if the backend fails or refuses.
  *
  * <p>A client changes a record under the record's lock. On a store, the writes of an ordinary run try a
- * {@link ValueSwap} first, which has the same effect with one request instead of three.
+ * {@link ValueSwap} first, which has the same effect with one request instead of three. A swap may build on
+ * what this instance has read or written moments ago, because the store refuses it if the record has changed since.
  */
 public final class JobRecord {
     /** The maximum retention, and the only one that a backend without a clock accepts. */
@@ -33,9 +36,16 @@ public final class JobRecord {
     /** A request fails early if it has used less than a quarter of its time. */
     private static final int EARLY_FRACTION = 4;
 
+    /** For this long, the client's clock can stand in for the backend's in the age of a value. */
+    private static final Duration RECENT = Duration.ofSeconds(1);
+
     private final JobClient client;
     private final JobRecordKind kind;
     private final DistributedLock lock;
+    private volatile @Nullable Seen seen;
+
+    /** The record in the last response, and when that came. The response to a swap is decoded only on demand. */
+    private record Seen(Supplier<Reading> reading, long at) {}
 
     /** What a client makes of a record. It is applied again if another client has written the record meanwhile. */
     public interface Change<T> {
@@ -61,12 +71,37 @@ public final class JobRecord {
 
     /** Reads the record with one request, for a check that {@link #changeAfter} may follow. */
     public Reading read() {
-        return client.readForSwap(lock.name()).orElseGet(() -> new Reading(inspect(), Optional.empty()));
+        return readForSwap().orElseGet(() -> new Reading(inspect(), Optional.empty()));
     }
 
-    /** Like {@link #changeAfter}, but reads the record itself. */
+    private Optional<Reading> readForSwap() {
+        Optional<Reading> reading = client.readForSwap(lock.name());
+        reading.ifPresent(found -> seen = new Seen(() -> found, client.time().nanos()));
+        return reading;
+    }
+
+    /** Makes the read of a {@link #readAndChange} that follows shortly. Sends nothing to a backend without swaps. */
+    Optional<Reading> readAhead() {
+        return unlessFailingEarly(this::readForSwap, Optional.empty());
+    }
+
+    /** Returns the record if this instance has read or swapped it moments ago. No I/O. */
+    public Optional<LockInfo> justSeen() {
+        return recent().map(last -> last.reading.get().lock());
+    }
+
+    private Optional<Seen> recent() {
+        return Optional.ofNullable(seen).filter(last -> client.since(last.at).compareTo(RECENT) < 0);
+    }
+
+    /** Like {@link #changeAfter}, but reads the record itself, unless it has just seen it. */
     public <T> T readAndChange(Change<T> change) throws InterruptedException {
-        Optional<Reading> reading = unlessFailingEarly(() -> client.readForSwap(lock.name()), Optional.empty());
+        Seen last = recent().orElse(null);
+        Reading known = last == null ? null : last.reading.get();
+        if (last != null && known != null && known.swap().isPresent()) {
+            return changeAfter(known, client.since(last.at), change);
+        }
+        Optional<Reading> reading = readAhead();
         return reading.isPresent() ? changeAfter(reading.get(), change) : change(change);
     }
 
@@ -75,11 +110,19 @@ public final class JobRecord {
      * failure, the swap may take effect until the next write of the record, so only {@link #change} can take it back.
      */
     public <T> T changeAfter(Reading reading, Change<T> change) throws InterruptedException {
+        return changeAfter(reading, Duration.ZERO, change);
+    }
+
+    private <T> T changeAfter(Reading reading, Duration sinceReading, Change<T> change) throws InterruptedException {
+        seen = null;
         ValueSwap swap = reading.swap().orElse(null);
         if (swap == null || Thread.currentThread().isInterrupted()) {
             return change(change);
         }
-        RecordDraft draft = new RecordDraft(reading.lock().value(), swap.token());
+        Optional<AttachedValue> value = reading.lock()
+                .value()
+                .map(read -> new AttachedValue(read.text(), read.age().plus(sinceReading)));
+        RecordDraft draft = new RecordDraft(value, swap.token());
         T result = change.apply(draft);
         Replacement next = draft.replacement().orElse(null);
         if (next == null) {
@@ -88,6 +131,7 @@ public final class JobRecord {
         if (!next.text().isEmpty()
                 && unlessFailingEarly(() -> client.send(lock.name(), swap, next.text(), keepFor(next)), false)) {
             client.backlog().backendAnswered();
+            seen = new Seen(swap::written, client.time().nanos());
             return result;
         }
         // The acquire decides the fate of the swap: it has arrived by now, or never will.
@@ -109,6 +153,7 @@ public final class JobRecord {
 
     /** Applies a change under the record's lock, and returns its result. */
     public <T> T change(Change<T> change) throws InterruptedException {
+        seen = null;
         Hold hold = acquire();
         client.logLossOf(hold, false); // a write under a lost hold is refused
         boolean outage = false;

@@ -2,6 +2,8 @@ package io.locker.jobs.history;
 
 import io.locker.api.FencingToken;
 import io.locker.api.Liveness;
+import io.locker.api.LockInfo;
+import io.locker.api.LockName;
 import io.locker.jobs.history.JobRun.Ending;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,15 +18,26 @@ public final class RecordedRun {
     private final JobHistoryStore history;
     private final Supplier<Optional<JobSchedule>> schedule;
     private @Nullable FencingToken grant;
+    private @Nullable SideRequest<?> readOfHistory;
     private long startedAt;
     private Duration took = Duration.ZERO;
 
     /** Creates the recorder of a run, given what says when the job is due again. No I/O. */
-    public RecordedRun(JobClient client, JobHistoryStore history, Supplier<Optional<JobSchedule>> schedule) {
+    public RecordedRun(JobClient client, LockName job, Supplier<Optional<JobSchedule>> schedule) {
         this.client = client;
-        this.history = history;
+        history = new JobHistoryStore(client, job);
         this.schedule = schedule;
         startedAt = client.time().nanos();
+    }
+
+    /** Starts to read the history for the record of the start, which follows shortly. Does not wait. */
+    public void readAhead() {
+        readOfHistory = SideRequest.start(client, history.record()::readAhead);
+    }
+
+    /** Returns the history's record if this run has swapped it moments ago. No I/O. */
+    public Optional<LockInfo> justWritten() {
+        return history.record().justSeen();
     }
 
     /** Records the start, and returns the preceding run. The caller holds the job's lock with the given token. */
@@ -49,8 +62,14 @@ public final class RecordedRun {
     }
 
     private Optional<JobRun> addStart(FencingToken token, Duration age) throws InterruptedException {
-        return history.addStart(
-                new JobStart(client.holder(), token, Instant.now().minus(age), age, Liveness.ALIVE), schedule.get());
+        Instant startOfWork = Instant.now().minus(age);
+        long calledAt = client.time().nanos();
+        if (readOfHistory != null) {
+            readOfHistory.await();
+        }
+        JobStart start =
+                new JobStart(client.holder(), token, startOfWork, age.plus(client.since(calledAt)), Liveness.ALIVE);
+        return history.addStart(start, schedule.get());
     }
 
     /** Removes the start of a run whose work never began. */

@@ -111,7 +111,7 @@ public final class ScheduleAnnouncer {
      * @param beganLate whether the run began after the tick had expired
      * @param replaced the claim of another tick that the record named before this one
      */
-    public JobWrite completion(Instant tick, boolean beganLate, Optional<StartedTicks.Claim> replaced) {
+    public TickCompletion completion(Instant tick, boolean beganLate, Optional<StartedTicks.Claim> replaced) {
         Instant endedAt = timetable.now();
         long calledAt = client.time().nanos();
         BiPredicate<AnnouncedSchedule, TickEvidence> change = signed((schedule, evidence) -> {
@@ -127,8 +127,8 @@ public final class ScheduleAnnouncer {
             schedule.started(tick);
             return true;
         });
-        return () -> {
-            store.updateAfterRun(witness, change);
+        return current -> {
+            store.updateAfterRun(witness, current, change);
             agreedAt = client.time().nanos();
         };
     }

@@ -2,6 +2,7 @@ package io.locker.jobs.history;
 
 import io.locker.api.JobScheduleInfo.Pause;
 import io.locker.api.LockException;
+import io.locker.api.LockInfo;
 import io.locker.api.LockInfo.AttachedValue;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
@@ -14,7 +15,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +41,7 @@ public final class ScheduleStore {
     /** Returns the record. A user whose rights name only the job's other locks runs the job without one. */
     Optional<AnnouncedSchedule> read() {
         try {
-            return record.inspect().value().flatMap(this::decode);
+            return record.read().lock().value().flatMap(this::decode);
         } catch (NotPermittedException refused) {
             if (refused.isLoginRefused()) {
                 throw refused;
@@ -52,8 +55,22 @@ public final class ScheduleStore {
     }
 
     TickEvidence evidence() {
-        StartedTicks ticks = new JobReader(client::statusOf, client.backendHasClock()).ticksOf(job);
-        return new TickEvidence(history.readRuns(), ticks);
+        return evidence(List.of());
+    }
+
+    /** Reads the records that are not among the given ones. */
+    private TickEvidence evidence(List<LockInfo> current) {
+        Optional<LockInfo> started = find(JobRecordKind.TICKS, current);
+        StartedTicks ticks = started.isPresent()
+                ? JobReader.ticksIn(started)
+                : new JobReader(client::statusOf, client.backendHasClock()).ticksOf(job);
+        return new TickEvidence(
+                find(JobRecordKind.RUNS, current).map(history::runsIn).orElseGet(history::readRuns), ticks);
+    }
+
+    private Optional<LockInfo> find(JobRecordKind kind, List<LockInfo> records) {
+        LockName name = kind.lockOf(job);
+        return records.stream().filter(lock -> lock.name().equals(name)).findFirst();
     }
 
     /** Reads the pause, with one request. */
@@ -119,13 +136,19 @@ public final class ScheduleStore {
 
     /** Applies a change under the record's lock, and writes the result if the change returns true. */
     boolean update(Witness witness, BiPredicate<AnnouncedSchedule, TickEvidence> change) throws InterruptedException {
-        return warnOfMisses(record.change(countingMisses(change)), witness);
+        return warnOfMisses(record.change(countingMisses(change, this::evidence)), witness);
     }
 
-    /** Like {@link #update}, but cheaper if no other client writes at the same time. The change may run twice. */
-    boolean updateAfterRun(Witness witness, BiPredicate<AnnouncedSchedule, TickEvidence> change)
+    /**
+     * Like {@link #update}, but cheaper if no other client writes at the same time. The change may run twice.
+     *
+     * @param current records of the job that the first attempt need not read
+     */
+    boolean updateAfterRun(Witness witness, List<LockInfo> current, BiPredicate<AnnouncedSchedule, TickEvidence> change)
             throws InterruptedException {
-        return warnOfMisses(record.readAndChange(countingMisses(change)), witness);
+        AtomicReference<List<LockInfo>> known = new AtomicReference<>(current);
+        Supplier<TickEvidence> reader = () -> evidence(known.getAndSet(List.of()));
+        return warnOfMisses(record.readAndChange(countingMisses(change, reader)), witness);
     }
 
     /** How many ticks a write newly counts as missed, and the latest of them. */
@@ -142,14 +165,15 @@ public final class ScheduleStore {
     }
 
     /** The result is empty if there is no write. */
-    private JobRecord.Change<Optional<Missed>> countingMisses(BiPredicate<AnnouncedSchedule, TickEvidence> change) {
+    private JobRecord.Change<Optional<Missed>> countingMisses(
+            BiPredicate<AnnouncedSchedule, TickEvidence> change, Supplier<TickEvidence> reader) {
         return draft -> {
             AnnouncedSchedule schedule = draft.value()
                     .filter(value -> !value.text().isEmpty())
                     .map(value -> decode(value).orElseThrow(record::foreignValue))
                     .orElseGet(() -> new AnnouncedSchedule(job, Instant.now()));
             long readAt = client.time().nanos();
-            TickEvidence evidence = evidence();
+            TickEvidence evidence = reader.get();
             schedule.now = schedule.now.plus(client.since(readAt));
             long missedBefore = schedule.missedCount;
             List<Tick> listedBefore = schedule.missedTicks().toList();

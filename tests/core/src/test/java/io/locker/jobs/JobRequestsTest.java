@@ -26,12 +26,12 @@ import io.locker.versioned.VersionedBackend;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,7 +72,7 @@ final class JobRequestsTest {
         }
     }
 
-    /** On virtual time, a caller sends its own requests, so those of heartbeats and clean-ups can be left out. */
+    /** On virtual time, the caller and a worker send a tick's requests, so heartbeats and clean-ups can be left out. */
     private void connectTwice(MemoryVersionedServer server, TimeSource clock) {
         Thread caller = Thread.currentThread();
         for (int i = 0; i < 2; i++) {
@@ -80,7 +80,10 @@ final class JobRequestsTest {
             AtomicLong requests = new AtomicLong();
             VersionedStore counted = (VersionedStore) Proxy.newProxyInstance(
                     getClass().getClassLoader(), new Class<?>[] {VersionedStore.class}, (self, method, arguments) -> {
-                        boolean counts = clock.followsRealTime() || caller.equals(Thread.currentThread());
+                        Thread sender = Thread.currentThread();
+                        boolean counts = clock.followsRealTime()
+                                || caller.equals(sender)
+                                || sender.getName().startsWith("locker-worker");
                         if (counts && REQUESTS.contains(method.getName())) {
                             requests.incrementAndGet();
                         }
@@ -120,11 +123,17 @@ final class JobRequestsTest {
             costs.add(tick(number, instances.get(winner), instances.get(1 - winner)));
             pause.run();
         }
-        return costs.stream()
-                .skip(instances.size())
-                .sorted(Comparator.comparingLong(cost -> cost.beforeWork + cost.winner + cost.loser))
-                .toList()
-                .get(ROUNDS / 2);
+        List<Cost> steady = costs.subList(instances.size(), costs.size());
+        return new Cost(median(steady, Cost::beforeWork), median(steady, Cost::winner), median(steady, Cost::loser));
+    }
+
+    private static long median(List<Cost> costs, ToLongFunction<Cost> part) {
+        return costs.stream().mapToLong(part).sorted().toArray()[costs.size() / 2];
+    }
+
+    /** The loser reads the pause beside the ticks, unless it has its answer before that read begins. */
+    private static void assertCostOnStore(Cost cost, long beforeWork, long winner) {
+        assertThat(cost).isIn(new Cost(beforeWork, winner, 1), new Cost(beforeWork, winner, 2));
     }
 
     private Cost steadyCost(boolean winnerChanges) throws InterruptedException {
@@ -137,7 +146,7 @@ final class JobRequestsTest {
         OpenRequest request = request("memory:" + UUID.randomUUID(), time);
         connectTwice(new StoreLockSubject(options -> (StoreBackend) new MemoryBackendProvider().open(request)));
 
-        assertThat(steadyCost(winnerChanges)).isEqualTo(new Cost(6, 13, 1));
+        assertCostOnStore(steadyCost(winnerChanges), 6, 9);
     }
 
     @ParameterizedTest
@@ -153,7 +162,7 @@ final class JobRequestsTest {
             });
         };
 
-        assertThat(steadyCost(winnerChanges, pause)).isEqualTo(new Cost(8, 15, 1));
+        assertCostOnStore(steadyCost(winnerChanges, pause), 8, 11);
     }
 
     /** The key of the job's lock then still exists. A client checks for knocks only on a clock that runs. */
@@ -166,15 +175,15 @@ final class JobRequestsTest {
         Cost cost = steadyCost(winnerChanges, () -> {});
 
         assertThat(cost.beforeWork).isBetween(6L, 8L);
-        assertThat(cost.winner).isBetween(13L, 15L);
-        assertThat(cost.loser).isEqualTo(1);
+        assertThat(cost.winner).isBetween(9L, 11L);
+        assertThat(cost.loser).isBetween(1L, 2L);
     }
 
     @Test
     void afterARivalsRecentTickNoWriteIsRefused() throws InterruptedException {
         connectTwice(new MemoryVersionedServer(time, Feature.CLOCK), time);
 
-        assertThat(steadyCost(true, () -> {})).isEqualTo(new Cost(7, 14, 1));
+        assertCostOnStore(steadyCost(true, () -> {}), 7, 10);
     }
 
     @ParameterizedTest

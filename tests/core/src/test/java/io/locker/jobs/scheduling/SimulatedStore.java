@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -184,6 +185,7 @@ final class SimulatedStore {
         private final LockName name;
         private final Value expected;
         private final FencingToken token;
+        private @Nullable Reading written;
 
         Swap(Client client, LockName name, Value expected, FencingToken token) {
             this.client = client;
@@ -200,8 +202,17 @@ final class SimulatedStore {
         @Override
         public boolean send(String text, Duration keepFor) {
             client.request(true);
-            return !grants.containsKey(name)
-                    && values.replace(name, expected, new Value(writeFilter.apply(text), time.nanos()));
+            if (grants.containsKey(name)
+                    || !values.replace(name, expected, new Value(writeFilter.apply(text), time.nanos()))) {
+                return false;
+            }
+            written = client.readingOf(name);
+            return true;
+        }
+
+        @Override
+        public Reading written() {
+            return Objects.requireNonNull(written);
         }
     }
 
@@ -215,6 +226,8 @@ final class SimulatedStore {
 
         /** Every other client locks a record for each change, as released clients do. */
         private final boolean swapsValues = ++clients % 2 == 0;
+
+        private final boolean sendsSideRequestsFirst = clients % 4 < 2;
 
         private final String name;
         private final JobBacklog backlog = new JobBacklog(time, task -> {
@@ -274,10 +287,24 @@ final class SimulatedStore {
                 return Optional.empty();
             }
             request(false);
+            return Optional.of(readingOf(lock));
+        }
+
+        private ValueSwap.Reading readingOf(LockName lock) {
             Optional<ValueSwap> swap = Optional.ofNullable(values.get(lock))
                     .filter(value -> !grants.containsKey(lock))
                     .map(value -> new Swap(this, lock, value, new FencingToken(++tokens)));
-            return Optional.of(new ValueSwap.Reading(infoOf(lock), swap));
+            return new ValueSwap.Reading(infoOf(lock), swap);
+        }
+
+        /** A request that is not sent first is sent when its result is needed. Two that fail together wait once. */
+        @Override
+        public void runBeside(Runnable request) {
+            if (sendsSideRequestsFirst) {
+                int before = failures;
+                request.run();
+                failures = before;
+            }
         }
 
         @Override
