@@ -84,7 +84,7 @@ final class MultiAcquire {
                 .actor(options.actor())
                 .nameTemplate(options.nameTemplate());
         startedAt = time.nanos();
-        progress = new MultiLockProgress(names.size(), acquirer.maxTries());
+        progress = acquirer.progressFor(names.size());
     }
 
     // Running the steps.

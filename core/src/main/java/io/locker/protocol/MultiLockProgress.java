@@ -11,15 +11,21 @@ package io.locker.protocol;
  * Then it tries all the rest. Once it has met a busy name, it tries at most twice as many names as its last step has
  * gained, so the tries that it gives back are linear in the number of names.
  *
+ * <p>Those small steps each take a round trip, during which other callers wait for the names that are held. So where
+ * tries are cheap, it goes on trying all the rest until it has wasted four tries for each name.
+ *
  * <p>This class is not thread-safe.
  *
  * @see <a href="https://doi.org/10.1145/356586.356588">Coffman, Elphick and Shoshani, System Deadlocks, 1971</a>
  */
 public final class MultiLockProgress {
+    private static final int SPARE_TRIES_PER_NAME = 4;
+
     private final int names;
     private final int maxTries;
     private int held;
     private int window;
+    private long spareTries;
     private boolean mustWait = true;
 
     /** Creates the progress of a multi-lock that holds nothing, and may try {@code maxTries} names in one step. */
@@ -27,6 +33,13 @@ public final class MultiLockProgress {
         this.names = names;
         this.maxTries = maxTries;
         window = maxTries;
+    }
+
+    /** Creates the progress for a backend on which many tries cost little more than one, such as a lock table. */
+    public static MultiLockProgress withCheapTries(int names, int maxTries) {
+        MultiLockProgress progress = new MultiLockProgress(names, maxTries);
+        progress.spareTries = (long) SPARE_TRIES_PER_NAME * names;
+        return progress;
     }
 
     /** Returns how many names the multi-lock holds, which is also the index of the smallest name that it lacks. */
@@ -63,6 +76,7 @@ public final class MultiLockProgress {
             held += granted;
             window = Math.min(maxTries, 2 * window);
         } else {
+            spareTries -= tries() - granted;
             onLacking(held + granted);
         }
     }
@@ -70,7 +84,7 @@ public final class MultiLockProgress {
     /** Handles a name that is busy, or whose hold was lost. The driver must give back all greater names. */
     public void onLacking(int index) {
         held = index;
-        window = Math.min(maxTries, 2);
+        window = (int) Math.min(maxTries, Math.max(2, spareTries));
         mustWait = true;
     }
 }

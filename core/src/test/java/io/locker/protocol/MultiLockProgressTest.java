@@ -14,7 +14,10 @@ final class MultiLockProgressTest {
 
     /** A busy name refuses each try, and is granted to a wait. */
     private static Cost costOf(int names, IntPredicate isBusy) {
-        MultiLockProgress progress = new MultiLockProgress(names, 1_024);
+        return costOf(new MultiLockProgress(names, 1_024), isBusy);
+    }
+
+    private static Cost costOf(MultiLockProgress progress, IntPredicate isBusy) {
         int steps = 0;
         int wasted = 0;
         for (; !progress.isComplete(); steps++) {
@@ -52,5 +55,20 @@ final class MultiLockProgressTest {
     @ValueSource(ints = {1, 2, 3, 4, 8, 17, 64, 500})
     void theWastedTriesAreLinearInTheNames(int busyEvery) {
         assertThat(costOf(10_000, name -> name % busyEvery == 0).wastedTries()).isLessThan(3 * 10_000);
+    }
+
+    @Test
+    void cheapTriesTakeAllTheRestAfterABusyName() {
+        Cost cost = costOf(MultiLockProgress.withCheapTries(1_000, 1_024), name -> name == 1);
+
+        assertThat(cost.steps()).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 8, 17, 64, 500})
+    void theWastedCheapTriesAreLinearInTheNames(int busyEvery) {
+        Cost cost = costOf(MultiLockProgress.withCheapTries(10_000, 1_024), name -> name % busyEvery == 0);
+
+        assertThat(cost.wastedTries()).isLessThan(7 * 10_000);
     }
 }
