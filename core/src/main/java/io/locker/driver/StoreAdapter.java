@@ -506,7 +506,10 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
     }
 
     private LockInfo infoOf(LockName name, LockRecord record) {
-        return LockInfoFactory.of(decode(name, record));
+        DecodedRecord decoded = decode(name, record);
+        client.breaks().addNotesOf(decoded.written());
+        client.breaks().addNotesOf(decoded.coming());
+        return LockInfoFactory.of(decoded);
     }
 
     private List<LockInfo> readAll(List<LockName> names, BiFunction<LockName, LockRecord, LockInfo> decoder) {

@@ -122,6 +122,21 @@ final class PageOfCommandTest extends CommandTest {
     }
 
     @Test
+    void theHistoryShowsWhyTheHoldOfAFrozenClientWasBroken() {
+        TestProcess holder = run("--ttl", "10m", "stuck", "--", "sh", "-c", "echo held; exec sleep 300")
+                .awaitOut("held");
+        openPage();
+        browser.click(NAMES);
+        browser.awaitText("[data-key=holders]", ":" + holder.pid());
+        freeze(holder);
+
+        succeed("unlock", "--force", "--reason", "it hangs", "stuck");
+
+        browser.awaitText(BROKEN, "it hangs");
+        assertThat(browser.texts("[data-key=events] .badge")).containsExactly("broken");
+    }
+
+    @Test
     void unlockWithATokenSaysThatAllHoldsEnd() throws Exception {
         try (Locker alice = client("alice");
                 Locker bob = client("bob")) {
