@@ -116,6 +116,14 @@ public final class Locker implements AutoCloseable {
      * Opens a client with the given options. Makes one attempt, and more only in a JVM that has needed over a second to
      * load Locker's own code; {@link BackendUnavailableException#mayPass()} indicates whether a retry may succeed.
      *
+     * <p>In such a slow JVM, the first {@code open} for each kind of backend is retried if it times out, for 30 s for
+     * each second of loading beyond the first. The first acquires and inspections then get the same time again, until
+     * the backend has answered one of them. Meanwhile even a {@code tryAcquire} may wait for a busy lock for up to the
+     * request timeout. With a request timeout under 5 s, the first calls of a quick JVM may be retried too, while the
+     * driver loads. A permanent error, such as a wrong password, is never retried, and a refused connection only if an
+     * earlier attempt has just timed out. The variable {@code LOCKER_SLOW_START_LIMIT} limits the extra time, and the
+     * system property {@code io.locker.slowStartLimit} overrides it.
+     *
      * @param uri the address of the backend
      * @param options the options of the client
      * @return a client, to be closed
@@ -136,6 +144,11 @@ public final class Locker implements AutoCloseable {
      * up to a minute, or the request timeout if that is longer. If a later call fails or takes more than half of the
      * request timeout, the client logs a warning and uses the previous password. The result of a call that takes
      * seconds serves several connections.
+     *
+     * <p>Return a password that stays valid for a minute, because the client may use a slow supplier's answer for that
+     * long. A changed password applies only to new connections. After the server has refused a login, the client pauses
+     * for up to 4 s before it tries the same password again; it tries a corrected one at once, except on {@code
+     * kafka:}.
      *
      * @param uri the address, with a user if the backend needs one
      * @param options the client's options

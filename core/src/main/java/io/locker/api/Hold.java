@@ -47,7 +47,8 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>Until the client learns that a grant was broken or lost, its process may also begin new holds on that grant. With
  * a kept lock, acquires can succeed for another second and report no loss. A guard keeps such holders apart if the
- * later grant has the greater token. The page {@code docs/guarantees.md} and that of each backend list the conditions.
+ * later grant has the greater token. The page {@code docs/reference/guarantees.md} and that of each backend list the
+ * conditions.
  *
  * <h2>Transactions</h2>
  *

@@ -19,6 +19,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>A batch is only a filter. If a record has changed, a blocking session is dead or the batch fails, the lock's
  * driver polls by itself. No grant or takeover therefore depends on a batched read, which replicas need not have
  * confirmed.
+ *
+ * <p>A client that holds or awaits more than eight locks polls each at least 200 ms later than it otherwise would, and
+ * polls at most 7,500 locks a second.
  */
 final class BatchPoller {
     private static final int BATCH_SIZE = 250;

@@ -14,6 +14,9 @@ import java.util.function.LongFunction;
  * used, and a lease is too short to try the others in turn. So after an unanswered heartbeat, the next one first sends
  * pings side by side, and doubles their number until one ends. Each of the others takes a dead connection out of the
  * pool. A server that responds promptly gets a single ping.
+ *
+ * <p>A server may so see up to 128 pings from a client of MongoDB or DynamoDB, and up to 32 from an application's pool
+ * for {@code jdbc:}.
  */
 final class PoolProbe {
     /** Enough for 128 pings. */

@@ -152,7 +152,7 @@ public final class DoctorReport {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Uses the words of docs/guarantees.md. */
+    /** Uses the words of docs/reference/guarantees.md. */
     private static String describe(Guarantee guarantee) {
         return switch (guarantee) {
             case LINEARIZABLE -> "promise 1, grants are linearizable";

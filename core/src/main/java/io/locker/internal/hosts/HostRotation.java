@@ -31,6 +31,11 @@ import org.jspecify.annotations.Nullable;
  * throw round.error();
  * }</pre>
  *
+ * <p>Some drivers choose among the IP addresses of a name themselves: any JDBC driver behind a {@code DataSource} or a
+ * user's {@code socketFactory}, those of databases other than PostgreSQL, MySQL and MariaDB, and MariaDB's on the
+ * module path or in a shared class loader. Their addresses should list each host. On DynamoDB and Kafka, one IP address
+ * that accepts connections but never responds can make opening a client slow, or make it fail.
+ *
  * @param <H> the type of a host, compared with {@code equals}
  */
 public final class HostRotation<H> {

@@ -22,7 +22,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** The blocking calls of the API, each with the bound that {@code docs/reference/time-limits.md} states. */
+/** The blocking calls of the API, each with the bound that {@code docs/reference/limits.md} states. */
 final class TimedCalls implements AutoCloseable {
 
     static final Duration TIMEOUT = Duration.ofSeconds(3);
