@@ -7,6 +7,7 @@ import io.locker.benchmarks.features.FeatureTrial;
 import io.locker.benchmarks.forgetting.ForgettingTrial;
 import io.locker.benchmarks.growth.GrowthTrial;
 import io.locker.benchmarks.guard.GuardTrial;
+import io.locker.benchmarks.guard.OrdersTrial;
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.Settings;
 import io.locker.benchmarks.lab.SystemDescription;
@@ -52,6 +53,7 @@ public final class Benchmarks {
                 new Kind("locker: holds lost when a leader with many locks is killed", LoadedFailoverTrial::new));
         kinds.put("growth", new Kind("the cost of each operation at two sizes", GrowthTrial::new));
         kinds.put("guard", new Kind("an uncontended guard, compared with another version", GuardTrial::new));
+        kinds.put("orders", new Kind("large orders on PostgreSQL, compared with row locks", OrdersTrial::new));
         kinds.put("faults", new Kind("fault tolerance, compared with Redisson and Curator", FaultMatrixTrial::new));
         kinds.put("forgetting", new Kind("second holders after failovers and restarts of Redis", ForgettingTrial::new));
         return kinds;

@@ -49,6 +49,14 @@ class ServerBenchmarksTest {
                 .contains("locker-redis free 1", "locker-redis free 3", "redisson-rlock overlapping 3");
     }
 
+    /** A lost update fails the benchmark. */
+    @Test
+    void guardedOrdersAreMeasuredBesideRowLocks() throws Exception {
+        assertThat(BenchmarkOutput.of(
+                        temp, "orders", "--items=50", "--size=10", "--rounds=1", "--millis=1", "--warmup-millis=1"))
+                .contains("\"ROW_LOCKS\":{", "\"GUARDED\":{");
+    }
+
     @Test
     void theHoldsLostInAFailoverAreCounted() throws Exception {
         assertThat(BenchmarkOutput.of(temp, "failover", "--clients=2", "--sessions=6", "--locks=60", "--kills=1"))

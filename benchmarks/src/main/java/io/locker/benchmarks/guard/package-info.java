@@ -1,4 +1,4 @@
-/** The cost of an uncontended guard, compared with that of another version. */
+/** The cost of a guard: compared with that of another version, and in large orders with that of row locks. */
 @NullMarked
 package io.locker.benchmarks.guard;
 
