@@ -1,8 +1,11 @@
 package io.locker.guards;
 
+import io.locker.guards.jdbc.AnnotationGuard;
 import io.locker.guards.jdbc.GuardTable;
 import io.locker.guards.jdbc.HoldOffers;
+import io.locker.guards.jdbc.MissingFloorException;
 import io.locker.guards.jdbc.Statements;
+import io.locker.guards.jdbc.TableRepair;
 import io.locker.testsupport.compatibility.ApiContract;
 import java.util.List;
 
@@ -17,7 +20,16 @@ class PublicApiTest extends ApiContract {
                 "io.locker.guards.http",
                 "io.locker.guards.jdbc",
                 "io.locker.guards.redis");
-        types.removeAll(List.of(GuardTable.class, HoldOffers.class, Statements.class));
+        types.removeAll(List.of(
+                AnnotationGuard.class,
+                AnnotationGuard.Database.class,
+                AnnotationGuard.Use.class,
+                GuardTable.class,
+                HoldOffers.class,
+                MissingFloorException.class,
+                Statements.class,
+                TableRepair.class,
+                TableRepair.Check.class));
         return types;
     }
 }
