@@ -14,6 +14,15 @@ import java.util.Optional;
  *
  * <p>Methods block for at most the request timeout, and may be called from any thread. {@link #save} may take that long
  * for each of its steps.
+ *
+ * <p>Fencing tokens come from a counter that starts at the log's creation time in microseconds. So they keep rising if
+ * the log is deleted and created again.
+ *
+ * <p>A hold survives an outage of the broker if its lease has not run out. A request that the client repeats after the
+ * outage takes effect only once.
+ *
+ * <p>If a later version of Locker writes an entry in a new format, each client that cannot read it loses its holds at
+ * once, and stops with an error. Upgrade that client.
  */
 public non-sealed interface LogBackend extends Backend {
 

@@ -9,6 +9,21 @@ import java.util.concurrent.atomic.AtomicLong;
  * The first line of every value in format 1: {@code locker 1 NONCE FIRST SECOND}. The nonce makes each value unique, so
  * that a version that is a digest of the value never returns. Both numbers are not negative, and their meaning depends
  * on the kind of key.
+ *
+ * <table>
+ * <caption>The keys and their numbers; times are microseconds since 1970</caption>
+ * <tr><th>Key <th>FIRST <th>SECOND
+ * <tr><td>a lock: {@code l}, then the UTF-8 of its name in lower-case base32hex, without padding <td>the revision of
+ *     the lock's last state; 0 if it has had none <td>the time when that state was written, or when the lock became
+ *     free
+ * <tr><td>a session: {@code s}, then its id <td>the lease in milliseconds; 0 once the session has ended <td>the latest
+ *     time at which the lease ends; 0 without a clock
+ * <tr><td>a knock: {@code sknock}, then the CRC-32 of the lock's key in hexadecimal <td>the knock's lifetime in
+ *     milliseconds <td>the latest time at which the knock ends; 0 without a clock
+ * <tr><td>the revision floor: {@code f} <td>a number that is at least the revision of every deleted lock <td>0
+ * </table>
+ *
+ * <p>If a client cannot read a value, it reports an error, and never changes or deletes that value.
  */
 record ValueHeader(long first, long second) {
     private static final String FORMAT = "locker 1 ";

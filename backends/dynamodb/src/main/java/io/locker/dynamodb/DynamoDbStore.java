@@ -26,6 +26,16 @@ import software.amazon.awssdk.services.dynamodb.model.QueryResponse;
 /**
  * Versioned items in a table. DynamoDB orders items only within a partition key, so all keys of one namespace and kind
  * share one. A version is a random text that each write replaces.
+ *
+ * <table>
+ * <caption>The attributes of an item</caption>
+ * <tr><th>Attribute <th>Content
+ * <tr><td>{@code pk} <td>the namespace, a slash, and the first character of the key
+ * <tr><td>{@code sk}, {@code content} <td>the key and its value
+ * <tr><td>{@code version} <td>a random text, which each write replaces
+ * </table>
+ *
+ * <p>Locker reads the server's clock from the {@code Date} header of DynamoDB's responses.
  */
 final class DynamoDbStore extends AbstractVersionedStore {
     /** An item has at most 409,600 bytes, with its keys and the names of its attributes. */

@@ -45,7 +45,20 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Locks in etcd. A post or a swap is one transaction, which also wakes sessions and reads the record. */
+/**
+ * Locks in etcd. A post or a swap is one transaction, which also wakes sessions and reads the record.
+ *
+ * <pre>{@code
+ * PREFIX/locks/NAME         a lock's document
+ * PREFIX/locks/NAME\x01ID   a request in the inbox
+ * PREFIX/locks/NAME\x02     a marker while a client takes more than 24 requests at once
+ * PREFIX/sessions/ID        a session, on a lease of etcd; the value is its last wake-up
+ * PREFIX/batch              empty; the one key that stays
+ * }</pre>
+ *
+ * <p>A document lists a lock's holders and waiters. The inbox has the requests that are not in the document yet. A
+ * wake-up tells a client to check a lock.
+ */
 final class EtcdBackend implements StoreBackend, BatchingStore {
     /** At three bytes for a character, a document leaves room in a request of 1.5 MiB. */
     static final int MAX_DOCUMENT = 400_000;

@@ -28,6 +28,18 @@ import java.util.stream.Collectors;
  *
  * <p>A label repeats the hash of the name. A field selector matches one name, but a label selector matches a set. A
  * Lease that such a list lacks is read by name, because a stored Lease may lack the label.
+ *
+ * <p>Each lock and each session is a Lease. One further Lease, {@code PREFIX-f-HASH}, stays for good, and keeps the
+ * fencing tokens rising. Each Lease has this metadata:
+ *
+ * <pre>{@code
+ * name          PREFIX-KIND-HASH, with 160 bits of the key's SHA-256
+ * labels        locker.io/prefix, locker.io/kind, locker.io/hash (optional),
+ *               and wake.locker.io/ID for each session that the last write wakes
+ * annotations   locker.io/key, locker.io/value
+ * }</pre>
+ *
+ * <p>{@code kubectl get leases -l locker.io/prefix=locker} lists Locker's Leases.
  */
 record LeaseLayout(String namespace, String prefix) {
     /** All annotations of an object have 256 KiB together. The rest is for the key and the names. */

@@ -38,6 +38,19 @@ import org.jspecify.annotations.Nullable;
  * {@code waitForLinearizableReadConcern} ensures that whatever the filter is: after the read, it confirms that it is
  * still the primary, and waits until a majority has a new entry of its oplog. A list follows the index of {@code _id},
  * in which no document moves. {@code MongoReplicaSetTest} checks that a primary without a majority answers no list.
+ *
+ * <p>Each lock and each session is a document, and up to two further documents stay for ever. Locker neither changes
+ * nor deletes a document that it did not write.
+ *
+ * <table>
+ * <caption>The fields of a document</caption>
+ * <tr><th>Field <th>Content
+ * <tr><td>{@code _id}, {@code value} <td>the key and its value
+ * <tr><td>{@code version} <td>a random UUID, which each write replaces
+ * <tr><td>{@code subscribers} <td>the sessions of the waiters that the last write notifies
+ * <tr><td>{@code read} <td>a random UUID that some reads write. Reads of a missing lock write it in the document with
+ *     the {@code _id} {@code ~}
+ * </table>
  */
 final class MongoStore extends AbstractVersionedStore implements BulkWriteStore {
     static final String ID = "_id";

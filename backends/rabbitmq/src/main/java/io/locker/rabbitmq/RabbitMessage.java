@@ -11,6 +11,17 @@ import org.jspecify.annotations.Nullable;
  * zero-based number of the part, and the number of parts. MADE identifies the log: a message whose value differs from
  * the stream's first {@code made} was in flight when the stream was deleted, and is ignored. The pair of WRITER and
  * NUMBER is unique, so that a writer recognizes its own message.
+ *
+ * <p>The stream has four kinds of message, each of which starts with a line like these:
+ *
+ * <pre>{@code
+ * locker-stream 1 made 1795689600000000 8c7a-... 2           the first message: the creation time, in microseconds
+ * locker-stream 1 entry 1795689600000000 8c7a-... 3          a client's commands follow after a line feed
+ * locker-stream 1 part 1795689600000000 8c7a-... 9 4711 0 2  the first of two parts of the snapshot up to entry 4711
+ * locker-stream 1 probe 1795689600000000 8c7a-... 4          empty; shows where the stream ends
+ * }</pre>
+ *
+ * <p>A snapshot is split into parts of 100,000 characters. Clients ignore the messages of other programs.
  */
 final class RabbitMessage {
     private static final String MAGIC = "locker-stream ";

@@ -13,7 +13,20 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 
-/** The paths below a root, and the ACL that new znodes get. */
+/**
+ * The paths below a root, and the ACL that new znodes get.
+ *
+ * <pre>{@code
+ * ROOT/clock                written by every transaction; its stat gives the zxid and the leader's time
+ * ROOT/locks/NAME           a lock; NAME is percent-encoded
+ * ROOT/locks/NAME/m-RANDOM  distinguishes this znode from an earlier one of the same name
+ * ROOT/locks/NAME/r-...     a request in the inbox
+ * ROOT/sessions/ID          a session: its lease and its holder
+ * ROOT/wake                 empty; a wake-up creates and deletes znodes here in one transaction
+ * }</pre>
+ *
+ * <p>The root and its four children stay even when no lock is in use.
+ */
 record ZnodeLayout(String root, List<ACL> acl) {
     static final int ANY_VERSION = -1;
 

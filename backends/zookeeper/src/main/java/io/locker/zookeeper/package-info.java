@@ -1,4 +1,29 @@
-/** Locks in ZooKeeper, and a guard for data that is kept there. */
+/**
+ * Locks in ZooKeeper, and a guard for data that is kept there.
+ *
+ * <p>The parameter {@code sessionTimeout} is the timeout of ZooKeeper's own session. It does not decide when locks
+ * expire; Locker's lease does. Raise it if you raise the request timeout. With the parameters {@code cert} and
+ * {@code key}, the client needs a writable temporary directory.
+ *
+ * <p>If somebody deletes Locker's znodes, clients lose their holds, and create the root again. Fencing tokens keep
+ * rising, because they come from ZooKeeper's transaction id, the zxid.
+ *
+ * <p>If the client reports that ZooKeeper cannot be reached, check that the ensemble has a quorum, that
+ * {@code maxClientCnxns} is not used up, and that the certificates are valid. ZooKeeper's client logs the reason
+ * through SLF4J.
+ *
+ * <table>
+ * <caption>Limits</caption>
+ * <tr><th>What <th>Limit
+ * <tr><td>Waiters of one lock <td>fewer than usual if the lock has a very long name
+ * <tr><td>One write <td>1,000,000 bytes, which fits the default {@code jute.maxbuffer}
+ * <tr><td>Waiting clients that are told at once when a lock changes <td>about 300, or fewer if the lock's name is long.
+ *     The others notice the change when they next poll
+ * <tr><td>Locks at one time <td>all their names together must fit into 64 MiB
+ * <tr><td>Changes of ZooKeeper's leader <td>about two million (2<sup>21</sup>). After that, the zxid no longer fits
+ *     into a token
+ * </table>
+ */
 @NullMarked
 package io.locker.zookeeper;
 

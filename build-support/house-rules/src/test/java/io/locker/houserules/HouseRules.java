@@ -28,7 +28,7 @@ final class HouseRules {
         rules.put("headings make a tree", MarkdownRules::headingsMakeATree);
         rules.put("backend pages have one template", MarkdownRules::backendPagesHaveOneTemplate);
         rules.put("README begins with code", MarkdownRules::readmeBeginsWithCode);
-        rules.put("guides are short and begin with code", MarkdownRules::guidesAreShortAndBeginWithCode);
+        rules.put("guides begin with code", MarkdownRules::guidesBeginWithCode);
         rules.put("the track record names its tests", TrackRecordRules::namesItsTests);
         rules.put("every build tests the track record", TrackRecordRules::isTestedByEveryBuild);
         rules.put("blocks name their language", SnippetRules::blocksNameTheirLanguage);

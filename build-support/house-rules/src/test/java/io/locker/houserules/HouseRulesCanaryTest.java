@@ -26,7 +26,7 @@ class HouseRulesCanaryTest {
     private Path directory;
 
     static Stream<Arguments> canaries() {
-        return Stream.of(sources(), testsWithoutATier(), poms(), documents(), guides(), codeAsText(), snippets())
+        return Stream.of(sources(), testsWithoutATier(), poms(), documents(), openings(), codeAsText(), snippets())
                 .flatMap(each -> each);
     }
 
@@ -110,11 +110,11 @@ class HouseRulesCanaryTest {
                         "prefix"));
     }
 
-    private static Stream<Arguments> guides() {
-        String rule = "guides are short and begin with code";
-        return Stream.of(
-                arguments(rule, "docs/guide/a.md", "word\n".repeat(901), "a.md:1: has 901 words"),
-                arguments(rule, "docs/guide/a.md", "\n".repeat(30) + "```sh\n```\n", "a.md:30: shows no code"));
+    private static Stream<Arguments> openings() {
+        String rule = "backend pages have one template";
+        String page = "# The `a:` backend\n\n## Address\n\n`io.locker:locker-a`, `Locker.open(\"a:\")`, `locker.at`\n";
+        return Stream.of("sections Conditions", "section: `io.locker:", "section: Locker.open", "section: `locker.at`")
+                .map(expected -> arguments(rule, "a.md", page, expected));
     }
 
     private static Stream<Arguments> codeAsText() {
@@ -157,7 +157,7 @@ class HouseRulesCanaryTest {
                 arguments("headings make a tree", "a.md", "# A\n\n### B\n", "a.md:3: leaves out a level"),
                 arguments("headings make a tree", "a.md", "# A\n\n## B\n\n## B\n", "a.md:5: says a heading twice"),
                 arguments("headings make a tree", "a.md", "# A\n\n# B\n", "a.md:3: is a second title"),
-                arguments("backend pages have one template", "a.md", "# The `a:` backend\n", "the sections Address"),
+                arguments("guides begin with code", "docs/guide/a.md", "\n".repeat(30) + "```sh\n```\n", "no code by"),
                 arguments("README begins with code", "a.md", "", "README.md:1: is missing"),
                 arguments("README begins with code", "README.md", "x\n".repeat(201), "more than 200 lines"),
                 arguments("README begins with code", "README.md", "\n".repeat(25) + "```sh\n```\n", "no code by"),
@@ -200,11 +200,10 @@ class HouseRulesCanaryTest {
     }
 
     @Test
-    void aGuideAtItsLimitsAndALongReferencePass() throws IOException {
-        plant("docs/guide/a.md", "\n".repeat(29) + "```sh\n```\n" + "word\n".repeat(898));
-        plant("docs/reference/a.md", "word\n".repeat(901));
-        assertThat(MarkdownRules.guidesAreShortAndBeginWithCode(new Repository(directory)))
-                .isEmpty();
+    void aLongGuideAndAReferenceWithoutCodePass() throws IOException {
+        plant("docs/guide/a.md", "\n".repeat(29) + "```sh\n```\n" + "word\n".repeat(2000));
+        plant("docs/reference/a.md", "word\n");
+        assertThat(MarkdownRules.guidesBeginWithCode(new Repository(directory))).isEmpty();
     }
 
     @Test

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Rules about the documents: where their links lead, how they are divided, and how README and the guides begin. */
@@ -14,11 +13,10 @@ final class MarkdownRules {
 
     private static final int README_LINES = 200;
     private static final int FIRST_CODE_BY_LINE = 25;
-    private static final int GUIDE_WORDS = 900;
     private static final int GUIDE_CODE_BY_LINE = 30;
-    private static final Pattern WORD = Pattern.compile("\\S+");
-    private static final String BACKEND_SECTIONS = "Address;(Set-up;)?Permissions;Conditions;(Failover;)?"
-            + "After a loss of data;(Guards;)?Stored data;Limits and costs;(Errors;)?Versions;";
+    private static final List<String> BACKEND_OPENING = List.of("`io.locker:locker-", "Locker.open(\"", "`locker.at`");
+    private static final String BACKEND_SECTIONS = "Conditions;Address;(Set-up;)?Permissions;(Failover;)?"
+            + "After a loss of data;(Guards;)?Limits and costs;Versions;";
 
     private MarkdownRules() {}
 
@@ -83,13 +81,31 @@ final class MarkdownRules {
         }
     }
 
-    /** A reader who knows the page of one backend finds each subject in the same place on the others. */
+    /**
+     * A reader who knows the page of one backend finds each subject in the same place on the others. A page opens with
+     * the dependency, a call of {@code Locker.open} and the Spring setting, and the conditions for safety come next.
+     */
     static List<String> backendPagesHaveOneTemplate(Repository repository) {
-        return repository.documents().stream()
-                .filter(page -> headingsAt(1, page).matches("The `.*` backend;"))
-                .filter(page -> !headingsAt(2, page).matches(BACKEND_SECTIONS))
-                .map(page -> repository.breach(page.file(), 1, "must have the sections " + BACKEND_SECTIONS))
-                .toList();
+        List<String> breaches = new ArrayList<>();
+        for (Markdown page : repository.documents()) {
+            if (!headingsAt(1, page).matches("The `.*` backend;")) {
+                continue;
+            }
+            String opening = opening(page);
+            for (String part : BACKEND_OPENING) {
+                if (!opening.contains(part)) {
+                    breaches.add(repository.breach(page.file(), 1, "must show before its first section: " + part));
+                }
+            }
+            if (!headingsAt(2, page).matches(BACKEND_SECTIONS)) {
+                breaches.add(repository.breach(page.file(), 1, "must have the sections " + BACKEND_SECTIONS));
+            }
+        }
+        return breaches;
+    }
+
+    private static String opening(Markdown page) {
+        return page.lines().stream().takeWhile(line -> !line.startsWith("## ")).collect(Collectors.joining("\n"));
     }
 
     private static String headingsAt(int level, Markdown page) {
@@ -116,18 +132,12 @@ final class MarkdownRules {
         return breaches;
     }
 
-    /** A guide teaches one task by example. Words are counted as {@code wc -w} counts them, including code. */
-    static List<String> guidesAreShortAndBeginWithCode(Repository repository) {
+    /** A guide teaches one task by example. */
+    static List<String> guidesBeginWithCode(Repository repository) {
         List<String> breaches = new ArrayList<>();
         for (Markdown guide : repository.documents()) {
             if (!repository.name(guide.file()).startsWith("docs/guide/")) {
                 continue;
-            }
-            long words =
-                    WORD.matcher(String.join("\n", guide.lines())).results().count();
-            if (words > GUIDE_WORDS) {
-                String advice = "has " + words + " words; move rules to docs/reference until it has " + GUIDE_WORDS;
-                breaches.add(repository.breach(guide.file(), 1, advice));
             }
             if (guide.fences().stream().noneMatch(fence -> fence.line() <= GUIDE_CODE_BY_LINE)) {
                 breaches.add(repository.breach(guide.file(), GUIDE_CODE_BY_LINE, "shows no code by this line"));

@@ -181,7 +181,7 @@ class PackagingTest {
         assertThat(run(root, "find opt -type f -name '*.jar' -printf '%f\\n' | sort | uniq -d"))
                 .isEmpty();
         assertThat(run(root, "cat opt/locker/share/doc/locker/docs/backends/etcd.md"))
-                .contains("`EtcdGuard` protects", "](../guide/credentials.md)")
+                .contains("`EtcdGuard` protects", "](../guide/leases-and-guards.md)")
                 .doesNotContain(".java)");
     }
 

@@ -18,6 +18,17 @@ import javax.sql.DataSource;
  * Locker locker = Locker.using(backend, LockerOptions.defaults());
  * }</pre>
  *
+ * <p>Locker never commits or rolls back the application's transaction, and returns each connection with the settings
+ * that it had before. It reconnects by itself, and does not need the driver to do so.
+ *
+ * <p>With the driver's setting {@code autoReconnect}, a call can outlast Locker's request timeout.
+ *
+ * <p>With {@code transactionReplay=true}, each request takes a second round trip. Do not use it behind a proxy that
+ * assigns its own connection ids, because the driver could then apply one of Locker's writes twice.
+ *
+ * <p>If the data source has Druid's SQL firewall, the client cannot create the procedures, so let an administrator
+ * install them.
+ *
  * @param prefix the prefix of table and procedure names; each prefix has a separate set of locks
  * @param lookAgain how often a waiter reads its lock, in case a wake-up was lost
  * @param connections the maximum number of Locker's own connections for requests

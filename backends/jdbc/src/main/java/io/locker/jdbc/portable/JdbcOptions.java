@@ -29,6 +29,11 @@ import javax.sql.DataSource;
  *
  * <p>PostgreSQL and MySQL have faster backends of their own. This one works there too, but creates its table beside
  * theirs under the same prefix only if the prefix or the connection names another schema.
+ *
+ * <p>Locker returns each connection with the settings that it had before.
+ *
+ * <p>If the {@code DataSource} connects to an H2 server, set {@code NETWORK_TIMEOUT} in its URL. Otherwise a connection
+ * that the network drops silently is never freed.
  */
 public final class JdbcOptions {
     private static final JdbcOptions DEFAULTS = new JdbcOptions("locker", ConnectionSource.DEFAULT_CONNECTIONS);

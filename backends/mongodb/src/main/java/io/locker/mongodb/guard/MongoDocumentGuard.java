@@ -32,6 +32,10 @@ import org.jspecify.annotations.Nullable;
  * <p>This class is thread-safe. Its methods block within the timeouts of the collection, and until a majority has
  * journaled the change, whatever the collection's write concern is.
  *
+ * <p>Create one {@code MongoDocumentGuard} for each collection and reuse it, because a guard's first call takes an
+ * extra request. On a standalone server, each successful {@code read} or {@code update} also takes a second request,
+ * which waits for the journal.
+ *
  * @param <T> the class of the documents
  */
 public final class MongoDocumentGuard<T> {

@@ -8,6 +8,15 @@ import java.util.List;
 /**
  * The keys of one store. All have its prefix in braces, so that a cluster keeps them in one slot, where one script may
  * use them together.
+ *
+ * <pre>{@code
+ * {locker}:revision      the counter from which tokens come; it stays
+ * {locker}:server        the server's identity, the leases in use, and the last pause; it stays
+ * {locker}:names         the names of all locks, in order
+ * {locker}:l:NAME        a lock: a hash of r (revision), w (time of writing), d (document), and the inbox
+ * {locker}:s:SESSION     a session, which expires with its lease: its holder, and the key that signs its wake-ups
+ * {locker}:w:SESSION     the channel of a session
+ * }</pre>
  */
 public final class RedisKeys {
     private final String tag;
