@@ -100,6 +100,10 @@ final class ClientBackend {
         return router.any().hasLockTable();
     }
 
+    boolean isClaimed(LockName name) {
+        return router.of(name).isClaimed(name);
+    }
+
     int maxTries() {
         return router.any().maxTries();
     }

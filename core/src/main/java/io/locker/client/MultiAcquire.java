@@ -202,7 +202,18 @@ final class MultiAcquire {
         if (progress.isComplete()) {
             return finish();
         }
-        return progress.tries() == 0 ? waitForNext() : tryAhead();
+        int tries = usefulTries();
+        return tries < 2 ? waitForNext() : tryAhead(tries);
+    }
+
+    /** Stops before a name that this client has claimed, because the grants after it would have to be given back. */
+    private int usefulTries() {
+        if (!request.demand().isExclusive()) {
+            return progress.tries();
+        }
+        return (int) names.subList(progress.held(), progress.held() + progress.tries()).stream()
+                .takeWhile(name -> !acquirer.isClaimed(name))
+                .count();
     }
 
     private long timeLeft() {
@@ -245,8 +256,8 @@ final class MultiAcquire {
         return List.<Hold>copyOf(held).stream().limit(count).toList();
     }
 
-    private CompletableFuture<?> tryAhead() {
-        List<AcquireParameters> tries = names.subList(progress.held(), progress.held() + progress.tries()).stream()
+    private CompletableFuture<?> tryAhead(int count) {
+        List<AcquireParameters> tries = names.subList(progress.held(), progress.held() + count).stream()
                 .map(name -> part(name, ofPart, WaitMode.TRY))
                 .toList();
         List<AcquireAttempt> attempts = tries.stream().map(acquirer::tentative).toList();
@@ -271,7 +282,7 @@ final class MultiAcquire {
         for (int i = 0; i < granted; i++) {
             acquirer.report(tries.get(i), results.get(i).orElseThrow());
         }
-        progress.onTried(granted);
+        progress.onTried(tries.size(), granted);
         if (granted == tries.size()) {
             return proceed();
         }

@@ -48,6 +48,11 @@ public interface BackendAdapter {
     /** Returns how many locks a caller may try at once, so that the backend answers all within a request timeout. */
     int maxTries();
 
+    /** Returns whether this client is known to have a claim on a lock. It is only a hint. */
+    default boolean isClaimed(LockName name) {
+        return false;
+    }
+
     /** Sends the submitted operations of several claims together, as {@link ClaimDriver#drive} does for one. */
     void driveAll(List<ClaimHandle> claims, BooleanSupplier satisfied, BooleanSupplier late);
 

@@ -238,6 +238,12 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
     }
 
     @Override
+    public boolean isClaimed(LockName name) {
+        StoreLockDriver driver = drivers.get(name);
+        return driver != null && driver.hasClaims();
+    }
+
+    @Override
     public int maxTries() {
         return batches.maxTries();
     }

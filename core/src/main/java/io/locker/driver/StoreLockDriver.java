@@ -362,6 +362,10 @@ final class StoreLockDriver implements ClaimDriver {
         }
     }
 
+    boolean hasClaims() {
+        return !handles.isEmpty();
+    }
+
     boolean hasClaimsOf(SessionDriver session) {
         return handles.values().stream().anyMatch(handle -> handle.session() == session);
     }

@@ -72,7 +72,12 @@ public final class MultiLockProgress {
      * @param granted how many names were granted before the first that was not
      */
     public void onTried(int granted) {
-        if (granted == tries()) {
+        onTried(tries(), granted);
+    }
+
+    /** Does the same for a driver that has tried fewer names than it might have. */
+    public void onTried(int tried, int granted) {
+        if (granted == tried) {
             held += granted;
             window = Math.min(maxTries, 2 * window);
         } else {

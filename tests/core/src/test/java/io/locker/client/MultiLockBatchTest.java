@@ -1,5 +1,6 @@
 package io.locker.client;
 
+import io.locker.api.Hold;
 import java.util.stream.IntStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.Set;
@@ -56,6 +57,18 @@ final class MultiLockBatchTest {
             refusals.incrementAndGet();
             throw new BackendUnavailableException("One row of the batch is locked.", null);
         });
+    }
+
+    @Test
+    void noNameIsTriedBeyondOneThatThisClientHolds() throws Exception {
+        AtomicInteger batches = new AtomicInteger();
+        try (Locker client = Locker.using(store(batches::incrementAndGet), PATIENT);
+                Hold second = client.lock("b").acquire()) {
+            assertThat(client.all("a", "b", "c", "d").tryAcquire()).isEmpty();
+
+            assertThat(batches).hasValue(0);
+            assertThat(client.names("", "", 9)).containsExactly(second.name());
+        }
     }
 
     @Test
