@@ -29,7 +29,28 @@ import java.lang.annotation.Target;
  *   <li>An interrupt ends the wait with a {@link java.util.concurrent.CancellationException}, and stays pending.
  * </ul>
  *
- * <p>Durations are written like {@code 500ms}, {@code 5s} or {@code PT5S}.
+ * <p>Each attempt of {@code @Retry} has its own transaction, and a fallback method runs outside that transaction.
+ *
+ * <p>If the hold is lost after the commit has begun, for example during Hibernate's final flush, the transaction
+ * commits although the call throws. Only {@link #guard()} keeps that write and the next holder apart.
+ *
+ * <p>Durations are written like {@code 500ms}, {@code 5s} or {@code PT5S}. A bare number means seconds.
+ *
+ * <h2>Where the annotation cannot work</h2>
+ *
+ * <p>The build of the application fails if the annotation:
+ *
+ * <ul>
+ *   <li>is on a {@code suspend} function, or on a method that returns a {@code Uni}, a {@code Multi}, a future or
+ *       another asynchronous type;
+ *   <li>is on an interface, a private method, or a package-private method that a bean inherits from another package; or
+ *   <li>names an unknown argument or property, or has an invalid duration.
+ * </ul>
+ *
+ * <p>{@code @Locked} on a class applies to all methods of the class, but the build does not check them. If one of them
+ * returns a {@code Uni}, for example, the build passes, and each call of that method fails.
+ *
+ * <p>A call fails if it runs on an event loop. Add {@code @Blocking} to the caller.
  */
 @Documented
 @Inherited
@@ -42,6 +63,11 @@ public @interface Locked {
      * Names the lock, such as <code>invoice/{id}</code>. Braces enclose the name or the position of an argument, and
      * optionally a path of its properties, as in <code>{0.customer.id}</code>. The result is
      * {@linkplain LockName#encode encoded} if necessary.
+     *
+     * <p>A property is read from a public getter or field. A call fails if a value in the name is null, or prints an
+     * identity hash such as {@code Customer@7e92e9a2}. An array or an object without {@code toString()} does that, also
+     * behind a lazy proxy or inside a list, an {@code Optional} or a record. Name the lock by an id instead. A
+     * {@code String} is always accepted.
      *
      * @return the template of the name; at most 200 characters
      */
@@ -67,6 +93,13 @@ public @interface Locked {
      * if a later holder has passed the guard, and otherwise a {@link jakarta.transaction.TransactionalException} with
      * the guard's {@code SQLException} as its cause.
      *
+     * <p>That cause is a {@code GuardTimeoutException} if an earlier holder's transaction is still open after the rest
+     * of {@link #waitTime()}, the end of the hold, or the request timeout, whichever comes first. It is a
+     * {@code StaleSnapshotException} if the transaction's snapshot is older than the previous holder's commit.
+     *
+     * <p>The guard needs the table {@code locker_guard}, which Locker creates at the first call. The guard does not
+     * check entities, so a call inside the caller's transaction still needs {@link #joinTransaction()}.
+     *
      * @return whether to guard the transaction
      */
     @Nonbinding
@@ -84,7 +117,13 @@ public @interface Locked {
     @Nonbinding
     String waitTime() default "";
 
-    /** {@return what to do if the lock is not granted in that time} */
+    /**
+     * Says what to do if somebody else still has the lock after {@link #waitTime()}. If the backend is down, the call
+     * throws when its wait time is over, whatever this attribute says. If the wait time has no limit, the call normally
+     * keeps waiting for the backend.
+     *
+     * @return what to do if the lock is busy
+     */
     @Nonbinding
     OnBusy onBusy() default OnBusy.THROW;
 
@@ -109,6 +148,9 @@ public @interface Locked {
      * Says whether the method may take its lock inside the caller's transaction. The lock is then held until that
      * transaction has ended. By default such a call is refused, because whatever the transaction has already read is
      * older than the lock, and writing it back would lose an update.
+     *
+     * <p>A waiting caller keeps any connection that it has used, so size the pool for that. Locker cannot check what
+     * the caller has read, and warns once per method.
      *
      * @return true if no caller reads the protected data before the call
      */

@@ -58,7 +58,7 @@ class DifferentialTest {
 
     @Test
     fun theManualHasARowForEachExemptionAndNoOther() {
-        val table = File("../../docs/reference/spring-boot.md").readText()
+        val table = File("../../docs/guide/annotations.md").readText()
             .substringAfter("## What the lock changes").substringBefore("\n## ")
         val rows = table.lines().filter { it.startsWith("| ") }.drop(1).map { it.split("|")[1].trim() }
 

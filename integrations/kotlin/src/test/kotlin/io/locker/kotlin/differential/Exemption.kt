@@ -56,7 +56,10 @@ enum class Exemption(val row: String, val example: String?) {
         override fun Combination.neverEnds(scenario: Scenario) =
             scenario == Scenario.FAILING && "$this" == "FUTURE RESILIENCE4J GUARDED JDBC_TRANSACTION"
     },
-    LOCKS_BEFORE_BINDING("is a handler that [locks before binding](handlers.md)", "BLOCKING ALONE NO_TRANSACTION MVC") {
+    LOCKS_BEFORE_BINDING(
+        "is a handler that [locks before binding](#handlers-of-spring-mvc)",
+        "BLOCKING ALONE NO_TRANSACTION MVC",
+    ) {
         override fun Combination.allows(it: Difference) =
             caller == Caller.MVC && !style.isReactive && it.fact.aspect == Aspect.NAME && it.locked == "1"
     },
