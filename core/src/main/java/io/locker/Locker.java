@@ -147,8 +147,8 @@ public final class Locker implements AutoCloseable {
      *
      * <p>Return a password that stays valid for a minute, because the client may use a slow supplier's answer for that
      * long. A changed password applies only to new connections. After the server has refused a login, the client pauses
-     * for up to 4 s before it tries the same password again; it tries a corrected one at once, except on {@code
-     * kafka:}.
+     * for up to 4 s before it tries the same password again; it tries a corrected one at once, except on
+     * {@code kafka:}.
      *
      * @param uri the address, with a user if the backend needs one
      * @param options the client's options

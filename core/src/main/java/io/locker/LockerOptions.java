@@ -148,15 +148,15 @@ public record LockerOptions(
      * and on a store it may still get the lock in that time.
      *
      * <p>An interrupt does not cut a request short. The interrupted call ends at most 0.5 s after its request has been
-     * answered or has timed out. After a timeout, it may throw {@code OutcomeUnknownException} instead of {@code
-     * InterruptedException}, and leave the thread's interrupt status set.
+     * answered or has timed out. After a timeout, it may throw {@code OutcomeUnknownException} instead of
+     * {@code InterruptedException}, and leave the thread's interrupt status set.
      *
      * <p>A call takes one more request if it has to open a session, and several if it first connects to the log of
-     * {@code kafka:} or {@code rabbitmq:}. Asking another client to give back a kept lock adds up to 0.5 s to a {@code
-     * tryAcquire}. After a wait on {@code locker:} has timed out, the client takes up to 1 s to find out who holds the
-     * lock. Each step of a multi-lock can take the whole timeout, and after a timeout it waits up to 0.5 s for its
-     * releases. The release of a multi-lock, and closing a client of a store, go on for as long as they make progress.
-     * An {@code acquireAsync} may have to wait behind the client's other acquires.
+     * {@code kafka:} or {@code rabbitmq:}. Asking another client to give back a kept lock adds up to 0.5 s to a
+     * {@code tryAcquire}. After a wait on {@code locker:} has timed out, the client takes up to 1 s to find out who
+     * holds the lock. Each step of a multi-lock can take the whole timeout, and after a timeout it waits up to 0.5 s
+     * for its releases. The release of a multi-lock, and closing a client of a store, go on for as long as they make
+     * progress. An {@code acquireAsync} may have to wait behind the client's other acquires.
      *
      * @param requestTimeout the request timeout, from 10 ms to ten minutes
      * @return a modified copy

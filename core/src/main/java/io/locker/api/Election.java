@@ -69,8 +69,8 @@ public interface Election {
      * Joins the election in the background; this method does no I/O. A waiting candidate uses no thread. Each time it
      * becomes the leader, a new daemon thread runs the body. The candidate keeps waiting through failures of the
      * backend. After each leadership it rejoins at the end of the queue, but not before {@linkplain #observe the
-     * observers' polling interval} has elapsed. If its body keeps failing, it backs off: it pauses for at least
-     * a second after the second {@linkplain CandidateStatus failed lead} in a row, and twice as long after each further
+     * observers' polling interval} has elapsed. If its body keeps failing, it backs off: it pauses for at least a
+     * second after the second {@linkplain CandidateStatus failed lead} in a row, and twice as long after each further
      * one, up to 30 seconds.
      *
      * <p>Names are for display and for {@link Leadership#handOver}. Candidates with the same name are still distinct,

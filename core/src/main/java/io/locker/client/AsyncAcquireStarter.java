@@ -1,12 +1,12 @@
 package io.locker.client;
 
-import java.util.concurrent.Executor;
-import java.util.OptionalLong;
-import java.util.List;
 import io.locker.api.BackendUnavailableException;
 import io.locker.driver.ClientContext;
 import io.locker.internal.concurrent.CallerTrace;
 import io.locker.spi.TimeSource;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 

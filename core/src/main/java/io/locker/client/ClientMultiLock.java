@@ -1,6 +1,5 @@
 package io.locker.client;
 
-import io.locker.internal.holding.MultiLockTerms;
 import io.locker.api.AcquireOptions;
 import io.locker.api.LockName;
 import io.locker.api.MultiHold;
@@ -13,6 +12,7 @@ import io.locker.hold.ClaimWaits;
 import io.locker.hold.ClientHold;
 import io.locker.hold.ClientMultiHold;
 import io.locker.internal.concurrent.CallerTrace;
+import io.locker.internal.holding.MultiLockTerms;
 import io.locker.protocol.LockOperation.WaitMode;
 import io.locker.statemachine.Demand;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.locker.client;
 
-import io.locker.internal.holding.MultiLockTerms;
 import io.locker.api.AcquireOptions;
 import io.locker.api.CandidateStatus;
 import io.locker.api.DistributedJob;
@@ -31,6 +30,7 @@ import io.locker.hold.LocalDeadlockDetector;
 import io.locker.hold.LockFailureTranslator;
 import io.locker.hold.UnicodeValidation;
 import io.locker.internal.holding.HoldOrigin;
+import io.locker.internal.holding.MultiLockTerms;
 import io.locker.jobs.LockJob;
 import io.locker.jobs.history.JobBacklog;
 import io.locker.merging.MergePointRegistry;

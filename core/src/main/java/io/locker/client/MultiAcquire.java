@@ -1,11 +1,8 @@
 package io.locker.client;
 
-import java.util.OptionalLong;
-import io.locker.hold.LostGrantReleases;
-import io.locker.api.Hold;
-import io.locker.internal.holding.MultiLockTerms;
 import io.locker.api.AcquireOptions;
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
@@ -16,6 +13,8 @@ import io.locker.hold.BatchRelease;
 import io.locker.hold.ClaimWaits;
 import io.locker.hold.ClientHold;
 import io.locker.hold.LockFailureTranslator;
+import io.locker.hold.LostGrantReleases;
+import io.locker.internal.holding.MultiLockTerms;
 import io.locker.protocol.LockOperation.WaitMode;
 import io.locker.protocol.MultiLockProgress;
 import io.locker.spi.TimeSource;
@@ -25,6 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -69,7 +69,12 @@ final class MultiAcquire {
     }
 
     /** Creates an acquire of distinct, sorted names. The request is that for the first of them. */
-    MultiAcquire(ClientContext client, Acquirer acquirer, AcquireParameters request, List<LockName> names, MultiLockTerms terms) {
+    MultiAcquire(
+            ClientContext client,
+            Acquirer acquirer,
+            AcquireParameters request,
+            List<LockName> names,
+            MultiLockTerms terms) {
         this.client = client;
         time = client.time();
         this.acquirer = acquirer;
@@ -228,7 +233,9 @@ final class MultiAcquire {
         register(List.of(attempt));
         int smaller = progress.held();
         waitEnded = new CompletableFuture<>();
-        terms.waits().accept(new MultiLockTerms.Wait(attempt.name(), () -> firstHolds(smaller), attempt.waiting(), waitEnded));
+        terms.waits()
+                .accept(new MultiLockTerms.Wait(
+                        attempt.name(), () -> firstHolds(smaller), attempt.waiting(), waitEnded));
         if (inBackground) {
             acquirer.startInBackground(attempt);
         } else {

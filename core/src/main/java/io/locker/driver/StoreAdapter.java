@@ -568,7 +568,8 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
         int threads = Math.min(MOST_THREADS, (remaining.size() + LOCKS_PER_THREAD - 1) / LOCKS_PER_THREAD);
         BooleanSupplier late = () -> client.time().nanos() - extendedByProgress(giveUpAt) >= 0;
         CompletableFuture<?> inBatches = all.size() > 1 && batches.batchSize() > 1
-                ? CompletableFuture.runAsync(() -> batches.driveInTurn(all, late), client.threads().workers())
+                ? CompletableFuture.runAsync(
+                        () -> batches.driveInTurn(all, late), client.threads().workers())
                 : CompletableFuture.completedFuture(true);
         CompletableFuture<?>[] workers = new CompletableFuture<?>[threads];
         for (int i = 0; i < workers.length; i++) {

@@ -67,11 +67,13 @@ public final class LeaderMethods {
     /** Adds a method that has been checked. Throws an {@link IllegalArgumentException} if its election has one. */
     public synchronized void add(Election election, Object bean, Method method) {
         LockedRules.require(election instanceof LockElection, "The Locker bean is a mock; use a TestLocker instead.");
-        LeaderMethod other = methods.putIfAbsent(election.name(), new LeaderMethod((LockElection) election, bean, method));
+        LeaderMethod other =
+                methods.putIfAbsent(election.name(), new LeaderMethod((LockElection) election, bean, method));
         if (other != null) {
             throw new IllegalArgumentException(
                     "Two methods or beans have the same election, so only one of them would run. election="
-                            + election.name() + " other=" + other.method().getDeclaringClass().getName() + "."
+                            + election.name() + " other="
+                            + other.method().getDeclaringClass().getName() + "."
                             + other.method().getName());
         }
         method.setAccessible(true);
@@ -121,7 +123,8 @@ public final class LeaderMethods {
     private void publishEnd(LeaderMethod method, HeldLeadership lead) {
         lead.endBody();
         try {
-            host.publish(new LeadershipEnded(method.name(), lead.token(), lead.end().orElseThrow(), lead.failure()));
+            host.publish(
+                    new LeadershipEnded(method.name(), lead.token(), lead.end().orElseThrow(), lead.failure()));
         } catch (RuntimeException e) {
             ElectionFailureLogger.warn("A listener for the end of a lead failed. election=" + method.name(), e);
         }

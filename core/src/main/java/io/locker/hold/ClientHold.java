@@ -1,6 +1,5 @@
 package io.locker.hold;
 
-import java.util.function.Consumer;
 import io.locker.api.AcquireOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.FencingToken;
@@ -34,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;

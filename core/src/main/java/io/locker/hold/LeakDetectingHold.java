@@ -1,17 +1,17 @@
 package io.locker.hold;
 
-import java.util.List;
-import io.locker.internal.holding.BatchableHold;
 import io.locker.api.AcquireOptions;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import io.locker.api.Loss;
 import io.locker.api.Release;
+import io.locker.internal.holding.BatchableHold;
 import io.locker.internal.holding.ForwardingHold;
 import java.lang.ref.Cleaner;
 import java.lang.ref.Reference;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

@@ -37,7 +37,9 @@ interface ClaimStatusSource {
     record TableClaimStatus(LockTable table) implements ClaimStatusSource {
         @Override
         public Reply standing(TableClaim claim) {
-            return table.lock(claim.name()).map(lock -> lock.standing(claim.id())).orElse(Reply.UNKNOWN);
+            return table.lock(claim.name())
+                    .map(lock -> lock.standing(claim.id()))
+                    .orElse(Reply.UNKNOWN);
         }
 
         @Override

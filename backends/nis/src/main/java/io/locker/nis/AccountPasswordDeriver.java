@@ -1,6 +1,5 @@
 package io.locker.nis;
 
-import org.apache.commons.codec.digest.Sha2Crypt;
 import io.locker.internal.text.UserFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +10,7 @@ import java.util.HexFormat;
 import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.apache.commons.codec.digest.Sha2Crypt;
 
 /**
  * The secret of all clients, from which they derive the passwords of the accounts. A password depends on what the

@@ -42,7 +42,8 @@ enum Api {
 
     /** An annotation makes one job of a method, so only Java runs many jobs. */
     boolean offers(Row row) {
-        return features.contains(row.feature()) && (this == JAVA || !row.feature().isJob() || row.size() == 1);
+        return features.contains(row.feature())
+                && (this == JAVA || !row.feature().isJob() || row.size() == 1);
     }
 
     boolean usesHttp() {

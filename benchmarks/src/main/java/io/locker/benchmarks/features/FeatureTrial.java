@@ -47,19 +47,24 @@ public final class FeatureTrial implements Trial {
 
     /** Reads the settings. Java's plain lock is always measured, because it is the unit. */
     public FeatureTrial(Settings settings) {
-        backends = settings.choices("backends", USUAL_BACKENDS, List.of((USUAL_BACKENDS + ",mysql").split(",", -1)))
-                .stream()
-                .map(title -> Backend.valueOf(title.toUpperCase(Locale.ROOT)))
-                .distinct()
-                .toList();
-        List<String> chosenApis = choose(settings, "interfaces", Stream.of(Api.values()).map(Api::title));
+        backends =
+                settings
+                        .choices("backends", USUAL_BACKENDS, List.of((USUAL_BACKENDS + ",mysql").split(",", -1)))
+                        .stream()
+                        .map(title -> Backend.valueOf(title.toUpperCase(Locale.ROOT)))
+                        .distinct()
+                        .toList();
+        List<String> chosenApis =
+                choose(settings, "interfaces", Stream.of(Api.values()).map(Api::title));
         apis = Stream.of(Api.values())
                 .filter(api -> api == Api.JAVA || chosenApis.contains(api.title()))
                 .filter(api -> api.reaches(backends.get(backends.size() - 1)))
                 .toList();
-        List<String> features = choose(settings, "features", Stream.of(Feature.values()).map(Feature::title));
+        List<String> features =
+                choose(settings, "features", Stream.of(Feature.values()).map(Feature::title));
         rows = Row.ALL.stream()
-                .filter(row -> row.equals(Row.PLAIN_LOCK) || features.contains(row.feature().title()))
+                .filter(row -> row.equals(Row.PLAIN_LOCK)
+                        || features.contains(row.feature().title()))
                 .toList();
         warmUp = Duration.ofMillis(settings.number("warmup-millis", 1_000));
         rounds = settings.number("rounds", 3);

@@ -84,8 +84,7 @@ public final class OrdersTrial implements Trial {
         List<List<String>> rows = new ArrayList<>();
         for (Way way : Way.values()) {
             MedianAndRange rate = MedianAndRange.of(rates, round -> rateOf(way, round));
-            MedianAndRange share =
-                    MedianAndRange.of(rates, round -> rateOf(way, round) / rateOf(Way.ROW_LOCKS, round));
+            MedianAndRange share = MedianAndRange.of(rates, round -> rateOf(way, round) / rateOf(Way.ROW_LOCKS, round));
             report.keep(way.name(), Map.of("rate", rate.median(), "share", share.median()));
             rows.add(List.of(way.label, rate.rate(), share.format("%.2f")));
         }

@@ -158,7 +158,8 @@ final class AccessRightsTest {
                 Stream.concat(
                                 Stream.of("owner"),
                                 uses.stream().flatMap(use -> Stream.of(use.user(true), use.user(false))))
-                        .map(user -> user + ": sha256:" + Digests.sha256(token(user).getBytes(StandardCharsets.UTF_8)))
+                        .map(user ->
+                                user + ": sha256:" + Digests.sha256(token(user).getBytes(StandardCharsets.UTF_8)))
                         .toList());
         TestProcess node = TestProcess.java(
                         List.of(),

@@ -203,8 +203,8 @@ final class JobsCommand implements Callable<Integer> {
                         + job.state().label());
             }
             if (limit != null && !job.history().hasSucceededWithin(limit)) {
-                complaints.add("The job has no recorded success within this time. name=" + name
-                        + " --succeeded-within=" + succeededWithin);
+                complaints.add("The job has no recorded success within this time. name=" + name + " --succeeded-within="
+                        + succeededWithin);
             }
         }
         complaints.forEach(Terminal::say);

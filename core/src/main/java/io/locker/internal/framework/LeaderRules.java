@@ -78,9 +78,8 @@ public final class LeaderRules {
     public static void checkBeforeGuard(Leadership lead) {
         lead.hold().check();
         if (lead.end().isPresent() && Thread.currentThread().isInterrupted()) {
-            throw new CancellationException(
-                    "The lead has ended, so the transaction must not begin its work. election="
-                            + lead.hold().name());
+            throw new CancellationException("The lead has ended, so the transaction must not begin its work. election="
+                    + lead.hold().name());
         }
     }
 }

@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 /**
  * Finds the proxies that are set for the whole process, in its environment and in the JVM.
  *
- * <p>The environment's proxy is {@code HTTPS_PROXY} or {@code https_proxy}, written as {@code
- * [http://][USER:PASSWORD@]HOST[:PORT]} or {@code socks5://HOST[:PORT]}, with the user and the password
+ * <p>The environment's proxy is {@code HTTPS_PROXY} or {@code https_proxy}, written as
+ * {@code [http://][USER:PASSWORD@]HOST[:PORT]} or {@code socks5://HOST[:PORT]}, with the user and the password
  * percent-encoded. A value that cannot be parsed is ignored. {@code https://HOST} is read as {@code http://HOST}, but
- * is ignored if it has a login, so that the password is not sent unencrypted. The JVM's proxy has its login in {@code
- * https.proxyUser} and {@code https.proxyPassword}. The loopback address bypasses both by default.
+ * is ignored if it has a login, so that the password is not sent unencrypted. The JVM's proxy has its login in
+ * {@code https.proxyUser} and {@code https.proxyPassword}. The loopback address bypasses both by default.
  *
  * <p>For an {@code http://} endpoint, {@code HTTP_PROXY} and {@code http.proxyHost} apply instead, and a SOCKS proxy is
  * ignored.

@@ -25,9 +25,9 @@ import java.util.concurrent.locks.ReentrantLock;
  * complete sentence for the user, without the file's name or any of its contents. This class is thread-safe.
  *
  * <p>A named pipe needs a writer for each read, or the read blocks. These rules do not apply to files that a driver
- * reads itself. On PostgreSQL, that includes the certificates of the parameter {@code ca} if the address has no {@code
- * key}, and the client runs on Windows, {@code ~/.postgresql} exists, or the address has {@code sslkey} or {@code
- * sslcert}.
+ * reads itself. On PostgreSQL, that includes the certificates of the parameter {@code ca} if the address has no
+ * {@code key}, and the client runs on Windows, {@code ~/.postgresql} exists, or the address has {@code sslkey} or
+ * {@code sslcert}.
  */
 public final class UserFile {
     /** The maximum size of a file. */

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Reads and writes one record of one job. All I/O throws a {@link LockException} if the backend fails or refuses.
  *
  * <p>A client changes a record under the record's lock. On a store, the writes of an ordinary run try a
- * {@link ValueSwap} first, which has the same effect with one request instead of three. A swap may build on
- * what this instance has read or written moments ago, because the store refuses it if the record has changed since.
+ * {@link ValueSwap} first, which has the same effect with one request instead of three. A swap may build on what this
+ * instance has read or written moments ago, because the store refuses it if the record has changed since.
  */
 public final class JobRecord {
     /** The maximum retention, and the only one that a backend without a clock accepts. */

@@ -198,7 +198,8 @@ public final class AnnotationGuard {
      * @param holds the holds of the call
      */
     public static String names(List<Hold> holds) {
-        return " names=" + holds.stream().limit(NAMES_IN_MESSAGE).map(Hold::name).toList()
+        return " names="
+                + holds.stream().limit(NAMES_IN_MESSAGE).map(Hold::name).toList()
                 + (holds.size() > NAMES_IN_MESSAGE ? " count=" + holds.size() : "");
     }
 }

@@ -98,7 +98,8 @@ class LockMetricsTest {
         Await.until("it waits", () -> leading() == 0);
         candidate.close();
         Await.until("it has left", () -> Double.isNaN(leading()));
-        assertThat(registry.get("locker.election.failed.leads").counter().count()).isZero();
+        assertThat(registry.get("locker.election.failed.leads").counter().count())
+                .isZero();
     }
 
     @Test

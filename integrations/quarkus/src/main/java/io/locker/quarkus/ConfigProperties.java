@@ -44,7 +44,8 @@ record ConfigProperties(Config config) implements PropertyLookup {
 
     /** Includes the profiles that are not active, so that a developer sees a mistake in that of production. */
     List<Unknown> unknown(Collection<String> known) {
-        List<String> variables = known.stream().map(ConfigProperties::variableOf).toList();
+        List<String> variables =
+                known.stream().map(ConfigProperties::variableOf).toList();
         List<Unknown> unknown = new ArrayList<>();
         for (ConfigSource source : config.getConfigSources()) {
             boolean isVariable = hasVariables(source.getName());

@@ -77,7 +77,8 @@ public final class LeaderExtension implements BuildCompatibleExtension {
     @Enhancement(types = Object.class, withSubtypes = true, withAnnotations = Annotation.class)
     public void keepBean(ClassConfig type) {
         if (leaderClassOf(type.info()).isPresent() && !type.info().hasAnnotation(Named.class)) {
-            type.addAnnotation(NamedLiteral.of("lockerLeader_" + type.info().name().replace('.', '_')));
+            type.addAnnotation(
+                    NamedLiteral.of("lockerLeader_" + type.info().name().replace('.', '_')));
         }
     }
 
@@ -90,9 +91,9 @@ public final class LeaderExtension implements BuildCompatibleExtension {
     @Registration(types = Object.class)
     public void validateBean(BeanInfo bean, Messages messages) {
         if (bean.isClassBean()) {
-            leaderClassOf(bean.declaringClass()).filter(beans::add).ifPresent(type -> problemsOf(
-                            type, bean.scope().name())
-                    .forEach(messages::error));
+            leaderClassOf(bean.declaringClass())
+                    .filter(beans::add)
+                    .ifPresent(type -> problemsOf(type, bean.scope().name()).forEach(messages::error));
         }
     }
 

@@ -4,8 +4,7 @@ import io.locker.api.Leadership;
 
 /**
  * Keeps a former leader from writing to the database. Inject this bean, and call it first in each transaction of a
- * {@link WhileLeader} method. It uses the same table as {@code @Locked(guard = true)}, and creates it if it is
- * missing.
+ * {@link WhileLeader} method. It uses the same table as {@code @Locked(guard = true)}, and creates it if it is missing.
  */
 @FunctionalInterface
 public interface LeaderGuard {

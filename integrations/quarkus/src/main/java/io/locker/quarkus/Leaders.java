@@ -75,7 +75,8 @@ final class Leaders {
             WhileLeader annotation = method.getAnnotation(WhileLeader.class);
             try {
                 Election election = locker.get()
-                        .election(LeaderRules.checkName(resolve(annotation.value())).value());
+                        .election(LeaderRules.checkName(resolve(annotation.value()))
+                                .value());
                 methods.add(
                         Settings.parseDuration("lease", resolve(annotation.lease()))
                                 .map(lease -> election.withLease(lease))
@@ -100,10 +101,12 @@ final class Leaders {
     }
 
     private String resolve(String text) {
-        return PROPERTY.matcher(text).replaceAll(found -> Matcher.quoteReplacement(properties
-                .apply(found.group(1))
-                .or(() -> Optional.ofNullable(found.group(2)))
-                .orElseThrow(() -> new IllegalArgumentException("The property is not set. name=" + found.group(1)))));
+        return PROPERTY.matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(properties
+                        .apply(found.group(1))
+                        .or(() -> Optional.ofNullable(found.group(2)))
+                        .orElseThrow(() ->
+                                new IllegalArgumentException("The property is not set. name=" + found.group(1)))));
     }
 
     private record Host(CurrentHolds holds, Consumer<Object> events) implements LeaderMethods.Host {

@@ -78,9 +78,9 @@ public @interface Locked {
      * Names several locks, instead of {@link #value()}. The call takes all of them or none, within one
      * {@link #waitTime()}, and as a {@link io.locker.api.MultiLock} does, so that two calls cannot deadlock.
      *
-     * <p>An iterable or an array yields one lock for each element, as in <code>stock/{ids}</code>, and
-     * <code>stock/{lines.sku}</code> reads a property of each. Several of them in one template yield each combination.
-     * If they are empty, the method runs without a lock.
+     * <p>An iterable or an array yields one lock for each element, as in <code>stock/{ids}</code>, and <code>
+     * stock/{lines.sku}</code> reads a property of each. Several of them in one template yield each combination. If
+     * they are empty, the method runs without a lock.
      *
      * @return the templates of the names, which are also their labels in metrics
      */
@@ -89,9 +89,9 @@ public @interface Locked {
 
     /**
      * Says whether the database checks the fencing token at the start of the method's transaction. If the check fails,
-     * the method does not run, and the transaction cannot commit. The call then throws a {@code StaleTokenException}
-     * if a later holder has passed the guard, and otherwise a {@link jakarta.transaction.TransactionalException} with
-     * the guard's {@code SQLException} as its cause.
+     * the method does not run, and the transaction cannot commit. The call then throws a {@code StaleTokenException} if
+     * a later holder has passed the guard, and otherwise a {@link jakarta.transaction.TransactionalException} with the
+     * guard's {@code SQLException} as its cause.
      *
      * <p>That cause is a {@code GuardTimeoutException} if an earlier holder's transaction is still open after the rest
      * of {@link #waitTime()}, the end of the hold, or the request timeout, whichever comes first. It is a

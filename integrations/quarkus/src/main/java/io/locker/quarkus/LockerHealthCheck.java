@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports whether the backend responds, and the state of each candidate. An outage hits all instances at once, and most
- * of their routes may need no lock,
- * so the check stays up unless {@code locker.required-for-readiness} is set.
+ * of their routes may need no lock, so the check stays up unless {@code locker.required-for-readiness} is set.
  *
  * <p>The class has no scope on purpose: {@code @Readiness} makes it a bean only if SmallRye Health is present.
  */

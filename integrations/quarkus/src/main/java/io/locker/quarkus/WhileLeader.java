@@ -23,9 +23,8 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>The instance joins the election under the name {@code locker.holder}, after the application's observers of
- * {@code StartupEvent}.
- * Each time it becomes the leader, a new thread calls the method, between the events {@link LeadershipStarted} and
- * {@link LeadershipEnded}.
+ * {@code StartupEvent}. Each time it becomes the leader, a new thread calls the method, between the events
+ * {@link LeadershipStarted} and {@link LeadershipEnded}.
  *
  * <ul>
  *   <li>If the lead is lost, the thread is interrupted. The next leader may have started already, so protect

@@ -64,8 +64,10 @@ final class LockerHealthCheckTest {
                 throw new IllegalStateException("planted");
             });
 
-            Await.until("both elections show", () -> report(check)
-                    .equals("UP {backend=available, election outbox=failing, election feed=leading}"));
+            Await.until(
+                    "both elections show",
+                    () -> report(check)
+                            .equals("UP {backend=available, election outbox=failing, election feed=leading}"));
         }
     }
 }

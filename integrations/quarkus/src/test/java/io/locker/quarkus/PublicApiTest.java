@@ -11,7 +11,8 @@ class PublicApiTest extends ApiContract {
 
     @Override
     protected List<Class<?>> types() {
-        return List.of(Locked.class, LockedJob.class, OnBusy.class, CurrentHolds.class, WhileLeader.class, LeaderGuard.class);
+        return List.of(
+                Locked.class, LockedJob.class, OnBusy.class, CurrentHolds.class, WhileLeader.class, LeaderGuard.class);
     }
 
     @Override

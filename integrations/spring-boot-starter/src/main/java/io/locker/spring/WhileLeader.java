@@ -23,10 +23,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * }
  * }</pre>
  *
- * <p>The instance joins the election under the name {@code locker.holder} when the application is ready, which is
- * after its runners, and leaves it while the context is stopped.
- * Each time it becomes the leader, a new thread calls the method, between the events {@link LeadershipStarted} and
- * {@link LeadershipEnded}.
+ * <p>The instance joins the election under the name {@code locker.holder} when the application is ready, which is after
+ * its runners, and leaves it while the context is stopped. Each time it becomes the leader, a new thread calls the
+ * method, between the events {@link LeadershipStarted} and {@link LeadershipEnded}.
  *
  * <ul>
  *   <li>If the lead is lost, the thread is interrupted. The next leader may have started already, so protect
@@ -38,8 +37,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * </ul>
  *
  * <p>The method must return {@code void}, and have no parameter or a {@link Leadership}. It must not be private,
- * static, locked, scheduled, asynchronous or transactional. Its bean must be a singleton. The method does not run in
- * a test slice, or if {@code locker.enabled} is false.
+ * static, locked, scheduled, asynchronous or transactional. Its bean must be a singleton. The method does not run in a
+ * test slice, or if {@code locker.enabled} is false.
  */
 @Documented
 @Reflective

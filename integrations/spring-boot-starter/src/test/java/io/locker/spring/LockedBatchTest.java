@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
+import io.locker.LockerOptions;
 import io.locker.api.DeadlockException;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import io.locker.api.LockTimeoutException;
-import io.locker.LockerOptions;
 import io.locker.internal.store.BatchingStore;
 import io.locker.memory.MemoryBackendProvider;
 import io.locker.spi.Backend;
-import io.locker.spi.BackendUri;
 import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
 import io.locker.spring.boot.LockerAutoConfiguration;
@@ -185,15 +185,19 @@ class LockedBatchTest {
 
     @Test
     void eachLockHasTheModeOfTheAnnotation() {
-        assertThat(stock.read(IDS, () -> locker.lock("s/399").shared().tryAcquire().isPresent()
-                        && locker.lock("s/398").tryAcquire().isEmpty()))
+        assertThat(stock.read(
+                        IDS,
+                        () -> locker.lock("s/399").shared().tryAcquire().isPresent()
+                                && locker.lock("s/398").tryAcquire().isEmpty()))
                 .isTrue();
     }
 
     @Test
     void eachSemaphoreGivesThePermitsOfTheAnnotation() {
-        assertThat(stock.permits(IDS, () -> locker.semaphore("s/399", 3).tryAcquire(2).isEmpty()
-                        && locker.semaphore("s/399", 3).tryAcquire(1).isPresent()))
+        assertThat(stock.permits(
+                        IDS,
+                        () -> locker.semaphore("s/399", 3).tryAcquire(2).isEmpty()
+                                && locker.semaphore("s/399", 3).tryAcquire(1).isPresent()))
                 .isTrue();
     }
 

@@ -132,8 +132,10 @@ class WhileLeaderLifecycleTest {
                 .withPropertyValues("management.endpoints.web.exposure.include=locks")
                 .run(context -> {
                     MeterRegistry meters = context.getBean(MeterRegistry.class);
-                    Await.until("a failure is counted", () -> meters.find("locker.election.failed.leads").counters().stream()
-                            .anyMatch(counter -> counter.count() > 0));
+                    Await.until(
+                            "a failure is counted",
+                            () -> meters.find("locker.election.failed.leads").counters().stream()
+                                    .anyMatch(counter -> counter.count() > 0));
 
                     Health health = context.getBean(HealthIndicator.class).health();
                     assertThat(health.getStatus()).isEqualTo(Status.UP);

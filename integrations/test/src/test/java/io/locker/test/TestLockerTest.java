@@ -109,13 +109,15 @@ class TestLockerTest {
     void theLeadIsTakenFromSeveralCandidatesUntilTheReset() {
         Candidate one = locks.locker().election("outbox").join("one");
         Candidate two = locks.locker().election("outbox").join("two");
-        Await.until("one waits", () -> !locks.locker().election("outbox").waiting().isEmpty());
+        Await.until(
+                "one waits", () -> !locks.locker().election("outbox").waiting().isEmpty());
 
         locks.takeLead("outbox");
 
         assertThat(one.leadership().or(two::leadership)).isEmpty();
         locks.reset();
-        Await.until("one leads again", () -> one.leadership().or(two::leadership).isPresent());
+        Await.until(
+                "one leads again", () -> one.leadership().or(two::leadership).isPresent());
     }
 
     @Test

@@ -43,8 +43,7 @@ class AuthenticationTokensTest {
         Principal spiffe = new Principal("spiffe://example.org/ns/payments");
         String token = TestTokens.random();
 
-        assertThat(AuthenticationTokens.parse(TestTokens.line(spiffe, token))
-                        .find(token))
+        assertThat(AuthenticationTokens.parse(TestTokens.line(spiffe, token)).find(token))
                 .contains(spiffe);
     }
 }

@@ -70,8 +70,7 @@ final class BackupTest {
     private ServerEngine start(RaftSettings raft, long clock) {
         EngineSettings settings =
                 new EngineSettings(raft.address(), raft.address(), ServerLimits.defaults(), Duration.ofSeconds(2));
-        return new ServerEngine(
-                settings, machine -> TestLogs.open(raft, machine), TimeSource.system(), () -> clock);
+        return new ServerEngine(settings, machine -> TestLogs.open(raft, machine), TimeSource.system(), () -> clock);
     }
 
     private RaftSettings begin() {

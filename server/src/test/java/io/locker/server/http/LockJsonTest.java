@@ -26,9 +26,8 @@ class LockJsonTest {
         Claim claim = Claim.of(id, Demand.exclusive(), new ClaimOrigin("web-1", "nightly", ""));
         table.apply(1_000, new Command.Acquire(new RequestId("s", 1, 0), name, claim, true));
         table.apply(1_000, new Command.Attach(new RequestId("s", 2, 0), id, "half", 0));
-        String json =
-                Json.text(LockJson.lock(
-                        name, new ServiceMessageTranslator(table).looked(0, name, 10, 1_000, 3_001_000)));
+        String json = Json.text(
+                LockJson.lock(name, new ServiceMessageTranslator(table).looked(0, name, 10, 1_000, 3_001_000)));
         assertThat(json).contains("\"value\":{\"text\":\"half\",\"ageMillis\":3000}");
         assertThat(json).contains("\"holder\":\"web-1\"").contains("\"heldForMillis\":3000");
         assertThat(json).contains("\"token\":\"1025024\"");

@@ -78,7 +78,8 @@ final class WebPageInBrowserTest {
     @Test
     void aClusterShowsABreakByAnotherClientAndANodeThatIsDown() throws Exception {
         try (Chromium browser = Chromium.start();
-                TestCluster cluster = TestCluster.start(folder, 3, any -> security(Optional.empty(), Optional.empty()));
+                TestCluster cluster =
+                        TestCluster.start(folder, 3, any -> security(Optional.empty(), Optional.empty()));
                 Locker alice = client(cluster.uri())) {
             alice.lock("orders").acquire();
             int leader = cluster.leader();
@@ -93,8 +94,9 @@ final class WebPageInBrowserTest {
             cluster.stop((leader + 2) % 3);
             browser.awaitText(".banner[data-key=nodes]", "1 of 3 nodes unhealthy.");
             browser.click(".banner[data-key=nodes] a");
-            Await.until("the three roles", () -> browser.texts("[data-label=Role]")
-                    .containsAll(List.of("leader", "follower", "unreachable")));
+            Await.until(
+                    "the three roles",
+                    () -> browser.texts("[data-label=Role]").containsAll(List.of("leader", "follower", "unreachable")));
 
             cluster.start((leader + 2) % 3);
             browser.awaitExactly("[data-label=Health]", "healthy", "healthy", "healthy");

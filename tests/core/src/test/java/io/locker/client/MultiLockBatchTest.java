@@ -1,17 +1,12 @@
 package io.locker.client;
 
-import io.locker.api.Hold;
-import java.util.stream.IntStream;
-import java.util.concurrent.CompletableFuture;
-import java.util.Set;
-import java.util.List;
-import java.time.Duration;
-import io.locker.api.AcquireOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
+import io.locker.api.AcquireOptions;
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.Hold;
 import io.locker.api.MultiHold;
 import io.locker.api.Release;
 import io.locker.internal.store.BatchingStore;
@@ -23,14 +18,20 @@ import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** How a multi-lock uses the batches of a store. */
 final class MultiLockBatchTest {
     private static final LockerOptions PATIENT = LockerOptions.defaults().withRequestTimeout(Await.EVENTUALLY);
-    private static final String[] MANY = IntStream.range(0, 2_000).mapToObj(i -> "row/" + i).toArray(String[]::new);
+    private static final String[] MANY =
+            IntStream.range(0, 2_000).mapToObj(i -> "row/" + i).toArray(String[]::new);
 
     private final String address = "memory:" + UUID.randomUUID();
     private final AtomicInteger refusals = new AtomicInteger();
@@ -112,7 +113,10 @@ final class MultiLockBatchTest {
 
                 Await.until(
                         "all calls have failed but the 16 that the store keeps",
-                        () -> calls.stream().filter(CompletableFuture::isCompletedExceptionally).count() >= 24);
+                        () -> calls.stream()
+                                        .filter(CompletableFuture::isCompletedExceptionally)
+                                        .count()
+                                >= 24);
             } finally {
                 answers.complete(true);
             }

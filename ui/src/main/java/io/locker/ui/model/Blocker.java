@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A program that others wait for. Does not change after {@link #of} has returned.
  *
- * <p>The {@link WaitGraph} omits edges of a lock with many holders. Here those holders share one list of waits, so
- * that all of them are counted, and only the edges that are shown are created.
+ * <p>The {@link WaitGraph} omits edges of a lock with many holders. Here those holders share one list of waits, so that
+ * all of them are counted, and only the edges that are shown are created.
  */
 public final class Blocker {
     private final Client client;

@@ -228,7 +228,9 @@ final class IncidentsInBrowserTest extends BrowserTest {
 
     private void search(String view, String text, String selector, String found) {
         browser.click("#views a[href='#/" + view + "']");
-        Await.until("an empty search in " + view, () -> browser.evaluate("return search.value").isEmpty());
+        Await.until(
+                "an empty search in " + view,
+                () -> browser.evaluate("return search.value").isEmpty());
         browser.type("#search", text);
         browser.awaitExactly(selector, found);
     }

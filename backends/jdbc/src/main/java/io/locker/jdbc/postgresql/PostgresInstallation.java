@@ -42,8 +42,7 @@ final class PostgresInstallation {
               and 'enable_bitmapscan=off' = any (proconfig))""";
 
     /** Checks for the objects of signed.sql. Logical replication does not copy the key. */
-    static final String HAS_SIGNED_WAKE_UPS =
-            """
+    static final String HAS_SIGNED_WAKE_UPS = """
             (to_regclass('@schema@.locker_wake_key') is not null
               and to_regproc('@schema@.locker_tell_signed') is not null
               and not @keyless@)""".replace("@keyless@", PostgresNewEpoch.isUnused("locker_wake_key"));

@@ -122,8 +122,7 @@ final class PostgresSchema implements UpgradableSchema {
                 and not exists (select from pg_catalog.pg_class where relnamespace = to_regnamespace('@schema@')),
               case when @keys@ then false else @dump@ or @mayDump@ and exists (select from pg_catalog.pg_proc
                 where pronamespace = to_regnamespace('@schema@') and proname = 'locker_beat')
-              end, @complete@, @remains@"""
-            .replace("@keys@", HAS_KEYS)
+              end, @complete@, @remains@""".replace("@keys@", HAS_KEYS)
             .replace("@dump@", RUNS_DUMP)
             .replace("@mayDump@", MAY_RUN_DUMP)
             .replace("@complete@", IS_COMPLETE)

@@ -52,8 +52,8 @@
  * the next holder.
  *
  * <p>The epoch can rise to 2,047, and each epoch allows 2<sup>42</sup> writes. If {@code locker_revision} runs out,
- * writes fail. To continue, add one to {@code base} in {@code locker_epoch}, and then run
- * {@code alter sequence locker.locker_revision restart}.
+ * writes fail. To continue, add one to {@code base} in {@code locker_epoch}, and then run {@code alter sequence
+ * locker.locker_revision restart}.
  *
  * <h2>The tokens of a new store</h2>
  *

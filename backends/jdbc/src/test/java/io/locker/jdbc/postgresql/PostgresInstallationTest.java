@@ -97,8 +97,8 @@ final class PostgresInstallationTest {
     void aBusyStoreThatLosesItsTablesRepeatsNoNumber() {
         writeAsNewClient();
         for (int round = 0; round < 3; round++) {
-            long last = Long.parseLong(
-                    schema.queryColumn("select max(SCHEMA.locker_draw()) from generate_series(1, 20000)")
+            long last =
+                    Long.parseLong(schema.queryColumn("select max(SCHEMA.locker_draw()) from generate_series(1, 20000)")
                             .get(0));
 
             schema.run(DROP_TABLES);

@@ -93,7 +93,8 @@ record EnvironmentProperties(Environment environment) implements PropertyLookup 
         if (isKnown(name)
                 || (isVariable
                         && LockerProperties.NAMES.stream()
-                                .anyMatch(known -> nameOf(known.replace('-', '.')).equals(name)))) {
+                                .anyMatch(
+                                        known -> nameOf(known.replace('-', '.')).equals(name)))) {
             return Optional.empty();
         }
         return Optional.ofNullable(source.getConfigurationProperty(name))

@@ -231,7 +231,8 @@ public final class BlockingCall {
         work.whenComplete((result, failure) -> {
             LossCheck check = LossCheck.atEndOfWork(locks.holds());
             CompletableFuture<?> released = ReentrantHold.releaseAsync(locks.entered().stream()
-.filter(held -> held.futureEnded(work)).toList());
+                    .filter(held -> held.futureEnded(work))
+                    .toList());
             released.whenCompleteAsync(
                     (release, unanswered) -> check.failureOf(result, failure)
                             .ifPresentOrElse(outcome::completeExceptionally, () -> outcome.complete(result)),

@@ -1,11 +1,9 @@
 package io.locker.spring.call;
 
-import io.locker.spring.hold.LockBatch;
-import java.util.concurrent.CompletableFuture;
-import java.util.Comparator;
 import io.locker.api.Hold;
 import io.locker.api.LockLostException;
 import io.locker.api.LockName;
+import io.locker.spring.hold.LockBatch;
 import io.locker.spring.hold.LockRequest;
 import io.locker.spring.hold.PoolDeadlocks;
 import io.locker.spring.hold.ReentrantHold;
@@ -18,8 +16,10 @@ import io.locker.spring.transaction.CallersTransaction;
 import io.locker.spring.transaction.ThreadTransaction;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;

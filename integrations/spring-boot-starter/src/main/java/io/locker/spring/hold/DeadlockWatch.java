@@ -1,7 +1,5 @@
 package io.locker.spring.hold;
 
-import io.locker.internal.holding.MultiLockTerms.Wait;
-import java.util.stream.Stream;
 import io.locker.api.AcquireOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.DeadlockException;
@@ -11,6 +9,7 @@ import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.holding.InterruptScope;
+import io.locker.internal.holding.MultiLockTerms.Wait;
 import io.locker.internal.holding.WaitCycleSearch;
 import io.locker.spi.TimeSource;
 import io.locker.spring.Locked;
@@ -26,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,11 +69,13 @@ public final class DeadlockWatch {
         }
     }
 
-    private DeadlockWatch(LockRequest request, Wait wait, Supplier<List<Hold>> others, Consumer<DeadlockException> endWait) {
+    private DeadlockWatch(
+            LockRequest request, Wait wait, Supplier<List<Hold>> others, Consumer<DeadlockException> endWait) {
         this.request = request;
         awaited = wait.name();
         ended = wait.ended();
-        held = () -> Stream.concat(others.get().stream(), wait.held().get().stream()).toList();
+        held = () ->
+                Stream.concat(others.get().stream(), wait.held().get().stream()).toList();
         this.endWait = endWait;
         own = edgeFrom(LockMode.EXCLUSIVE);
     }
@@ -112,7 +114,8 @@ public final class DeadlockWatch {
      * @param others the locks outside the batch that are not released before the wait ends; more may join them
      * @param endWait ends the wait, which is part of a cycle
      */
-    public static void watch(LockBatch batch, Wait wait, Supplier<List<Hold>> others, Consumer<DeadlockException> endWait) {
+    public static void watch(
+            LockBatch batch, Wait wait, Supplier<List<Hold>> others, Consumer<DeadlockException> endWait) {
         if (batch.first().permits() == 0) {
             new DeadlockWatch(batch.first(), wait, others, endWait).start();
         }

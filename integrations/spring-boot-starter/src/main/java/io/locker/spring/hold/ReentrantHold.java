@@ -1,14 +1,14 @@
 package io.locker.spring.hold;
 
-import io.locker.internal.holding.BatchableHold;
-import java.util.Comparator;
-import java.util.Collection;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import io.locker.internal.framework.LockedRules;
+import io.locker.internal.holding.BatchableHold;
 import io.locker.internal.holding.RunningCalls;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;

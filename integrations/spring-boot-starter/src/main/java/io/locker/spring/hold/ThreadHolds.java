@@ -1,20 +1,21 @@
 package io.locker.spring.hold;
 
-import io.locker.internal.holding.MultiLockTerms.Wait;
-import java.util.function.Consumer;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.internal.holding.HoldsByOwner;
+import io.locker.internal.holding.MultiLockTerms.Wait;
 import io.locker.internal.holding.RunningCalls;
 import io.locker.spi.TimeSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The holds that each thread has acquired through an annotation, and the calls that a shutdown must await. */
 public final class ThreadHolds {
     /** Not a {@link ThreadLocal}: the thread that ends a transaction or a deadlock removes the hold of another. */
-    private final HoldsByOwner<ReentrantHold> holds = new HoldsByOwner<>(held -> held.hold().name());
+    private final HoldsByOwner<ReentrantHold> holds =
+            new HoldsByOwner<>(held -> held.hold().name());
 
     private final RunningCalls runningCalls = new RunningCalls(TimeSource.system());
 

@@ -1,11 +1,11 @@
 package io.locker.spring.reactive;
 
-import java.util.Comparator;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.spring.hold.LockRequest;
 import io.locker.spring.hold.Turns;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -172,7 +172,9 @@ final class HoldScope {
 
     /** Returns the holds in the order of their names. */
     List<Hold> plainHolds() {
-        return holds().map(ScopedHold::hold).sorted(Comparator.comparing(Hold::name)).toList();
+        return holds().map(ScopedHold::hold)
+                .sorted(Comparator.comparing(Hold::name))
+                .toList();
     }
 
     /** Returns a hold that the request can share. */

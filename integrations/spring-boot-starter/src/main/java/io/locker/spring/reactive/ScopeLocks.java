@@ -1,31 +1,31 @@
 package io.locker.spring.reactive;
 
-import io.locker.internal.holding.MultiLockTerms.Wait;
-import io.locker.internal.holding.BatchableHold;
-import io.locker.spring.hold.LockBatch;
-import io.locker.api.LockName;
-import java.util.function.Consumer;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.Queue;
-import java.util.Collection;
-import java.util.ArrayList;
 import io.locker.api.Hold;
+import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
+import io.locker.internal.holding.BatchableHold;
+import io.locker.internal.holding.MultiLockTerms.Wait;
 import io.locker.spring.hold.DeadlockWatch;
+import io.locker.spring.hold.LockBatch;
 import io.locker.spring.hold.LockRequest;
 import io.locker.spring.hold.ReentrantHold;
 import io.locker.spring.hold.Turns;
 import io.locker.spring.method.LockedMethod;
 import io.micrometer.observation.Observation;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -240,7 +240,9 @@ final class ScopeLocks {
                 return Mono.empty();
             }
             LockBatch batch = LockBatch.of(locks.stream().map(Lacking::request).toList());
-            return whileOpen(() -> acquire(batch)).doOnNext(holds -> add(locks, holds)).then();
+            return whileOpen(() -> acquire(batch))
+                    .doOnNext(holds -> add(locks, holds))
+                    .then();
         });
     }
 
@@ -265,7 +267,8 @@ final class ScopeLocks {
         CompletableFuture<Boolean> busy = new CompletableFuture<>();
         CompletableFuture<List<Hold>> granted = new CompletableFuture<>();
         CompletableFuture<Boolean> unwanted = new CompletableFuture<>();
-        boolean mayDeadlock = !first || scope.withEnclosing().count() > 1 || batch.requests().size() > 1;
+        boolean mayDeadlock =
+                !first || scope.withEnclosing().count() > 1 || batch.requests().size() > 1;
         Consumer<Wait> waits = wait -> {
             CompletableFuture<?> unused = wait.busy().thenRun(() -> busy.complete(true));
             if (mayDeadlock) {
@@ -278,7 +281,9 @@ final class ScopeLocks {
                 (holds, failure) -> failure == null ? granted.complete(holds) : granted.completeExceptionally(failure));
         taken.addFirst(() -> {
             unwanted.complete(true);
-            return ofThread == null ? claim.thenCompose(BatchableHold::releaseAllAsync) : claim.thenCompose(ofThread::release);
+            return ofThread == null
+                    ? claim.thenCompose(BatchableHold::releaseAllAsync)
+                    : claim.thenCompose(ofThread::release);
         });
         return starting.await(granted, busy);
     }

@@ -1,8 +1,8 @@
 package io.locker.spring.reactive;
 
-import io.locker.internal.holding.BatchableHold;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
+import io.locker.internal.holding.BatchableHold;
 import io.locker.spring.hold.LockRequest;
 import io.locker.spring.hold.ReentrantHold;
 import io.locker.spring.hold.ThreadHolds;
@@ -153,11 +153,13 @@ final class TransactionHolds {
 
     /** Ends the use of holds, and releases those that the transaction does not keep. */
     CompletableFuture<?> release(List<Hold> holds) {
-        List<Hold> ofCall = holds.stream().filter(hold -> !used.containsKey(hold.name())).toList();
+        List<Hold> ofCall =
+                holds.stream().filter(hold -> !used.containsKey(hold.name())).toList();
         List<ReentrantHold> ofThread = holds.stream()
                 .flatMap(hold -> Stream.ofNullable(used.get(hold.name())))
                 .toList();
-        List<ReentrantHold> unused = ofThread.stream().filter(held -> held.futureEnded(use)).toList();
+        List<ReentrantHold> unused =
+                ofThread.stream().filter(held -> held.futureEnded(use)).toList();
         if (!ofThread.isEmpty()) {
             use.complete(true);
         }

@@ -1,9 +1,9 @@
 package io.locker.spring.transaction;
 
-import java.util.List;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.spring.hold.ReentrantHold;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;

@@ -50,7 +50,9 @@ final class LeaderMethodFinder {
         /** Returns the method to call. One that a proxy cannot override would run on the proxy's empty fields. */
         Method invocableOn(Object bean) {
             if (AopUtils.isCglibProxy(bean)) {
-                require(!Modifier.isFinal(method.getModifiers()), "The bean has a proxy, so the method must not be final.");
+                require(
+                        !Modifier.isFinal(method.getModifiers()),
+                        "The bean has a proxy, so the method must not be final.");
                 require(!Interception.isHiddenFrom(bean.getClass(), method), Interception.HIDDEN);
             }
             return AopUtils.selectInvocableMethod(method, bean.getClass());

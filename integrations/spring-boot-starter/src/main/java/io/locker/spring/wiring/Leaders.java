@@ -48,9 +48,12 @@ public final class Leaders implements SmartInitializingSingleton, SmartLifecycle
         Environment environment = context.getEnvironment();
         try {
             found.check(context.getBeanFactory());
-            String name = environment.resolveRequiredPlaceholders(found.annotation().value());
-            Election election =
-                    processor.calls().locker().election(LeaderRules.checkName(name).value());
+            String name =
+                    environment.resolveRequiredPlaceholders(found.annotation().value());
+            Election election = processor
+                    .calls()
+                    .locker()
+                    .election(LeaderRules.checkName(name).value());
             Object bean = context.getBean(found.beanName());
             all.add(
                     Durations.resolve("lease", found.annotation().lease(), environment)

@@ -158,7 +158,8 @@ class MigrationToolsTest {
         String file = "'file:" + script + "'";
         switch (tool) {
             case CLIENT -> runClient(database, script);
-            case FLYWAY -> assertThat(flyway(database).migrate().migrationsExecuted).isOne();
+            case FLYWAY ->
+                assertThat(flyway(database).migrate().migrationsExecuted).isOne();
             case SPRING -> new ResourceDatabasePopulator(new FileSystemResource(script)).execute(database.source());
             case LIQUIBASE, LIQUIBASE_SQL_FILE -> {
                 String change = tool == Tool.LIQUIBASE

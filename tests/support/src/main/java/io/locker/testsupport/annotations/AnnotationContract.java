@@ -252,8 +252,7 @@ public abstract class AnnotationContract {
                 repeat(() -> one.bank().transfer(1, 2, moving(one, 1, 2, 1))),
                 repeat(() -> one.bank().transfer(2, 1, moving(one, 2, 1, 10))),
                 repeat(() -> other.bank().transfer(2, 1, moving(other, 2, 1, 100))),
-                repeat(() -> other.bank()
-                        .reserve(1, () -> other.bank().reserve(2, moving(other, 1, 2, 1000)))))) {
+                repeat(() -> other.bank().reserve(1, () -> other.bank().reserve(2, moving(other, 1, 2, 1000)))))) {
             Await.get(caller);
         }
 
@@ -333,7 +332,8 @@ public abstract class AnnotationContract {
 
         bank.reserve(1, () -> {
             Hold outer = bank.holdOf("account/1");
-            bank.transfer(2, 1, () -> assertThat(bank.holdOf("account/1").token()).isEqualTo(outer.token()));
+            bank.transfer(
+                    2, 1, () -> assertThat(bank.holdOf("account/1").token()).isEqualTo(outer.token()));
             assertThat(isLocked(1)).isTrue();
             assertThat(isLocked(2)).isFalse();
         });

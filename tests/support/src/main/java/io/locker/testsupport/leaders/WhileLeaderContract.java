@@ -248,7 +248,8 @@ public abstract class WhileLeaderContract {
         Instance instance = start("one", one);
         Leadership lead = one.awaitCall(1);
         instance.send(lead, () -> {});
-        assertThat(queryNumber("select max(token) from locker_guard")).isEqualTo(lead.token().value());
+        assertThat(queryNumber("select max(token) from locker_guard"))
+                .isEqualTo(lead.token().value());
 
         queryNumber("update locker_guard set token = token + 1024 where token > 0");
 

@@ -54,6 +54,7 @@ final class SimMultiLockCaller implements ClaimListener {
         final LockName name;
         final ClaimId id;
         final ClientSession session;
+
         @Nullable
         Holding holding;
 
@@ -177,7 +178,8 @@ final class SimMultiLockCaller implements ClaimListener {
 
     private void step() {
         workload.stepped();
-        boolean crashes = !world.isHealed() && !parts.isEmpty() && dice.chance(CRASHES_PERMILLE / (1 + parts.size() / 8));
+        boolean crashes =
+                !world.isHealed() && !parts.isEmpty() && dice.chance(CRASHES_PERMILLE / (1 + parts.size() / 8));
         process.host().after(0, crashes ? crash : nextStep);
     }
 
@@ -188,8 +190,8 @@ final class SimMultiLockCaller implements ClaimListener {
         }
         Part part = parts.get(update.id());
         if (part != null && update instanceof ClaimUpdate.Granted granted && part.session.isValid()) {
-            Holding holding =
-                    new Holding(part.name, part.id, Demand.exclusive(), granted.grant().token(), part.session);
+            Holding holding = new Holding(
+                    part.name, part.id, Demand.exclusive(), granted.grant().token(), part.session);
             part.holding = holding;
             world.granted(holding, process);
         } else {

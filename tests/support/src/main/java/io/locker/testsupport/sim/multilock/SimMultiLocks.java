@@ -68,7 +68,9 @@ public final class SimMultiLocks {
                 throw new Violation(
                         CheckedProperty.LIVENESS,
                         "A multi-lock still waits. callers="
-                                + callers.stream().filter(SimMultiLockCaller::isBusy).toList());
+                                + callers.stream()
+                                        .filter(SimMultiLockCaller::isBusy)
+                                        .toList());
             }
         }
     }

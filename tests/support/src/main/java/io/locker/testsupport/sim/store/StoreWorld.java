@@ -1,10 +1,10 @@
 package io.locker.testsupport.sim.store;
 
-import io.locker.testsupport.sim.multilock.SimMultiLocks;
 import io.locker.api.LockName;
 import io.locker.spi.StoreSessions.NewSession;
 import io.locker.statemachine.ClaimId;
 import io.locker.testsupport.sim.merging.SimMerging;
+import io.locker.testsupport.sim.multilock.SimMultiLocks;
 import io.locker.testsupport.sim.world.Caller;
 import io.locker.testsupport.sim.world.CallerHabits;
 import io.locker.testsupport.sim.world.CallerProcess;
@@ -167,7 +167,7 @@ public final class StoreWorld implements SimulatedWorld {
             caller.live();
         }
         if (!refuses && !merging.start(process)) {
-multiLocks.start(process, () -> crash(process));
+            multiLocks.start(process, () -> crash(process));
         }
         return process;
     }

@@ -1,6 +1,5 @@
 package io.locker.testsupport.sim.table;
 
-import io.locker.testsupport.sim.multilock.SimMultiLocks;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
@@ -9,6 +8,7 @@ import io.locker.protocol.BackendResponse;
 import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.LockTable;
 import io.locker.testsupport.sim.merging.SimMerging;
+import io.locker.testsupport.sim.multilock.SimMultiLocks;
 import io.locker.testsupport.sim.world.Caller;
 import io.locker.testsupport.sim.world.CallerHabits;
 import io.locker.testsupport.sim.world.CallerProcess;
@@ -106,8 +106,8 @@ public abstract class TableWorld implements SimulatedWorld {
             caller.live();
         }
         if (!merging.start(process)) {
-multiLocks.start(process, () -> crash(process));
-}
+            multiLocks.start(process, () -> crash(process));
+        }
     }
 
     /**
