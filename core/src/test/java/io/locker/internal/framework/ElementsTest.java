@@ -20,12 +20,14 @@ final class ElementsTest {
 
     interface Signatures {
         <T extends UUID> void ofIds(
-                List<UUID> list, Set<? extends UUID> wildcard, UUID[] array, T[] generic, Page<Long, T> page, Ids ids);
+List<UUID> list, Set<? extends UUID> wildcard, Ids ids);
+
+        <T extends UUID> void ofArraysAndPages(UUID[] array, T[] generic, Page<Long, T> page);
     }
 
     @Test
     void theTypeOfTheElementsIsFoundThroughGenerics() {
-        Type[] types = Signatures.class.getMethods()[0].getGenericParameterTypes();
+        Type[] types = Stream.of(Signatures.class.getMethods()).flatMap(method -> Stream.of(method.getGenericParameterTypes())).toArray(Type[]::new);
 
         assertThat(Stream.of(types).map(type -> Elements.typeIn(type).orElseThrow()))
                 .allMatch(element -> Elements.classOf(element) == UUID.class);
