@@ -22,7 +22,7 @@ import org.springframework.test.context.TestContextManager;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** The application of docs/start/spring-boot.md, with its locks and its data in H2. */
+/** The steps of docs/start/spring-boot.md in a web application with JPA, with its locks and its data in H2. */
 @SpringBootApplication
 @EnableScheduling
 public class Main {

@@ -20,14 +20,12 @@ final class QuickStart {
         Path table = Files.createTempFile("orders", ".db");
         try (GuardedOrders orders = GuardedOrders.open(table)) {
             orders.add("42");
-            // region quick-start
             try (Locker locker = Locker.open("file:")) {
                 DistributedLock lock = locker.lock("orders/42");
                 try (Hold hold = lock.acquire()) { // waits for its turn
                     orders.ship("42", hold); // refused if a later holder has already written
                 }
             }
-            // endregion
             System.out.println("Order 42 is " + orders.state("42") + ".");
         } finally {
             Files.delete(table);

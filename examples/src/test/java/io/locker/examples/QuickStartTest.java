@@ -11,12 +11,12 @@ import org.junit.jupiter.api.io.TempDir;
 class QuickStartTest {
 
     @Test
-    void theFirstLockPrintsItsToken(@TempDir Path home) {
-        String output = TestProcess.java(List.of("-Duser.home=" + home), FirstLock.class)
+    void theFirstLockWritesItsReport(@TempDir Path home) {
+        TestProcess.java(List.of("-Duser.home=" + home), FirstLock.class, home.toString())
                 .run()
                 .requireSuccess();
 
-        assertThat(output).containsPattern("I hold orders/42 with token \\d+");
+        assertThat(home.resolve("report.txt")).hasContent("All is well.");
     }
 
     @Test

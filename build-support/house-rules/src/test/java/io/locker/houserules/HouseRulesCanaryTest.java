@@ -215,6 +215,18 @@ class HouseRulesCanaryTest {
     }
 
     @Test
+    void onlyTheFilesOfAFirstProgramNeedNoRegion() throws IOException {
+        String file = "Save this as `src/main/java/A.java`:\n\n```java\nclass A {}\n```\n";
+        String project = "Save this as `pom.xml`:\n" + file;
+        plant("docs/guide/a.md", project);
+        plant("docs/start/b.md", file);
+        plant("docs/start/c.md", project + "\n```java\nint a;\n```\n");
+        assertThat(SnippetRules.codeIsCutFromRegions(new Repository(directory)))
+                .map(breach -> breach.substring(0, breach.indexOf(": ")))
+                .containsExactly("docs/guide/a.md:4", "docs/start/b.md:3", "docs/start/c.md:8");
+    }
+
+    @Test
     void aRegionOfTheProductIsNoSourceOfASnippet() throws IOException {
         plant("a.md", "```java\nint a;\n```\n");
         plant(MAIN + "A.java", "// region a\nint a;\n// endregion\n");

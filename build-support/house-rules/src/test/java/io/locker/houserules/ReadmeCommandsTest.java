@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What README and two pages of the manual tell a reader to type works: each block marked {@code sh} is run from the top
- * of the repository, with ports that nobody uses in place of those that the server has unless it is told otherwise.
+ * What README and some pages of the manual tell a reader to type works: each block marked {@code sh} is run from the
+ * top of the repository, with ports that nobody uses in place of the server's default ones.
  *
  * <p>Left out are the lines that a running build has behind it: {@code git clone} and the {@code cd} after it, and the
  * test command itself. State and caches go to a directory of the test. What is only to be read stands in a block marked
@@ -89,6 +89,22 @@ class ReadmeCommandsTest {
     }
 
     @Test
+    @Tag("ci")
+    void theFirstStepsInTheShellLoseNoUpdate() {
+        assertThat(outputOf(commandsOf("docs/start/shell.md")))
+                .containsPattern("I hold counter with the token [0-9]+")
+                .contains("The count is 3.");
+    }
+
+    /** The doctor may exit with 1, because it has a finding if the machine keeps temporary files in memory. */
+    @Test
+    @Tag("ci")
+    void theTrialOfABackendWorks() {
+        String commands = commandsOf("docs/start/choosing-a-backend.md").replace("--create", "--create || [ $? = 1 ]");
+        assertThat(outputOf(commands)).contains("I hold a lock.");
+    }
+
+    @Test
     void readmeNamesTheTestCommand() {
         assertThat(shellBlocks().flatMap(block -> block.body().stream())).anyMatch(ReadmeCommandsTest::isTestCommand);
     }
@@ -103,6 +119,15 @@ class ReadmeCommandsTest {
     void aCommandThatFailsIsRefused() {
         List<String> block = List.of("git clone https://example.org/locker", "cd locker", "false", "true");
         assertThat(run(state, commands(block)).exitCode()).isNotZero();
+    }
+
+    private static String commandsOf(String page) {
+        return commands(blocksOf(page).flatMap(block -> block.body().stream()).toList());
+    }
+
+    private String outputOf(String commands) {
+        String script = "export TMPDIR='" + state + "'\n" + commands;
+        return run(REPOSITORY.root(), script).requireSuccess();
     }
 
     private TestProcess.Result run(Path directory, String commands) {

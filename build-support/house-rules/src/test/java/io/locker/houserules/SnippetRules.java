@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  *
  * <p>A line with the comment {@code // wrong} need not be in a region. The rest of its block must, apart from layout
  * and comments, so that a document can align the right line with the wrong one although the formatter would not.
+ *
+ * <p>A whole file on a page of {@code docs/start} needs no region, because {@code .ci/first-steps} builds and runs it.
  */
 final class SnippetRules {
 
@@ -62,7 +64,7 @@ final class SnippetRules {
         List<Region> unquoted = new ArrayList<>(regions);
         for (Markdown document : repository.documents()) {
             for (Markdown.Fence fence : document.fences()) {
-                if (QUOTED.contains(fence.language())) {
+                if (QUOTED.contains(fence.language()) && !isBuiltFromThePage(repository, document, fence)) {
                     List<Region> sources = regions.stream()
                             .filter(region -> quotes(fence.body(), region))
                             .toList();
@@ -79,6 +81,13 @@ final class SnippetRules {
             breaches.add(repository.breach(region.file, region.line, "is a region that no document quotes"));
         }
         return breaches;
+    }
+
+    private static boolean isBuiltFromThePage(Repository repository, Markdown page, Markdown.Fence fence) {
+        return repository.name(page.file()).startsWith("docs/start/")
+                && page.lines().stream().anyMatch(line -> line.endsWith("as `pom.xml`:"))
+                && fence.line() > 2
+                && page.lines().get(fence.line() - 3).matches(".*as `src/main/java/\\S+\\.java`:");
     }
 
     private static boolean quotes(List<String> block, Region region) {

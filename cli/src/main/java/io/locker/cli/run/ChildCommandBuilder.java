@@ -41,7 +41,7 @@ final class ChildCommandBuilder {
     /**
      * Returns the words before a command that let it get every signal but the ignored ones; none where they are not
      * needed, or {@code env} cannot do that. A process does not inherit an ignored signal for which the JVM has a
-     * handler.
+     * handler. In the command, glibc's signals 32 and 33 are always ignored.
      *
      * @param ignored a mask whose lowest bit stands for signal 1
      */

@@ -14,6 +14,10 @@ import java.util.Optional;
  *
  * <p>The launcher sets a few variables aside, each in a variable whose name has a prefix. Its shell also drops and adds
  * variables. So on Linux, {@code locker run} gets a copy of the whole environment, in Base64 and in numbered parts.
+ *
+ * <p>A variable whose name a shell refuses, such as {@code a.b=1}, survives only in that copy, and must be valid text
+ * in the locale. {@code /bin/sh} can drop it outside Linux, or if the environment exceeds a third of {@code ARG_MAX} or
+ * 700 kB, because there is no copy then.
  */
 public final class CallerEnvironment {
     private static final String PREFIX = "LOCKER_CALLER_";

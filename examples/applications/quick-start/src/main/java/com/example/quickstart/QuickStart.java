@@ -6,7 +6,6 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-// region boot-quick-start
 @SpringBootApplication
 @EnableScheduling
 public class QuickStart {
@@ -21,4 +20,3 @@ public class QuickStart {
         SpringApplication.run(QuickStart.class, args);
     }
 }
-// endregion
