@@ -24,6 +24,8 @@ enum Api {
     static final String QUARKUS_JAR = "benchmarks/quarkus/target/quarkus-app/quarkus-run.jar";
 
     private final String label;
+
+    @SuppressWarnings("ImmutableEnumChecker") // only the constructor changes it
     private final Set<Feature> features = EnumSet.of(Feature.LOCK, Feature.SHARED);
 
     Api(String label, Feature... further) {

@@ -1,5 +1,7 @@
 package io.locker.benchmarks.features;
 
+import java.util.EnumMap;
+import java.util.Map;
 import io.locker.api.Hold;
 import io.locker.api.MultiHold;
 import java.time.Duration;
@@ -21,7 +23,7 @@ final class Stage implements AutoCloseable {
     private final String prefix = UUID.randomUUID().toString().substring(0, 8) + "/";
     private final Instant firstTick = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(27));
     private final JavaCaller others;
-    private final int[] ticks = new int[Api.values().length];
+    private final Map<Api, Integer> ticks = new EnumMap<>(Api.class);
     private final List<Hold> singles = new ArrayList<>();
     private final List<MultiHold> listed = new ArrayList<>();
     private int names;
@@ -59,7 +61,7 @@ final class Stage implements AutoCloseable {
             boolean isNew = row.size() == 0 || ON_NEW_NAMES.contains(feature);
             return new Call(feature, row.size(), isNew ? prefix + names++ + "-" : nameOf(row), firstTick);
         }
-        Instant tick = firstTick.plus(Duration.ofDays(ticks[api.ordinal()]++));
+        Instant tick = firstTick.plus(Duration.ofDays(ticks.merge(api, 1, Integer::sum) - 1));
         if (feature == Feature.SKIP) {
             others.perform(new Call(Feature.TICK, row.size(), job(api), tick));
         }

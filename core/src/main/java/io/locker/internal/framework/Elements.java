@@ -7,7 +7,6 @@ import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,11 +29,10 @@ public final class Elements {
 
     /** Returns the elements of a value, or else the value alone. */
     public static List<@Nullable Object> of(@Nullable Object value) {
-        if (value == null || typeIn(value.getClass()).isEmpty()) {
-            return Collections.singletonList(value);
-        }
         List<@Nullable Object> elements = new ArrayList<>();
-        if (value instanceof Iterable<?> many) {
+        if (value == null || typeIn(value.getClass()).isEmpty()) {
+            elements.add(value);
+        } else if (value instanceof Iterable<?> many) {
             many.forEach(elements::add);
         } else {
             for (int at = 0; at < Array.getLength(value); at++) {
@@ -48,6 +46,7 @@ public final class Elements {
      * Returns a property of each element, or the elements of that property if it has any. The result is no collection,
      * so that it has no properties of its own that could hide those of its elements.
      */
+    @SuppressWarnings("UnnecessaryMethodReference") // it hides the list
     public static <X extends Exception> Iterable<@Nullable Object> map(Object many, Reader<X> property) throws X {
         List<@Nullable Object> values = new ArrayList<>();
         for (Object element : of(many)) {

@@ -46,9 +46,6 @@ import org.junit.jupiter.api.Test;
 public abstract class AnnotationContract {
     private static final LockerOptions PATIENT =
             LockerOptions.defaults().withLease(Duration.ofHours(1)).withRequestTimeout(Duration.ofMinutes(10));
-    private static final Runnable NEVER = () -> {
-        throw new AssertionError("The method has run.");
-    };
 
     private final String schema = "bank_" + UUID.randomUUID().toString().substring(0, 8);
     private final String url = "jdbc:"
@@ -159,7 +156,7 @@ public abstract class AnnotationContract {
         one.bank().pay(1, () -> {});
         recordLaterHolder(1);
 
-        assertThatThrownBy(() -> one.bank().pay(1, NEVER)).hasStackTraceContaining("StaleTokenException");
+        assertThatThrownBy(() -> one.bank().pay(1, AnnotationContract::never)).hasStackTraceContaining("StaleTokenException");
         assertThat(isLocked(1)).isFalse();
     }
 
@@ -167,7 +164,7 @@ public abstract class AnnotationContract {
     void aGuardWithoutATransactionIsRefused() throws Exception {
         Instance one = start();
 
-        assertThatThrownBy(() -> one.bank().payInCallersTransaction(1, NEVER))
+        assertThatThrownBy(() -> one.bank().payInCallersTransaction(1, AnnotationContract::never))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("add @Transactional");
         assertThat(isLocked(1)).isFalse();
@@ -190,7 +187,7 @@ public abstract class AnnotationContract {
         one.bank().pay(1, () -> {});
         administer("alter table locker_guard drop column token");
 
-        assertThatThrownBy(() -> one.bank().pay(1, NEVER)).hasMessageContainingAll("in a migration", "script=\"create");
+        assertThatThrownBy(() -> one.bank().pay(1, AnnotationContract::never)).hasMessageContainingAll("in a migration", "script=\"create");
     }
 
     @Test
@@ -208,7 +205,7 @@ public abstract class AnnotationContract {
             Await.get(inside);
             locks.lock("account/1").breakHolds("hangs");
 
-            assertThatThrownBy(() -> healthy.bank().pay(1, NEVER))
+            assertThatThrownBy(() -> healthy.bank().pay(1, AnnotationContract::never))
                     .hasMessageContaining("earlier holder's transaction is still open");
             healthy.bank().pay(2, () -> {});
         } finally {
@@ -227,7 +224,7 @@ public abstract class AnnotationContract {
                     one.balance(1);
                     CompletableFuture.runAsync(() -> other.bank().pay(1, () -> other.add(1, 5)), threads)
                             .join();
-                    one.bank().payInCallersTransaction(1, NEVER);
+                    one.bank().payInCallersTransaction(1, AnnotationContract::never);
                 }))
                 .hasMessageContaining("snapshot is older than the previous holder's commit");
     }
@@ -288,10 +285,10 @@ public abstract class AnnotationContract {
         Instance one = start();
         locks.lock("account/2").acquire();
 
-        assertThatThrownBy(() -> one.bank().payAll(List.of(3, 2, 1), NEVER))
+        assertThatThrownBy(() -> one.bank().payAll(List.of(3, 2, 1), AnnotationContract::never))
                 .isInstanceOf(LockTimeoutException.class)
                 .hasMessageContaining("account/2");
-        one.bank().audit(payments(1, 2), NEVER);
+        one.bank().audit(payments(1, 2), AnnotationContract::never);
 
         Await.until("the others are free", () -> !isLocked(1) && !isLocked(3));
     }
@@ -313,7 +310,7 @@ public abstract class AnnotationContract {
         });
 
         assertThat(ran).isTrue();
-        assertThatThrownBy(() -> bank.audit(List.of(new Payment(null)), NEVER)).hasMessageContaining("is null");
+        assertThatThrownBy(() -> bank.audit(List.of(new Payment(null)), AnnotationContract::never)).hasMessageContaining("is null");
     }
 
     @Test
@@ -364,7 +361,7 @@ public abstract class AnnotationContract {
         one.bank().pay(2, () -> {});
         recordLaterHolder(2);
 
-        assertThatThrownBy(() -> one.bank().transfer(1, 2, NEVER)).hasStackTraceContaining("StaleTokenException");
+        assertThatThrownBy(() -> one.bank().transfer(1, 2, AnnotationContract::never)).hasStackTraceContaining("StaleTokenException");
     }
 
     @Test
@@ -377,5 +374,9 @@ public abstract class AnnotationContract {
 
             assertThat(warnings.all()).singleElement().asString().contains("attribute all");
         }
+    }
+
+    private static void never() {
+        throw new AssertionError("The method has run.");
     }
 }
