@@ -1,4 +1,8 @@
-"""The build hooks of PEP 517 and 660. With them, pip needs no network, and writes nothing into this directory."""
+"""The build hooks of PEP 517 and 660. With them, pip needs no network, and writes nothing into this directory.
+
+Otherwise pip would download setuptools, which writes into the source directory. An unpacked tarball may be read-only,
+on a machine that cannot reach a registry.
+"""
 
 import base64
 import email

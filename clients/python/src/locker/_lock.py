@@ -51,6 +51,8 @@ class Lock:
         Raises:
             LockerError: The lock could not be requested.
         """
+        # There is no default limit. Programmers who are used to `threading.Lock` ignore the result, so after a timeout
+        # their code would run without the lock.
         try:
             self._enter(self._wait(blocking, timeout), _call(), is_block=False)
         except BusyError:

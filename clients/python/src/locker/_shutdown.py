@@ -1,4 +1,9 @@
-"""The end of a client's claims, when it is closed and when the process exits."""
+"""The end of a client's claims, when it is closed and when the process exits.
+
+`close()` neither releases nor renews a hold from `acquire`, so that hold ends with its lease. The client cannot see
+when the work under such a hold ends. Releasing it could admit a second holder, and renewing it could block others for
+ever.
+"""
 
 from __future__ import annotations
 

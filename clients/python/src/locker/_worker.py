@@ -1,4 +1,12 @@
-"""The thread that does the I/O of all clients in a process."""
+"""The thread that does the I/O of all clients in a process.
+
+All I/O runs on this thread's event loop. So threads and asyncio tasks share one implementation, and a wait needs no
+further thread. The price is a switch of threads for each call.
+
+Under gevent, the client's thread is still a real thread. asyncio marks a whole thread as running a loop, and Django
+refuses synchronous calls on such a thread. This thread passes its log records to the program's thread, because logging
+takes a patched mutex.
+"""
 
 from __future__ import annotations
 

@@ -13,6 +13,17 @@ import java.util.function.Predicate;
  * hold is then back, under a session that lives and has forgotten it.
  *
  * <p>A failover causes a gap in the wake-ups, after which the client reads these locks again.
+ *
+ * <p>No other client would ever remove such a hold. The former holder therefore releases the lock again, and honours
+ * what remains of {@code holdAtLeast}. It notices such a lock at these moments:
+ *
+ * <ul>
+ *   <li>Another client waits for the lock.
+ *   <li>The former holder acquires the lock again, with the same lease.
+ *   <li>The former holder's sweep reaches the lock.
+ *   <li>The former holder reconnects. It then checks the locks that it used in the last second, and up to 256 others
+ *       that it used within the last two leases.
+ * </ul>
  */
 final class RecentLocks {
     /** How many locks {@link #trim} leaves. This bounds the reads that each client sends after a longer outage. */

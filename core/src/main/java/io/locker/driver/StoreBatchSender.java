@@ -18,6 +18,9 @@ import java.util.function.BooleanSupplier;
  * a few threads of the client. In each round, a batch takes the next request of each of its locks. The writes share one
  * call of the store, and so do the questions for dead sessions. Any other request is sent alone. No thread waits for
  * another, and each lock client sees the same responses as if it had sent its requests by itself.
+ *
+ * <p>Each write of a batch has its own result. A write that does not fit into the batch is sent alone, and so are all
+ * writes of a batch that the store has refused.
  */
 final class StoreBatchSender {
     /** Enough for a takeover: a refused write, the question for dead sessions, and the write that removes them. */

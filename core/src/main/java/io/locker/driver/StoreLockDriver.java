@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * <p>At most one thread at a time sends requests for the lock. That is the caller's thread while its operation is
  * pending, so an uncontended lock needs no thread switch, and otherwise a thread of the client. Updates are dispatched
  * in order under the mutex, so their receivers must do no more than record them.
+ *
+ * <p>A process has at most one request in flight for each lock, and operations that arrive meanwhile go out together.
+ * This bounds the load on the store, but a request that hangs delays that lock until it times out.
  */
 final class StoreLockDriver implements ClaimDriver {
     static final WakeListener NO_LISTENER = new WakeListener() {

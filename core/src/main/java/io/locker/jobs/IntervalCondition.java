@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * process runs only if the record is a whole interval old. The record is {@code locker interval/1 TOKEN TIME}; the
  * token makes it unique, and the writer's wall clock gives its age on a backend without a clock. A record is at least
  * as old as this process has seen it, so a wrong clock cannot suppress the job for longer than an interval.
+ *
+ * <p>One tolerance for all instances would not work: a small one would lose runs to the scheduler's jitter, and a large
+ * one would let many instances shorten the interval.
  */
 public final class IntervalCondition implements RunCondition {
     private static final String HEADER = JobRecordKind.INTERVAL.header();

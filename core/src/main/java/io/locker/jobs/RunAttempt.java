@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * <p>On a store, a short run takes six round trips, each of which needs the result of the one before: the check with
  * the read of the pause, the acquire, the claim with the read of the history, the start, the end, and the release with
  * the write that follows the run.
+ *
+ * <p>Sending the claim of the tick together with the start would save a round trip, but the history could then list a
+ * run that never got its tick.
  */
 public final class RunAttempt {
 

@@ -11,7 +11,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The merge point of one client, one name and one worker; what is submitted goes with all that the client submits. */
+/**
+ * The merge point of one client, one name and one worker; what is submitted goes with all that the client submits.
+ *
+ * <p>The size of a result is limited, because the result passes through the lock's state in a store, or through every
+ * replica of a log.
+ *
+ * <p>Locker chooses the ids of operations. If callers chose them, {@code JdbcMergeGuard} could not know when to delete
+ * an outcome.
+ */
 public final class ClientMergePoint<O, R> implements MergePoint<O, R> {
     private final MergePointRegistry points;
     private final LockName name;

@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A worker that has waited for a while queues a <em>marker</em> behind its own hold: a claim whose purpose names the
  * awaited lock. It then follows the markers of other holders. The worker with the least name in the cycle fails.
+ *
+ * <p>Merged work has no default time limit, because any value would break some correct computation. Instead, Locker
+ * detects workers that wait for each other in a cycle. It uses claims for that, because claims work on every backend,
+ * and end with their session.
  */
 final class NestedWaits {
     private static final Backoff SEARCH_DELAY = Backoff.ofMillis(250, 2_000);

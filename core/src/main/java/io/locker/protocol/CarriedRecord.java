@@ -12,6 +12,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The record that a wake-up carries. If its swap came after the client's last response, it is equivalent to a delayed
  * response to a read: it contains every request for which the client has received a response.
+ *
+ * <p>When a swap grants a lock to a waiter, the notification that wakes the waiter can carry the lock's new record. The
+ * waiter then needs no read, so a hand-over takes one request. That is as safe as a read whose response was delayed,
+ * because a notification carries only committed data. Redis publishes it atomically with the write, and PostgreSQL,
+ * MongoDB and Kubernetes send it after the commit. The waiter uses the record only if both its revision and its time
+ * are later than those of the waiter's last response, and the waiter has no request in flight. A record never extends a
+ * lease; only heartbeats do.
  */
 public record CarriedRecord(LockRecord record, Inbox inbox) {
 

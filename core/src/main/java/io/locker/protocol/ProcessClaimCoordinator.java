@@ -19,6 +19,27 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A subclass adapts one kind of backend. It sends the operations, and reports the status of claims by calling
  * {@link #onWaiterStatus}, {@link #onHoldReply} and {@link #onLeaveReply}.
+ *
+ * <p>The threads of one process share a single place in the queue of an exclusive lock, and pass the lock among
+ * themselves without a request to the backend. When the process learns that another process is waiting, it still passes
+ * the lock to:
+ *
+ * <ul>
+ *   <li>up to 16 of its threads that are already waiting;
+ *   <li>threads that arrive within the next 5 ms, up to 64 hand-overs in all.
+ * </ul>
+ *
+ * <p>It then gives the lock up, and joins the end of the queue. If it served only the threads that were already
+ * waiting, it would lose most of its throughput.
+ *
+ * <p>The limit of 5 ms bounds the extra wait of other processes: each process ahead of them adds at most 5 ms and one
+ * hold. The limit of 64 protects a process that has a single thread. Our tests require that such a process gets at
+ * least one turn in 200 when it competes with two busy processes.
+ *
+ * <p>The backend does not learn of a hand-over, and goes on showing the first hold of the series. Telling it would need
+ * a new command on logs and on the lock server, which older participants could not read. So a process passes a lock on
+ * only during the first 500 ms of its grant. An operator who breaks a slow hold by its token therefore cannot hit the
+ * next one, and short holds pay for one release and one acquire in each half second.
  */
 public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implements ClaimBackend<C> {
     final ClaimIndex<C> index = new ClaimIndex<>();

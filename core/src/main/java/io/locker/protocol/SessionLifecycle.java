@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Times are nanoseconds of one monotonic clock. Not safe for use by several threads.
  *
+ * <p>Before another client takes over an expired session's locks, it marks that session as permanently dead, with a
+ * conditional write. A session's id is never reused. Otherwise a late heartbeat could revive a client whose locks have
+ * new holders.
+ *
  * @see <a href="https://doi.org/10.1145/74850.74870">Gray and Cheriton, Leases, SOSP 1989</a>
  */
 public final class SessionLifecycle {

@@ -10,6 +10,19 @@ import java.util.concurrent.atomic.AtomicLong;
  * the store was restored or has lost data, and the client must not hand the token out.
  *
  * <p>The lock clients of a process share one instance. This class is thread-safe.
+ *
+ * <p>On a backend whose revisions are not ordered across locks, the client remembers the greatest token of each lock
+ * separately, for at least the last 10,000 locks that it has used.
+ *
+ * <p>This check keeps only one client's tokens rising. So where it can, the client also repairs the backend, for the
+ * sake of clients that start later:
+ *
+ * <ul>
+ *   <li>On etcd and ZooKeeper, a client cannot set the server's revision, so it makes empty writes until the revision
+ *       is 100 above the highest that it has seen.
+ *   <li>On PostgreSQL, one statement raises the epoch, which is the number in the high bits of each revision.
+ *   <li>On Kafka and RabbitMQ, the client appends a command that raises the token counter.
+ * </ul>
  */
 public final class TokenFloor {
     /** If each lock has its own revisions, at least this many recently granted locks are tracked. */

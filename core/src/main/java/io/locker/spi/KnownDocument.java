@@ -25,6 +25,19 @@ import org.jspecify.annotations.Nullable;
  *       break before {@code "wait "} and ends with the anchor. The rest is the document without the run.
  *   <li>{@code *DOCUMENT} otherwise.
  * </ul>
+ *
+ * <p>Transferring only the front of the queue would be simpler, but would not work. A client must see at once that a
+ * waiter further back has withdrawn. Tickets get their numbers in the document. And a holder that merges needs the
+ * operations of all waiters.
+ *
+ * <p>Three costs still grow with the queue:
+ *
+ * <ul>
+ *   <li>A client's first read transfers the whole queue. So does its next read after a claim has left the middle or the
+ *       end.
+ *   <li>A waiter that polls sends the ids of the sessions ahead of it, and receives the inbox.
+ *   <li>Each swap rewrites the whole document.
+ * </ul>
  */
 public final class KnownDocument {
     private static final Pattern DELTA = Pattern.compile("\\+([0-9]{1,9}) ([0-9]{1,9}) ([0-9a-f]+) ");

@@ -13,7 +13,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Loads the code of an acquire by taking a lock in memory, which no server can delay. This class is thread-safe. */
+/**
+ * Loads the code of an acquire by taking a lock in memory, which no server can delay. This class is thread-safe.
+ *
+ * <p>This happens before any timeout starts. Locker cannot preload a driver in that way, because a driver needs a
+ * server. A list of the driver's classes to load would fit only one version of the driver.
+ */
 final class Rehearsal {
     private static final Duration AMPLE = Duration.ofMinutes(10);
 

@@ -3,6 +3,10 @@ package io.locker.statemachine;
 /**
  * Describes the requester of a claim, for display and for deadlock detection.
  *
+ * <p>A candidate of an election marks its claim in the claim's actor field, so that the web page can recognize
+ * elections. That costs no extra request. The claim's purpose would not suffice to tell an election from a lock that is
+ * held in update mode.
+ *
  * @param holder the requesting program, such as a host and a process
  * @param purpose the purpose of the claim; may be empty
  * @param actor the activity that waits for the grant, such as a thread or a request; an actor waits for all its claims

@@ -28,6 +28,8 @@ import java.util.function.UnaryOperator;
  *
  * <p>A document with an unknown version or line is refused, because skipping the line could give the lock to two
  * holders. So a new kind of line needs a new version, which all clients must understand before any of them writes it.
+ *
+ * <p>The document is text, so that an operator can read it with the store's own tools.
  */
 public final class LockDocumentCodec {
     /** What each line of a waiting claim begins with, including the line break before it. */

@@ -53,6 +53,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Times are nanoseconds of one monotonic clock. Not safe for use by several threads.
  *
+ * <p>Even to read a lock's state, a client appends an entry. Only when that entry comes back does the client know that
+ * it has caught up with the log.
+ *
+ * <p>The log's timestamps measure {@code holdAtLeast} and the expiry of attached values. No lease depends on these
+ * timestamps, because the clock of a new leader among the brokers may be ahead.
+ *
  * @see <a href="https://doi.org/10.1145/98163.98167">Schneider, Implementing fault-tolerant services using the state
  *     machine approach, 1990</a>
  */

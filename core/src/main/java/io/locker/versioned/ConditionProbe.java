@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tests on a temporary key that a server refuses the four kinds of write whose condition is not met. Some servers
  * accept the conditions and ignore them. The key looks like a session, so other clients remove it if this one dies.
+ *
+ * <p>On a server that ignores them, tokens would fall, and a heartbeat could revive a dead session. So each client
+ * tests for itself that the server enforces conditional writes. An earlier client's test would not do, because the
+ * server behind an address can change.
  */
 final class ConditionProbe {
     private static final long GRACE_MILLIS = 10_000;

@@ -15,6 +15,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>If another client's claim is about to follow a grant, a release that did not wait for it would be refused. So the
  * grant arrives {@linkplain WakeListener#wakeBeforeInbox as if an inbox followed}: the caller has the lock at once, but
  * its next request waits for the next wake-up. A timer repeats the grant if none comes.
+ *
+ * <p>Some change feeds deliver late, as the one behind MongoDB's router does. Clients then also poll, but still listen
+ * to the feed. Without the feed, the backend would lose the capability {@code PUSH}, which programs can require, and
+ * which {@code onContended} and kept locks need.
  */
 final class FeedRelay implements ChangeFeed.Listener {
     private final String session;

@@ -15,6 +15,10 @@ import java.util.Optional;
  * Reads many locks with few requests, and each of them once. This class is thread-safe.
  *
  * <p>A full listing downloads a lock a second time only if one of its holders or waiters is dead.
+ *
+ * <p>{@code forEachStatus} uses the records that come with the store's list of keys. {@code inspectAll} and
+ * {@code statusOf} read each lock again, because a list from before the call could hide a change that the caller
+ * already knows of.
  */
 final class LockListing implements RecordListing {
     private static final int MAX_PAGE = 1_000;

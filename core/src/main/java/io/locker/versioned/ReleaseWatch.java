@@ -20,6 +20,10 @@ import java.util.stream.Collectors;
 /**
  * Sends releases without a flush where the store allows it, and repairs those that a failover has undone. A read shows
  * only what is durable, so a release is final once a read has not found its claim. This class is thread-safe.
+ *
+ * <p>To find undone releases, the client reads the locks that it has released after each heartbeat, and when a session
+ * closes. The check that a client makes after a gap in the change stream would not be enough, because it covers only
+ * the latest releases.
  */
 final class ReleaseWatch {
     /** A quarter of what {@link UnflushedReleases} remembers, so that releases continue during the check. */

@@ -22,6 +22,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A {@link io.locker.internal.store.BulkWriteStore} follows the second rule within one request. The client chooses
  * the revision first, and the server stops if the floor has reached it. Other clients see the same states as otherwise.
+ *
+ * <p>Keeping all keys would fill the store. Three other ways would not be safe:
+ *
+ * <ul>
+ *   <li>If a client read the floor first, another client could create, use and delete the key in between, and a
+ *       revision would repeat.
+ *   <li>A cached or leased floor would be safe only for a limited time, and tokens must not depend on clocks.
+ *   <li>If a client wrote the document first, its revision could be too low, and another client could derive the next
+ *       revision from it.
+ * </ul>
  */
 final class RevisionFloor {
     private record Known(long revision, @Nullable String version) {}

@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
  * Proves that sessions have ended. An empty read is no proof, because a replica may not have the session yet. The proof
  * is a <i>tombstone</i>: a value without a time to live, written to the session's key on the condition that the key is
  * absent. Ids are never reused, so even a stale read of a tombstone is a proof. This class is thread-safe.
+ *
+ * <p>A store that declares {@code guaranteesFreshReads()} needs no tombstones. That is an advantage, because a store
+ * whose quota is full would refuse to create them. The portable SQL store does not declare it, because it cannot
+ * recognize every replica.
  */
 final class SessionEnds {
     private static final ValueHeader TOMBSTONE = new ValueHeader(0, 0);

@@ -37,6 +37,9 @@ import java.util.function.Function;
  * <p>The thread of a request that hangs is not interrupted, because that closes the files of an embedded database.
  *
  * <p>The store says which errors are routine. Repeating every failure would delay the report of a server that is down.
+ *
+ * <p>No store's client library puts a time limit on every wait: name lookups, credentials and blocked socket writes
+ * escape their timeouts. That is why each request has its own thread, at the price of two thread switches.
  */
 public final class StoreRunner implements AutoCloseable {
     private static final int READ_ATTEMPTS = 3;

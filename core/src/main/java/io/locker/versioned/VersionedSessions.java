@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sessions as keys. Each heartbeat rewrites the key, with the time to live in milliseconds and, if the store has a
  * clock, the latest time at which the lease can end. This class is thread-safe.
+ *
+ * <p>Without that time, a short-lived program would have to watch for a whole lease before it could take a dead
+ * holder's lock.
  */
 final class VersionedSessions implements StoreSessions {
     /** The version is null from a refused write until the next read. */

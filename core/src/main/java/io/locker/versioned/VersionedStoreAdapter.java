@@ -23,7 +23,34 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A {@link StoreBackend} on a {@link VersionedStore}. It assembles the parts that do the work. */
+/**
+ * A {@link StoreBackend} on a {@link VersionedStore}. It assembles the parts that do the work.
+ *
+ * <p>A proxy can send a write to the primary, and the next read to a replica that lags. Nothing fails, so the client
+ * gets no sign of it. Each of Locker's decisions therefore rests on a conditional write, or on a <i>fresh read</i>,
+ * which only the primary can answer.
+ *
+ * <p>On a versioned store, every grant and every end of a session is a conditional write. If such a write is based on a
+ * stale read, it simply fails. But the client also draws these conclusions from reads alone, so they need a fresh read:
+ *
+ * <ul>
+ *   <li>A new key's revision exceeds the revision floor. If the read were stale, a token could fall, if the clock is
+ *       also behind the revision of the deleted key.
+ *   <li>A waiter has been granted the lock. If the read were stale, the waiter would learn of its grant late, or accept
+ *       a grant that has been broken since.
+ *   <li>A compare-and-set must be refused, or the lock no longer has the client's claim. If the read were stale,
+ *       {@code tryAcquire} could fail needlessly, a hold could end early, or a released claim could stay.
+ *   <li>A write with an unknown outcome was not applied. If the read were stale, an unwanted claim could block the
+ *       lock.
+ *   <li>Its own session is already closed. If the read were stale, the session would last until it expires.
+ *   <li>A job is not due. If the read were stale, a run could be skipped after the job's record was reset.
+ *   <li>A client is the current holder, in {@code inspect} and so in {@code ClaimThenVerify}. If the read were stale,
+ *       an old holder could pass for the current one.
+ * </ul>
+ *
+ * <p>Conditional writes could replace these reads. But then every poll of a waiter would conflict with the holder's
+ * writes, and all new locks would conflict with each other at the revision floor.
+ */
 final class VersionedStoreAdapter implements StoreBackend, BatchingStore, MeasuredClock {
     private static final int MIN_VALUE_BYTES = 16_384;
     private static final Duration POLL_WITH_FEED = Duration.ofMillis(500);

@@ -36,6 +36,15 @@ import software.amazon.awssdk.services.dynamodb.model.QueryResponse;
  * </table>
  *
  * <p>Locker reads the server's clock from the {@code Date} header of DynamoDB's responses.
+ *
+ * <p>Each read is a {@code ConsistentRead}.
+ *
+ * <p>Waiters poll. DynamoDB Streams needs polling too, and is meant for at most two readers per shard.
+ *
+ * <p>Locker uses no transactions. They cost twice as much, and dynalite, the emulator in our tests, lacks them. So a
+ * guard stores its token as an attribute of the guarded item. When a client creates a lock's item, it checks the
+ * revision floor in separate requests. Doing that in a transaction would make all new locks conflict at the floor's
+ * item, and would fail on a strongly consistent global table.
  */
 final class DynamoDbStore extends AbstractVersionedStore {
     /** An item has at most 409,600 bytes, with its keys and the names of its attributes. */

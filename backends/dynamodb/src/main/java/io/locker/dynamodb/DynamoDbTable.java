@@ -18,7 +18,13 @@ import software.amazon.awssdk.services.dynamodb.model.ResourceNotFoundException;
 import software.amazon.awssdk.services.dynamodb.model.StreamViewType;
 import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 
-/** A table that is suitable for locks. */
+/**
+ * A table that is suitable for locks.
+ *
+ * <p>Locker does not create the table. With a wrong region, account or name, it would create a second table, and each
+ * lock could have two holders. The address needs the region for the same reason. Billing, encryption and back-ups are
+ * also the operator's decisions.
+ */
 record DynamoDbTable(TableDescription description) {
     /** Reads the settings of a table, and refuses one that is missing or unsuitable. */
     static DynamoDbTable describe(DynamoDbClient client, DynamoDbRequests requests, String table, Duration timeout) {

@@ -58,6 +58,9 @@ import java.util.stream.IntStream;
  *
  * <p>A document lists a lock's holders and waiters. The inbox has the requests that are not in the document yet. A
  * wake-up tells a client to check a lock.
+ *
+ * <p>Locker uses no clock of etcd. The only one available is the {@code Date} header, which has whole seconds, and
+ * comes from whichever member answers.
  */
 final class EtcdBackend implements StoreBackend, BatchingStore {
     /** At three bytes for a character, a document leaves room in a request of 1.5 MiB. */

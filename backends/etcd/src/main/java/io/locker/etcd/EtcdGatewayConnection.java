@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A connection to etcd's JSON gateway, for a port or a proxy that offers no gRPC. HTTP/1.1 needs a socket for each call
  * in flight. After a network failure the connection is replaced, so that renewed certificates take effect.
+ *
+ * <p>Locker uses etcd's JSON gateway only if a port offers no gRPC, because translating each request costs etcd
+ * processor time.
  */
 final class EtcdGatewayConnection implements EtcdConnection {
     private final URI member;

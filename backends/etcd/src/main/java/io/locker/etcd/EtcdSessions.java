@@ -26,6 +26,10 @@ import java.util.stream.Collectors;
 /**
  * Sessions in etcd: each is a lease with one key on it, and lives as long as that key does. A writer wakes a session by
  * putting an {@link EtcdWakeUp} into the key, which the session watches.
+ *
+ * <p>A session moves to a new etcd lease in each Raft term. A former leader of etcd can revoke leases that its
+ * successor is still renewing (etcd#15247). The alternative would be to let waiters wait for one more lease whenever a
+ * lease vanishes, but that would double the time to recover from a crash.
  */
 final class EtcdSessions implements StoreSessions {
     /** Keeps a transaction small. Sessions beyond that find the change when they poll. */

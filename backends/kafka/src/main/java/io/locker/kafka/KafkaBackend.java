@@ -13,7 +13,11 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/** The logs of a topic, with the connections that they share. */
+/**
+ * The logs of a topic, with the connections that they share.
+ *
+ * <p>The CRC-32 of a lock's name selects its partition, and that choice never changes.
+ */
 final class KafkaBackend implements PartitionedLog {
     /** The capabilities of a log. */
     static final Capabilities CAPABILITIES = Capabilities.ofMachine(Set.of(Capability.STORE_TIME, Capability.DURABLE));

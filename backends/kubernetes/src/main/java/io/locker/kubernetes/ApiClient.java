@@ -18,7 +18,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Makes one attempt at a request, with the current login and on a route that works. This class is thread-safe. */
+/**
+ * Makes one attempt at a request, with the current login and on a route that works. This class is thread-safe.
+ *
+ * <p>If the process has a proxy, Locker also tries a direct connection. Such a proxy is often meant for the internet,
+ * and its settings do not exempt the cluster.
+ */
 final class ApiClient implements AutoCloseable {
     /** Shorter than the idle limits of API servers and usual load balancers, and than the life of any token. */
     private static final long LOGIN_LIFE = TimeUnit.SECONDS.toNanos(55);

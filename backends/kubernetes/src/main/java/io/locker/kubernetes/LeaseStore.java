@@ -17,7 +17,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A versioned store in the Leases of one namespace. */
+/**
+ * A versioned store in the Leases of one namespace.
+ *
+ * <p>For a fresh read, a get or list has no {@code resourceVersion}. A watch can carry a grant, but only a committed
+ * one.
+ */
 final class LeaseStore extends AbstractVersionedStore {
     private static final int CONNECTIONS = 4;
     private static final int HEARTBEAT_CONNECTIONS = 2;

@@ -40,7 +40,11 @@ import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
 
-/** An Apache HttpClient for one route, which follows no redirect and repeats no request. This class is thread-safe. */
+/**
+ * An Apache HttpClient for one route, which follows no redirect and repeats no request. This class is thread-safe.
+ *
+ * <p>HttpClient's log is off, because it would contain tokens.
+ */
 final class Transport implements AutoCloseable {
     private static final Duration MAX_PER_ADDRESS = Duration.ofSeconds(2);
 

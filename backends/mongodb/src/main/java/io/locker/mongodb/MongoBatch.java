@@ -29,6 +29,14 @@ import org.bson.BsonValue;
  *
  * <p>With a creation, the command is ordered: the server stops at the first statement that fails. The replacements come
  * last, so that a refused one skips no creation.
+ *
+ * <p>MongoDB runs the statements of an ordered {@code update} one after another, and waits for the journal only once.
+ * So all three steps of a creation fit into one command. A transaction would need more round trips, and a replica set.
+ *
+ * <p>If somebody's open transaction has changed one of the documents, it blocks the whole shared command.
+ * {@code maxTimeMS} would end the command, but would not say which of its statements have run. So each caller instead
+ * finds out what became of its own write, with a separate request. The client also ends the blocked command with
+ * {@code killSessions}, to free its connection. Opening spare connections instead could exhaust the application's pool.
  */
 final class MongoBatch {
     /** A write with its place among the caller's writes. The placeholder's version is empty for a replacement. */

@@ -34,6 +34,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A client that knows no primary first sends a {@code ping}. The driver reports a timeout alike before and after it
  * has sent a command. Without the {@code ping}, each write during an outage would have an unknown outcome.
+ *
+ * <p>Locker sends every request with {@code runCommand}, so the read and write concerns of an application's client
+ * cannot weaken it. Locker does not use MongoDB's retryable writes. They are a setting of the whole client, and
+ * standalone servers lack them. Locker's protocol must handle writes with an unknown outcome anyway.
  */
 final class MongoConnection implements AutoCloseable {
     private static final int REQUEST_THREADS = 6;

@@ -51,6 +51,11 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>{@code read} <td>a random UUID that some reads write. Reads of a missing lock write it in the document with
  *     the {@code _id} {@code ~}
  * </table>
+ *
+ * <p>Only the read concern {@code linearizable} rules out an answer from a former primary that has not yet noticed the
+ * failover. But a standalone server lacks that read concern. On some replica sets and shards, it also waits for the
+ * journal's periodic flush, which is slow. In these cases, this class reads a document by sending a write that returns
+ * it. Refusing a standalone server would be simpler, but most development machines run one.
  */
 final class MongoStore extends AbstractVersionedStore implements BulkWriteStore {
     static final String ID = "_id";

@@ -21,6 +21,10 @@ import org.bson.Document;
  * ({@code write_concern.cpp}). So the writer uses {@code w: 1} and {@code j: true} there. If the response comes from a
  * replica set after all, the outcome is unknown. {@code MongoDocumentGuard} sees no responses, and so follows each
  * change with such a write that matches nothing.
+ *
+ * <p>On a replica set, the release of a lock that nobody awaits is written with {@code w: 1}. It does not wait for a
+ * majority, so a failover can undo it, as a crash can on PostgreSQL. That is safe, because reads and grants do wait for
+ * a majority: no client acts on a release that can still be undone.
  */
 final class MongoWriter {
     private static final BsonDocument DURABLY = BsonDocument.parse("{w: 'majority', j: true}");

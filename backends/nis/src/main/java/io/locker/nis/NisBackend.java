@@ -26,6 +26,12 @@ import java.util.function.BiFunction;
 /**
  * The store in a NIS domain. The revision of a lock is the version of its bucket at the write, so it rises even if the
  * lock was removed in between. A bucket has no room for a queue or for many holders, and NIS has no wake-ups.
+ *
+ * <p>NIS has only one kind of write: yppasswdd can change an existing account. The change appears in the map only
+ * later, and an account has room for 1024 bytes. A few waiters would fill an account, and each new waiter would make
+ * NIS rebuild its map.
+ *
+ * <p>Locker installs no hook in yppasswdd. An operator who could install one can run the lock server instead.
  */
 final class NisBackend implements StoreBackend {
     private static final Capabilities CAPABILITIES =

@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Entries have no epochs: AMQP does not show a loss of entries, and an epoch that clients write would come too late
  * for entries in flight.
+ *
+ * <p>One stream holds both the entries and the snapshots. That fixes their order, and the operator has only one object
+ * to create and grant rights on. With a super stream, a client would need separate sessions in each of its streams.
  */
 final class RabbitBackend implements LogBackend {
     /** Short, because it also delays heartbeats. The client has a longer back-off of its own. */

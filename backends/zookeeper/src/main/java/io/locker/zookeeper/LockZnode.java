@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * name, and every conditional write requires it: the version alone is not enough, because it begins at 0 again when a
  * znode is deleted and created. All other children are the inbox.
  *
+ * <p>A compare-and-set is one {@code multi} transaction, and the lock's revision is that transaction's zxid.
+ *
  * @param marker the name of the marker; empty if the znode does not exist
  * @param version the version of its data
  * @param lastZxid the last change of its data or its children

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The command stays in the caller's process group, because a group of its own would lose the terminal. It is the
  * watchdog that leaves, so that no signal to the group reaches it.
+ *
+ * <p>The kernel's signal at a parent's death is not used. It reaches only the command itself. A script would die before
+ * the watchdog has seen its children, and a child that has cleared its environment could no longer be found.
  */
 final class Watchdog implements AutoCloseable {
     private static final String SHELL = "/bin/sh";

@@ -23,7 +23,7 @@ final class SvgTimelineTest {
     @Test
     void theReadmesPictureIsDrawnFromTheRecordedEvents() throws IOException {
         assertThat(SvgTimeline.draw(recorded))
-                .as("docs/contribute/manual.md says how to draw the picture anew")
+                .as("docs/contribute/releasing.md says how to draw the picture anew")
                 .isEqualTo(Files.readString(DOCS.resolve("demo.svg")));
         assertThat(Files.readString(Path.of("../README.md"))).contains("docs/demo.svg");
     }

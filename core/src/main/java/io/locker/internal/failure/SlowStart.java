@@ -19,6 +19,21 @@ import org.jspecify.annotations.Nullable;
  * The extra time that the first calls of a JVM get: 30 seconds for each second beyond the first that Locker has needed
  * to load its own code, up to the user's limit. A short timeout gets at least five times that loading time, if there is
  * a driver or TLS to load. This class is thread-safe.
+ *
+ * <p>In a container with a tenth of a processor, a JVM takes several times the request timeout to load a driver and
+ * TLS. Much of that loading happens during the first requests, on the driver's threads, so those requests time out
+ * although the server is healthy.
+ *
+ * <p>The time that Locker needs to load its own code determines the extra time. Like the driver's loading time, it
+ * grows with a CPU limit, a busy machine or a slow disk, and no server can lengthen it. Watching the JVM's count of
+ * loaded classes would not work, because the program's other threads raise that count too. A longer first timeout for
+ * everybody would delay every report of a wrong address.
+ *
+ * <p>The client repeats a call that has timed out, instead of extending its timeout. Drivers and servers have their own
+ * limits on connecting, handshakes and logins, which Locker's timers do not control.
+ *
+ * <p>The limit on the extra time is a setting of the JVM, and not of a client, because all clients share the loaded
+ * code. The price is that a slow JVM also takes longer to report a server that really does not answer.
  */
 public final class SlowStart {
     /** The system property with the user's limit, which overrides the variable. */

@@ -28,6 +28,12 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>A call that only waits for its lock does not count, so it does not delay the shutdown. Thread-safe.
+ *
+ * <p>The shutdown waits for every locked call before any bean is destroyed. Locker cannot tell an endless loop from a
+ * long call, and destroying beans under a call loses its work. A loop that only {@code @PreDestroy} stops merely ends
+ * later.
+ *
+ * <p>A call that outlasts the shutdown keeps the client open, because the process can live on for longer than a lease.
  */
 public final class RunningCalls {
 

@@ -37,6 +37,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A virtual thread lets one of a few platform threads send its batch, because an interrupt would close its socket.
  *
+ * <p>A batch has up to 64 swaps, or 24 on etcd. The client never waits for a batch to fill, so a lone caller is not
+ * delayed. If the earlier requests hang, a swap on PostgreSQL or MySQL waits at most 50 ms before its batch starts
+ * anyway.
+ *
+ * <p>On PostgreSQL and MySQL, a batch needs a stored routine, because it must take its database locks first, and then
+ * read the inboxes with a later snapshot. The routine is an optional part of the schema, because running clients would
+ * refuse a new version of the schema.
+ *
+ * <p>Batches cannot deadlock, because a batch never waits for an advisory lock or a stripe. It waits for a locked row
+ * for at most 50 ms on PostgreSQL, and a second on MySQL.
+ *
  * @param <R> its result
  */
 public final class GroupCommit<W extends GroupCommit.Write, R> {

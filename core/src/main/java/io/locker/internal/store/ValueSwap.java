@@ -9,6 +9,8 @@ import java.util.Optional;
 /**
  * One conditional write that replaces the value of a free lock in a store, if nobody has written the lock since it was
  * read. Other clients see the same result as after an acquire, an attach and a release.
+ *
+ * <p>Kafka, RabbitMQ and the lock server have no such swap, and would need a new command for it.
  */
 public interface ValueSwap {
 

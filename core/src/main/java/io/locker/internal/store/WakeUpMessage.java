@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * that a batch has written. Nor does it carry one if writes wait for replicas, because the message can precede their
  * confirmation.
  *
+ * <p>Somebody who may not write Locker's data could still forge a notification: every user of a PostgreSQL database may
+ * send {@code NOTIFY}, and Redis grants rights on channels separately from rights on keys.
+ *
  * @param record the record that the swap left; null if the message has none with a valid signature
  */
 public record WakeUpMessage(LockName name, @Nullable LockRecord record) {

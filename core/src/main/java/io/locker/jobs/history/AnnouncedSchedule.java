@@ -23,6 +23,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The record has a clock of its own: the time of the scheduler that last set it, plus the age of the value. So a
  * reader needs neither a cron parser nor a correct clock. {@link AnnouncedScheduleCodec} stores the fields.
+ *
+ * <p>An instance stores the job's next 32 ticks, and not its cron expression. Locker does not record which instances
+ * are up, or which schedule each has. A shared lock for each schedule would show that, but would cost a hold for each
+ * job and instance. Instead, a changed schedule raises no alarm until every instance has had time to compare it with
+ * its own.
+ *
+ * <p>A starting instance stores the time of its first scheduled call, so that an initial delay does not make the job
+ * overdue. But an application that keeps crashing and restarting must still raise the alarm, and no record
+ * distinguishes a deploy from a crash. So a restart defers the alarm only if the job's last run is recent enough.
  */
 final class AnnouncedSchedule {
     /** How many ticks are announced ahead, and hence how many a reader can count while no instance is up. */

@@ -26,6 +26,12 @@ import org.jspecify.annotations.Nullable;
  * <p>A client changes a record under the record's lock. On a store, the writes of an ordinary run try a
  * {@link ValueSwap} first, which has the same effect with one request instead of three. A swap may build on what this
  * instance has read or written moments ago, because the store refuses it if the record has changed since.
+ *
+ * <p>If the store refuses the swap or does not confirm it, the client locks the record after all. Taking that lock also
+ * makes a delayed swap fail.
+ *
+ * <p>We rejected two other alternatives. Sending the attach together with the release would save only one request for
+ * each write. A single record for all of a job's data would save more, but would change the stored format.
  */
 public final class JobRecord {
     /** The maximum retention, and the only one that a backend without a clock accepts. */

@@ -11,6 +11,9 @@ import java.util.function.UnaryOperator;
 /**
  * What the record of a job's schedule adds to its history.
  *
+ * <p>"Paused" and "missed a tick" are not values of {@code JobState}, because a new value would break an exhaustive
+ * {@code switch} in existing programs.
+ *
  * @param info the ticks and the pause
  * @param setsDeadline whether the record knows when a run is due; if not, the history's own schedule applies
  * @param overdueRun when the run was due for which the job is overdue

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * after all ticks.
  *
  * <p>Joining two ranges closes the gap between them, so a tick in that gap is skipped.
+ *
+ * <p>With only the last few ticks, a clock that is behind could repeat older ones.
  */
 public final class StartedTicks {
     static final int MAX_RANGES = 32;

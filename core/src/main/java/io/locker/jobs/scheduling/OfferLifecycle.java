@@ -21,6 +21,11 @@ import org.jspecify.annotations.Nullable;
  *   <li>A claim that waits too long for the scheduler is withdrawn, so that another instance can run the job.
  *   <li>The scheduler owes the offer at most one call at a time.
  * </ol>
+ *
+ * <p>Spring Boot's scheduler has one thread, which a job must not block during an outage. So when Locker retries a run,
+ * it <i>takes</i> the tick (records that the tick has started) on a background thread, and uses the scheduler only for
+ * the work itself. It would not be enough to probe the store in the background, and then take the tick on the
+ * scheduler's thread: a store may answer reads and still block writes.
  */
 final class OfferLifecycle {
     private static final Backoff PAUSES = Backoff.ofMillis(50, 5_000);

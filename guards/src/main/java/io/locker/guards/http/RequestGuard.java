@@ -13,7 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Admits or rejects requests, independently of the kind of server. */
+/**
+ * Admits or rejects requests, independently of the kind of server.
+ *
+ * <p>Other guards check the token atomically with the write. HTTP has nothing comparable, so the HTTP guard makes a
+ * request wait until the requests with lower tokens have ended.
+ */
 final class RequestGuard {
     private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
 

@@ -3,7 +3,11 @@ package io.locker.shedlock;
 import java.time.Duration;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 
-/** A job's {@code lockAtMostFor} and {@code lockAtLeastFor}, within the bounds that Locker accepts. */
+/**
+ * A job's {@code lockAtMostFor} and {@code lockAtLeastFor}, within the bounds that Locker accepts.
+ *
+ * <p>A ShedLock job's lease covers its {@code lockAtMostFor}, because ShedLock cannot tell a job that its lock is lost.
+ */
 record JobTimes(Duration atMost, Duration atLeast) {
     private static final Duration SHORTEST = Duration.ofMillis(1);
     private static final Duration LONGEST = Duration.ofDays(3650);

@@ -25,6 +25,9 @@ import java.util.regex.Pattern;
  * allow ann inspect,break *
  * allow carol administer
  * </pre>
+ *
+ * <p>With deny rules or longest-prefix matching, no line could be understood alone. Files are line-based, like
+ * {@code authorized_keys}, so lock names need no escaping.
  */
 final class AccessRules {
     private static final System.Logger LOG = System.getLogger(AccessRules.class.getName());

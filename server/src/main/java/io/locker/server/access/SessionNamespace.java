@@ -20,6 +20,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>A separate field for the user would change every entry, snapshot and message. The prefix also keeps one user from
  * causing false deadlocks for another. Only {@code Settle}, which delivers merged work, names the claims of other
  * users, and the table checks that they wait for that lock.
+ *
+ * <p>The name takes up to 65 characters of the id. Other clients can see session ids, so without access control, any
+ * client that sees an id can release that session's holds.
  */
 final class SessionNamespace {
     private static final char MARK = '!';

@@ -15,7 +15,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** Builds a node's configuration from its settings. */
+/**
+ * Builds a node's configuration from its settings.
+ *
+ * <p>{@code --domain} is a separate setting from {@code --host}. So one Kubernetes manifest gives a new cluster full
+ * names, and lets an existing cluster keep its short names.
+ */
 final class ServerConfigReader {
     private static final int MOST_NODES = 7;
     private static final int MOST_PORT = 65_535;

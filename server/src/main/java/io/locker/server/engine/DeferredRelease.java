@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A release is deferred only if its outcome is certain, and the client has opted in with {@code may_defer}. Only a
  * back-up, the status and the metrics may still show the hold.
+ *
+ * <p>If no next entry comes, the leader writes the release after 20 ms.
  */
 final class DeferredRelease {
     /** How long a release waits for other commands to share its entry, in nanoseconds. */

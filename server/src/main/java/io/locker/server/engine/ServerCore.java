@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>A session's events go to the newest connection that opened or resumed it. The response to a resume has the
  *       state of all its claims, and all later events follow it.
  * </ol>
+ *
+ * <p>The leader does not write heartbeats and queries to the log. It answers them once a majority has confirmed that it
+ * is still the leader.
  */
 final class ServerCore {
     private static final long PAUSE = 20_000_000L;

@@ -16,6 +16,9 @@ import java.util.concurrent.Executor;
  *
  * <p>Dropping the response at once would end holds in every outage, and keeping it forever would preserve revoked
  * rights.
+ *
+ * <p>Rights are checked on network threads, which must not block. Polling also means that nothing a client sends ever
+ * reaches the directory.
  */
 public final class GroupCache implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(GroupCache.class.getName());

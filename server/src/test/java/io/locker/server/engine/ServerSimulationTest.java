@@ -62,7 +62,7 @@ final class ServerSimulationTest {
 
     @Test
     void theManualSaysHowToReplayASeed() throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "contribute", "simulation.md"));
+        String page = Files.readString(Path.of("..", "docs", "contribute", "testing.md"));
 
         assertThat(page.replaceAll("\\\\\n +", "")).contains(world(4711).replayCommand());
     }

@@ -19,6 +19,10 @@ import java.util.function.ToLongFunction;
 /**
  * The promise of progress and its cost, as checks of simulated worlds. Each returns what it has measured, or throws an
  * {@link AssertionError}. Times are in simulated milliseconds.
+ *
+ * <p>The checks of fairness use clients that acquire in a loop, and are all equally far from a store, between 1 and 20
+ * ms. With 4 clients, each must get at least 90 % as many holds as the most successful one; with 16 or 32 clients, at
+ * least 80 %. With four clients that are 1 ms away, each claim must be queued within 250 ms.
  */
 enum ProgressCheck {
     /** Each client makes one call, whose time is up before its first poll. */

@@ -10,7 +10,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Planted mistakes, one for each kind of input, which fuzzing must find: otherwise it looks at nothing. */
+/**
+ * Planted mistakes, one for each kind of input, which fuzzing must find: otherwise it looks at nothing.
+ *
+ * <p>A seed does not make Jazzer's search repeatable. So the tests that expect it to find a planted bug allow far more
+ * inputs than it usually needs.
+ */
 @Tag("slow")
 class FuzzerFindsBugsTest {
     private static final int FOUND = 77;

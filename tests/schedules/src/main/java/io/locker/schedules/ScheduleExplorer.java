@@ -18,7 +18,12 @@ import org.pastalab.fray.core.command.NetworkDelegateType;
 import org.pastalab.fray.core.command.SystemTimeDelegateType;
 import org.pastalab.fray.core.randomness.ControlledRandomProvider;
 
-/** Runs the scenarios under Fray in turn, each time with the next seed, and each at least once. */
+/**
+ * Runs the scenarios under Fray in turn, each time with the next seed, and each at least once.
+ *
+ * <p>Rarely, Fray itself throws in {@code Thread.isInterrupted} while a pool shuts down. Such a schedule is printed as
+ * {@code ABORTED}, and counts neither as passed nor as failed.
+ */
 public final class ScheduleExplorer {
     private static final PrintStream OUT = System.out;
 

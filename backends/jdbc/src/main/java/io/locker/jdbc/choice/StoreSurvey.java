@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Counting only stores with live sessions would let two cron jobs take turns in different stores. A missing
  * privilege does not select the portable store, or the first user to connect would decide for all others.
+ *
+ * <p>The URL cannot decide, because any driver can reach any compatible server. A marker table would not work either:
+ * existing databases lack it, and restricted users could not add it.
  */
 public final class StoreSurvey {
     private static final System.Logger LOG = System.getLogger(StoreSurvey.class.getName());

@@ -23,7 +23,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** Locks in a MySQL or MariaDB database. Each request is one call of a stored procedure. */
+/**
+ * Locks in a MySQL or MariaDB database. Each request is one call of a stored procedure.
+ *
+ * <p>256 fixed rows, the <i>stripes</i>, order the writes. The CRC-32 of a lock's name selects a stripe, and a writer
+ * locks that row first. So names that share a stripe wait for each other's commits. Locking the lock's own row would
+ * not do: if that row is missing, InnoDB takes gap locks, which deadlock even between different names.
+ *
+ * <p>Revisions follow the clock, and each write raises its stripe's revision by at least one. A single counter would
+ * serialize all commits.
+ *
+ * <p>A compare-and-set is a stored procedure. No single statement can both advance the stripe and write the lock, and a
+ * {@code DataSource} rarely allows several statements in one request. With a transaction that spans several round
+ * trips, a frozen client would keep its stripes locked.
+ */
 final class MysqlBackend implements StoreBackend, BatchingStore, UpgradableSchema {
     private static final Set<Capability> CAN = Set.of(
             Capability.FENCED,

@@ -3,6 +3,9 @@ package io.locker.jdbc.mysql;
 /**
  * The forms in which an administrator or a migration tool runs the statements of {@link MysqlSchema}. A procedure
  * contains semicolons, and each tool has its own way to keep it in one piece.
+ *
+ * <p>MySQL's script for Spring hides each procedure between two comments with a quotation mark. Another separator would
+ * be plainer, but Spring Boot applies that setting to all scripts of the application.
  */
 final class MysqlScripts {
     /** To all other tools, Liquibase's directives are comments. They hide the command {@code delimiter} from it. */

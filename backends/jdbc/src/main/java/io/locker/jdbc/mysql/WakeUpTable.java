@@ -16,7 +16,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the table of wake-ups for one client, and returns each row once. This class is not thread-safe. */
+/**
+ * Reads the table of wake-ups for one client, and returns each row once. This class is not thread-safe.
+ *
+ * <p>To wake a waiter, a client inserts a row, for which the waiter polls. There is no safe way to wake a client that
+ * blocks in a statement. Only the owner of a {@code GET_LOCK} can release it, and {@code KILL QUERY} with an outdated
+ * id could cancel an application's statement.
+ */
 final class WakeUpTable {
     /** Removing delivered rows costs a commit, so it is done for this many at once. */
     private static final int MAX_DELIVERED_ROWS = 32;

@@ -25,6 +25,11 @@ import java.util.stream.IntStream;
  *
  * <p>One insert makes the placeholders of all creations, and one update makes all replacements. A creation always stops
  * at its placeholder, so its client reads the revision floor as on any other store.
+ *
+ * <p>A client has four connections by default. If each write were a statement of its own, those four would limit a
+ * client that has many threads. More connections by default would surprise administrators. A JDBC batch would not help,
+ * because it would commit each write separately. The shared statement uses SQL that is specific to H2, so other
+ * databases still get one statement for each write.
  */
 final class H2Batches {
     private final SqlStore store;

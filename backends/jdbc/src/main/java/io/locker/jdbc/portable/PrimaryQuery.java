@@ -11,6 +11,11 @@ import java.util.List;
 /**
  * Makes a query on PostgreSQL or MySQL also return whether a replica has run it. A second statement could reach another
  * server, and an empty result needs the check too, so the query is joined to a row that always exists.
+ *
+ * <p>Detecting a replica is not enough, because the client would then keep failing behind a proxy that sends reads to
+ * replicas. So the statements also ask the proxy for the primary. On PostgreSQL, they begin with the comment that
+ * Pgpool-II defines for that purpose. MySQL's proxies have no common comment. There, once a replica has answered, the
+ * client adds {@code for update} to its queries, which proxies send to the primary.
  */
 final class PrimaryQuery {
 

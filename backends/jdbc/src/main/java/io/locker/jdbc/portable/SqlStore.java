@@ -26,7 +26,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** Items in the rows of one table. Each operation is one statement in autocommit mode, and each version is random. */
+/**
+ * Items in the rows of one table. Each operation is one statement in autocommit mode, and each version is random.
+ *
+ * <p>In autocommit mode, a frozen client cannot keep its row locked.
+ *
+ * <p>On PostgreSQL, MySQL and MariaDB, {@link PrimaryQuery} detects a replica. Elsewhere, reads share their connections
+ * with writes, which a replica refuses. A proxy that splits the statements of a connection is not detected.
+ */
 final class SqlStore extends AbstractVersionedStore implements BulkWriteStore {
     /** Covers the tick of a server's system clock. */
     private static final Duration CLOCK_RESOLUTION = Duration.ofMillis(20);

@@ -35,6 +35,15 @@ import org.jspecify.annotations.Nullable;
  * <p>A write takes a transaction-level advisory lock on the name, which works even if the row is missing. It draws its
  * revision under that lock, so revisions follow the order of writes; a column default would draw it too early. Inbox
  * positions come from the same sequence, so a promotion does not reuse them.
+ *
+ * <p>While any transaction keeps an old snapshot, PostgreSQL cannot remove the later versions of a lock's row. Each
+ * acquire of a free lock inserts the row again, and the primary key makes that insert check every old version. So the
+ * lock gets slower with each use. Locker cannot drop the key, because its functions rely on it to refuse a second
+ * holder.
+ *
+ * <p>Updating the row in place would slow down less, but would leave a row behind for each free lock. A key of name and
+ * revision would keep the cost constant. But that needs a new version of the schema, which running clients would
+ * refuse.
  */
 final class PostgresRecordStore implements GroupCommit.Sender<SwapRequest, SwapResult> {
     private static final String[] NOBODY = {};

@@ -35,6 +35,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Installed functions keep their behaviour, so that several releases can share the tables. New checks go into the
  * calling statement.
+ *
+ * <p>Each migration tool splits a script into statements in its own way, and a function contains semicolons.
+ * PostgreSQL's script is one {@code DO} statement whose body is an ordinary string. That costs doubled quotes, but it
+ * is the only form that no tool splits.
  */
 final class PostgresSchema implements UpgradableSchema {
     private static final System.Logger LOG = System.getLogger(PostgresSchema.class.getName());

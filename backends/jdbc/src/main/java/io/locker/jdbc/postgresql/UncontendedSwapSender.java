@@ -11,7 +11,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Sends the swaps that take a free lock, or free it again, through the cheaper {@code locker_swap_uncontended}. */
+/**
+ * Sends the swaps that take a free lock, or free it again, through the cheaper {@code locker_swap_uncontended}.
+ *
+ * <p>On PostgreSQL and SQLite, the release of a lock that nobody awaits does not wait for the disk. A crash of the
+ * server can then undo the release, and bring the lock's document back. That is safe, for three reasons:
+ *
+ * <ul>
+ *   <li>Tokens do not go back. Such a release only deletes the document, and uses up no revision. Both databases write
+ *       their log in order, so the flush of the next grant also makes the release durable.
+ *   <li>The restored document is exactly the one that its revision had before. So if a delayed swap expects that
+ *       revision, the swap is still correct.
+ *   <li>The restored hold is removed again. On SQLite, only a crash of the whole machine undoes a commit, so the holder
+ *       is dead, and its session ends. On PostgreSQL, the client may survive the crash, so its next heartbeat checks
+ *       whether the hold is back. The lock looks held until that heartbeat, or for one lease if the client has died.
+ * </ul>
+ */
 final class UncontendedSwapSender {
     private static final int FIELDS_BEFORE_INBOX = 5;
 

@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Each call carries what this client knows, so a change costs no request, and is noticed behind a proxy too. If a
  * service forbids INFO in scripts, the client passes its reply on: for each new connection, and with each heartbeat.
  *
+ * <p>The store's records carry the end of the pause. Until then, the lock state machine queues every claim and grants
+ * none, and the scripts refuse a write with a new grant. All other operations work as usual.
+ *
  * @see <a href="https://research.google/pubs/pub27897/">Burrows, The Chubby lock service, OSDI 2006</a>
  */
 final class RedisGrantPause {

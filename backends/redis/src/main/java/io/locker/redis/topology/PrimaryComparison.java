@@ -20,7 +20,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** {@linkplain WritableHosts Compares} the primaries in a list of hosts, whenever a client finds another process. */
+/**
+ * {@linkplain WritableHosts Compares} the primaries in a list of hosts, whenever a client finds another process.
+ *
+ * <p>The client compares only claims, and a host that takes more than a quarter of a second to answer can lose its
+ * first place to the next one. If Redis lacks {@code PEXPIRETIME}, the client notices renewals only if the former
+ * primary has restarted.
+ */
 final class PrimaryComparison {
     private final RedisKeys keys;
     private final TimeSource time;

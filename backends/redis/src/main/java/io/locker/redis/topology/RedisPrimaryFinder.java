@@ -29,7 +29,13 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the server that may change the locks: a standalone server, the primary, or the node that has the slot. */
+/**
+ * Finds the server that may change the locks: a standalone server, the primary, or the node that has the slot.
+ *
+ * <p>The client speaks RESP 2, which works with every Redis, Valkey and proxy. It queries Sentinels and follows
+ * {@code MOVED} itself. A full client for Redis Cluster would add only a list of nodes: all of Locker's keys are in one
+ * slot, and {@code WAIT} must use the same connection as the script before it.
+ */
 public final class RedisPrimaryFinder {
     /** The error code with which a cluster node redirects a request for a key that it has already migrated. */
     static final String ASK = "ASK";

@@ -11,6 +11,9 @@ import org.springframework.util.ClassUtils;
 /**
  * Suspends the {@link Locker} beans when the context stops. It ends no hold and refuses no call, because the
  * application's threads may still be working. A client connects again at its next call.
+ *
+ * <p>The starter suspends the client instead of closing it. The context can be started again, its beans still refer to
+ * their lock objects, and threads may still hold locks.
  */
 final class LockerLifecycle implements SmartLifecycle {
     private static final Logger LOG = System.getLogger(LockerLifecycle.class.getName());

@@ -22,6 +22,8 @@ import org.springframework.scheduling.TaskScheduler;
 /**
  * A job with a fixed rate or delay. After a call that came too early, it moves its schedule to the time at which the
  * job is due. Otherwise a restart, or the end of the instance that ran last, could double an interval.
+ *
+ * <p>Quarkus has no API to move a schedule, so its jobs do not do this.
  */
 final class IntervalJobTask extends JobTask {
     private final Duration interval;

@@ -9,7 +9,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 
-/** Passes all tasks to the application's scheduler, and wraps those of jobs so that a call knows its schedule. */
+/**
+ * Passes all tasks to the application's scheduler, and wraps those of jobs so that a call knows its schedule.
+ *
+ * <p>Locker must know for which tick the scheduler is calling a job. Rounding the current time to the nearest tick
+ * would misjudge early and late calls. In Spring, only a {@code Trigger} learns the scheduled time, so the starter
+ * wraps the scheduler. Spring hides which method a task calls, so the starter recognizes a task by its
+ * {@code toString()}, as the actuator does.
+ */
 record JobAwareScheduler(TaskScheduler scheduler, ScheduledJobs jobs) implements TaskScheduler {
     @Override
     public Clock getClock() {

@@ -15,6 +15,10 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
  * Divides the binding of one locked handler into the steps before and under its lock. All steps run under the lock,
  * unless they are all harmless or the name needs them. The name needs its own arguments, and, if the application
  * resolves one of those, the {@code @ModelAttribute} methods that may prepare for that.
+ *
+ * <p>The starter assumes that binding an argument loads entities, unless the binding is on a short list of harmless
+ * ones. The opposite list, of steps that do load entities, would miss new validators and deserializers. A lock that is
+ * taken too early only makes an invalid request wait, whereas a lock that is taken too late loses updates.
  */
 final class HandlerBinding {
     final NameArguments name;

@@ -14,7 +14,11 @@ import org.mybatis.spring.SqlSessionHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ReflectionUtils;
 
-/** The sessions of MyBatis that a transaction has bound to the calling thread, one for each session factory. */
+/**
+ * The sessions of MyBatis that a transaction has bound to the calling thread, one for each session factory.
+ *
+ * <p>Clearing the cache sends no SQL statement, so there is no setting to turn it off.
+ */
 public final class SqlSessions {
     private static final PrivateField EXECUTOR = new PrivateField(DefaultSqlSession.class, "executor");
     private static final PrivateField PLUGIN_TARGET = new PrivateField(Plugin.class, "target");

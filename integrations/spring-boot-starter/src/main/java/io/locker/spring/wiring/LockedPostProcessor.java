@@ -61,6 +61,23 @@ import org.springframework.util.ReflectionUtils;
  * Implements {@link Locked} and {@link LockedJob}: checks each annotation when its bean is created, and adds the advice
  * to the bean's proxy. The starter registers it. The advice runs inside {@code @Async} and {@code @Retryable}, and
  * outside a transaction.
+ *
+ * <p>This is one call of a method that blocks, and is both locked and transactional:
+ *
+ * <ol>
+ *   <li>{@code LockedPostProcessor.invoke} finds the method's {@code CallStyle}, which {@code withStyle} chose when the
+ *       bean was created.
+ *   <li>{@code CallHolds.enterAll} acquires each lock, or enters the hold that the thread already has.
+ *   <li>Spring's {@code TransactionInterceptor} begins the transaction.
+ *   <li>{@code BlockingCall.runInTransaction} ties the holds to the transaction, runs the guard, and calls the method.
+ *   <li>{@code TransactionHoldBinder} checks the holds just before the commit.
+ *   <li>{@code ReentrantHold.leave} releases when the last call and the last transaction have left.
+ * </ol>
+ *
+ * <p>A reactive call has no thread that could own its holds. So {@code ReactiveCall} gives each subscription a
+ * {@code HoldScope}, which releases them when its last user has ended. If the call runs inside a thread's transaction,
+ * that thread takes over the holds. Spring shows a suspending function to its advice as a {@code Mono}, so coroutines
+ * take the same path.
  */
 @SuppressWarnings("serial") // serializable only by inheritance
 public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor

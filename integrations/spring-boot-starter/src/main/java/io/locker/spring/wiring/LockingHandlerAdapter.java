@@ -29,6 +29,9 @@ import org.springframework.web.servlet.support.RequestContextUtils;
  * arguments, if these may load data, and after all filters and interceptors. The handler's advice takes the lock over,
  * and releases it as for any other call. The starter registers this adapter, which leaves all other work to the
  * application's own.
+ *
+ * <p>A {@code HandlerInterceptor} could run before the application's interceptors for logins and tenants. It also could
+ * not receive the request's body before it takes the lock.
  */
 public final class LockingHandlerAdapter implements HandlerAdapter, Ordered, SmartInitializingSingleton {
     private final LockedPostProcessor advice;

@@ -13,6 +13,9 @@ import java.util.stream.Collectors;
  * with one particular directory. With another directory, whether empty or old, the node is a different member, which
  * does not yet count toward majorities.
  *
+ * <p>A node refuses to start on an incomplete or copied directory. It cannot detect that its whole volume was rolled
+ * back, because nodes do not record which peers have confirmed each entry.
+ *
  * @param node its name, which is its peer address
  * @param incarnation the nonzero random number that its data directory got when it was created
  * @param number the number by which SOFAJRaft distinguishes members of the same name: 0 for founders, otherwise the

@@ -19,18 +19,23 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the commands in {@code docs/contribute/simulation.md} work. */
+/** Checks that the simulation's commands in {@code docs/contribute/testing.md} work. */
 @Tag("alone")
 @Tag("ci")
 final class SimulationPageTest {
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
     private static final Pattern COMMAND = Pattern.compile("(?m)^(java|\\./mvnw .* -pl tests/core) .*$");
 
-    private final String page = read(ROOT.resolve("docs/contribute/simulation.md"));
+    private final String page = sectionOfTheSimulation(read(ROOT.resolve("docs/contribute/testing.md")));
     private final String joined = page.replaceAll("\\\\\n +", "")
             .replace(
                     "$classes",
                     matches(Pattern.compile("(?m)^classes=(.*)$"), page, 1).get(0));
+
+    private static String sectionOfTheSimulation(String text) {
+        int start = text.indexOf("\n## The simulation\n");
+        return text.substring(start, text.indexOf("\n## ", start + 1));
+    }
 
     private static String read(Path file) {
         try {

@@ -22,6 +22,19 @@ import org.junit.platform.launcher.TestPlan;
  * constructors. Maven fails the build when a test JVM exits, and reruns nothing.
  *
  * <p>Without the property, as in an IDE, or with the value 0, this listener does nothing.
+ *
+ * <p>A test that hangs meets three limits. {@code -Pfull} raises the first two.
+ *
+ * <ol>
+ *   <li>After 5 minutes, or its own {@code @Timeout}, JUnit prints the stacks, interrupts the test, and fails it.
+ *   <li>After 6 minutes in which no test starts or ends, {@code HungTestGuard} exits the JVM, because a deadlock on
+ *       monitors ignores interrupts.
+ *   <li>After 8 minutes without output, in CI, {@code .ci/watchdog} ends Maven. CI starts it again only if no test was
+ *       running and none had failed.
+ * </ol>
+ *
+ * <p>{@code core} and {@code testkit} are built before this class, and so cannot use it. Instead, JUnit runs their
+ * tests on threads that it can abandon.
  */
 public final class HungTestGuard implements TestExecutionListener {
     static final String LIMIT_PROPERTY = "test.hangSeconds";

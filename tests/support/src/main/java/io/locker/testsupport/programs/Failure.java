@@ -5,6 +5,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A run that went wrong.
  *
+ * <p>After a failure, the test spends up to 90 seconds on removing threads, steps and options from the program. It then
+ * shows the smallest program that still failed, and the state of its threads and locks. If the smaller program does not
+ * fail again, the message says {@code shrunk=false} and shows the original one.
+ *
+ * <p>A thread runs its lines one after the other. In a line such as {@code LOCK(0lock) > LOCK(1lock)}, the second step
+ * runs while the first one holds its lock.
+ *
  * @param program the program that ran
  * @param symptom what went wrong
  * @param scene what the threads were doing, and who held and awaited each lock

@@ -20,6 +20,11 @@ import java.util.SplittableRandom;
  * <p>A name is a digit, which gives the order, and a word for its use: {@code lock}, {@code semaphore}, {@code merge}
  * or {@code flight}. The name of a merge point also serves as an ordinary lock. Each name is followed by its
  * {@linkplain Step#row rows}, which only large multi-locks take.
+ *
+ * <p>A program has up to three clients with a few threads each. It uses a random part of the features, such as nested
+ * locks, upgrades, semaphores, multi-locks, merging, timeouts and cancellation. Most multi-locks have a few names. Now
+ * and then one has 65 or 300, so that it needs several batches. The added names are called <i>rows</i>. A backend whose
+ * tests must save writes gets none of them.
  */
 final class ProgramGenerator {
     private static final int MAX_CLIENTS = 3;

@@ -18,6 +18,20 @@ import java.util.function.BooleanSupplier;
 /**
  * Runs a program once, and judges it. A run may take any time, as long as some thread that has not finished its script
  * still ends a step now and then.
+ *
+ * <p>These failures end a run:
+ *
+ * <ul>
+ *   <li>A hang: no step ended for 30 seconds.
+ *   <li>Starvation: the threads that had finished kept repeating their steps, and the others went on only when that was
+ *       stopped after 30 seconds.
+ *   <li>A conflict: two callers were inside holds that exclude each other.
+ *   <li>A leftover: a lock was still held or awaited 30 seconds after the last step.
+ *   <li>An exception: a call failed in a way that the program did not ask for.
+ * </ul>
+ *
+ * <p>A run as a whole has no time limit, and the 30 seconds exclude the time in which the machine stalls the process.
+ * So a busy machine only makes the test run fewer programs.
  */
 final class ProgramRun {
     /** This clock stands still while the machine stalls the process. */

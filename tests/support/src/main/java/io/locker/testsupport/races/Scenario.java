@@ -4,7 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** One cell of the matrix: an operation, an ending, and a kind of backend. */
+/**
+ * One cell of the matrix: an operation, an ending, and a kind of backend.
+ *
+ * <p>The seed also selects a variant, such as a blocking or an asynchronous call. The clients share a clock that the
+ * test advances, so a slow machine cannot fail a check.
+ */
 public final class Scenario {
     final Operation operation;
     final Ending ending;

@@ -24,6 +24,11 @@ import org.junit.platform.launcher.TestPlan;
  *
  * <p>JUnit registers this class as a listener, which records and prints failures, and as an extension, which refuses
  * reruns.
+ *
+ * <p>A shared machine can stall for seconds during any test. To detect that, a background thread wakes every 20 ms, and
+ * adds up how late it is. If a test fails because a wait ran out, and that thread was late by a second in total, the
+ * test is run once more. So the rerun can hide a bug that causes only a delay, but only if the machine stalled at the
+ * same time.
  */
 public final class TestRerunPolicy implements TestExecutionListener, BeforeAllCallback, BeforeEachCallback {
 

@@ -17,6 +17,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All locking decisions are made by production code: the lock state machine, the store protocol's lock clients and
  * the session lifecycle. Time, the network, the store or log, and the callers are simulated.
+ *
+ * <p>Callers try, wait, share, upgrade, take tickets, attach values, merge work, keep locks and break them. Multi-locks
+ * of 1, 2, 65 and 300 names run beside locks that are nested in order, and crash between their batches. In every world,
+ * networks split, processes freeze or crash, clocks drift or are set, and backends restart, roll back or lose
+ * everything. Each kind of world has further faults:
+ *
+ * <ul>
+ *   <li>A store ({@code STORE}): messages are late, lost, duplicated and reordered. Wake-ups arrive again after a
+ *       failover, and those of some clients carry no record. Half of the stores that lose data then pause their grants.
+ *   <li>A log ({@code HOST}): appends are lost, late or applied twice. Newcomers join from a snapshot, and the log
+ *       loses its end.
+ *   <li>The lock server ({@code SERVER}): nodes restart from snapshots, a leader is deposed without knowing it,
+ *       connections break unnoticed, and the cluster is restored from a backup.
+ * </ul>
  */
 public final class Simulation {
     /** How many lines of a trace a report shows. */
