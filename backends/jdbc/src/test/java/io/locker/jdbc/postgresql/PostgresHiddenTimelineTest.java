@@ -8,6 +8,8 @@ import io.locker.api.Hold;
 import io.locker.testsupport.server.PostgresLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,6 +59,18 @@ final class PostgresHiddenTimelineTest {
 
         assertThat(adapted).isGreaterThan(before);
         assertThat(token(asApp)).isGreaterThan(adapted);
+    }
+
+    /** After a restore, only the clock can lift the sequence above the numbers that the backup lacks. */
+    @Test
+    void aStoreInAnExistingSchemaStaysNearTheClock() throws InterruptedException {
+        hideTheTimeline();
+        testSchema.run("create schema SCHEMA");
+
+        long drawn = (token(testSchema.address()) >> 10) % (1L << 42);
+
+        long clock = Instant.parse("2026-01-01T00:00:00Z").until(Instant.now(), ChronoUnit.MILLIS);
+        assertThat(drawn).isLessThan(Math.max(clock, 0) + (1 << 25));
     }
 
     @Test
