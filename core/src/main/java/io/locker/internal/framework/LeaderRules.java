@@ -18,7 +18,8 @@ public final class LeaderRules {
 
     /** The message for a call of the guard outside a transaction. */
     public static final String NO_TRANSACTION =
-            "LeaderGuard needs a JPA or JDBC transaction; call it in a @Transactional method. election=";
+            "LeaderGuard needs a JPA or JDBC transaction; call it in a @Transactional method. It cannot guard a"
+                    + " reactive transaction, such as one of R2DBC. election=";
 
     private static final List<String> LOCKING = List.of("LockedJob", "Locked");
     private static final List<String> CALLING =

@@ -5,7 +5,7 @@ import io.locker.api.Leadership;
 /**
  * Keeps a former leader from writing to the database. Inject this bean, and call it first in each transaction of a
  * {@link WhileLeader} method. It uses the same table as {@code @Locked(guard = true)}, and creates it in the default
- * database if it is missing.
+ * database if it is missing. It cannot guard a transaction of R2DBC.
  */
 @FunctionalInterface
 public interface LeaderGuard {
