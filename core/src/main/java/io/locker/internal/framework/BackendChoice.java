@@ -19,15 +19,16 @@ public final class BackendChoice {
      *
      * @param uses the values that the framework accepts for {@code locker.use}, as a phrase
      * @param detailsOfUse the properties that have a meaning only beside {@code locker.use}
-     * @throws IllegalArgumentException if the properties name no backend, or contradict each other
+     * @throws RuntimeException if the properties name no backend, or contradict each other
      */
     public static Optional<String> address(PropertyLookup properties, String uses, Collection<String> detailsOfUse) {
         Optional<String> at = properties.text(AT);
         boolean hasUse = properties.text(USE).isPresent();
         if (at.isEmpty()) {
-            LockedRules.require(
-                    hasUse,
-                    "Set either locker.at to an address such as redis://localhost, or locker.use to " + uses + ".");
+            if (!hasUse) {
+                throw properties.refusal(
+                        "Set either locker.at to an address such as redis://localhost, or locker.use to " + uses + ".");
+            }
             return at;
         }
         if (at.get().startsWith("memory:")) {
@@ -53,11 +54,10 @@ public final class BackendChoice {
     private static boolean memoryOverridesUse(PropertyLookup properties) {
         int order = properties.comparePrecedence(AT, USE);
         if (order == 0) {
-            throw properties.conflict(
+            throw new IllegalArgumentException(
                     "locker.at=memory: and locker.use come from the same source, so neither overrides the other;"
-                            + " remove one, or move it to a profile or to the properties of a test.",
-                    AT,
-                    USE);
+                            + " remove one, or move it to a profile or to the properties of a test."
+                            + properties.fieldsOf(AT, USE));
         }
         if (order > 0) {
             LOG.log(

@@ -20,9 +20,19 @@ public interface PropertyLookup {
     }
 
     /** Returns the refusal of two properties that contradict each other, with the source of each. */
-    default IllegalArgumentException conflict(String problem, String first, String second) {
-        return new IllegalArgumentException(problem + " first=" + first + " firstSource=" + quote(sourceOf(first))
-                + " second=" + second + " secondSource=" + quote(sourceOf(second)));
+    default RuntimeException conflict(String problem, String first, String second) {
+        return refusal(problem + fieldsOf(first, second));
+    }
+
+    /** Returns two properties and their sources as the fields of a message. */
+    default String fieldsOf(String first, String second) {
+        return " first=" + first + " firstSource=" + quote(sourceOf(first)) + " second=" + second + " secondSource="
+                + quote(sourceOf(second));
+    }
+
+    /** Returns the framework's exception for properties that are missing or do not go together. */
+    default RuntimeException refusal(String message) {
+        return new IllegalArgumentException(message);
     }
 
     /** Returns the description of a source as the value of a message's field. */

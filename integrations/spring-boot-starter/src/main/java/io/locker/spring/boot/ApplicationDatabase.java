@@ -61,7 +61,7 @@ final class ApplicationDatabase {
                     "locker.options.connections must be between 1 and 100. found=" + connections);
         }
         if (selectsPortable && !given.isEmpty()) {
-            throw new EnvironmentProperties(beans.getBean(Environment.class))
+            throw new BoundProperties(properties, beans.getBean(Environment.class))
                     .conflict(
                             PORTABLE_OPTIONS + " found=" + given.keySet(),
                             "locker.options.store",

@@ -48,7 +48,7 @@ record LockerFactory(
             Pattern.compile("io\\.locker\\.(dynamodb|jdbc|kubernetes|mongodb|redis|zookeeper|etcd|nis)\\..*");
 
     Locker open(Environment environment) {
-        PropertyLookup sources = new EnvironmentProperties(environment);
+        PropertyLookup sources = new BoundProperties(properties, environment);
         String at = BackendChoice.address(sources, "data-source, r2dbc, mongo or redis", detailsOfUse())
                 .orElse("");
         if (at.startsWith("memory:")) {
@@ -93,8 +93,8 @@ record LockerFactory(
 
     private List<String> detailsOfUse() {
         return Stream.concat(
-                        Stream.of("locker.namespace"),
-                        properties.options().keySet().stream().map("locker.options."::concat))
+                        Stream.of(BoundProperties.NAMESPACE),
+                        properties.options().keySet().stream().map(BoundProperties.OPTION::concat))
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import io.locker.testsupport.RecordedWarnings;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -102,7 +104,21 @@ class EnvironmentPropertiesTest {
                 .run(context -> assertThat(context)
                         .getFailure()
                         .hasMessageContainingAll("=locker.at ", "'LOCKER_AT'", "=" + name, "application.properties")
-                        .hasMessageNotContaining("secret"));
+                        .hasMessageNotContaining("secret")
+                        .hasRootCauseInstanceOf(IllegalStateException.class));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"locker.at", "address"})
+    void theAddressMayComeFromAPlaceholderConfigurer(String name) {
+        Properties own = new Properties();
+        own.setProperty(name, "memory:");
+        PropertySourcesPlaceholderConfigurer configurer = new PropertySourcesPlaceholderConfigurer();
+        configurer.setProperties(own);
+
+        application(name.equals("address") ? Map.of("locker.at", "${address}") : Map.of(), Map.of())
+                .withBean(PropertySourcesPlaceholderConfigurer.class, () -> configurer)
+                .run(context -> assertThat(context).hasSingleBean(Locker.class));
     }
 
     @Test
