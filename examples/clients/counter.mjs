@@ -11,7 +11,6 @@ const readCounter = async () => (await readFile(journal, { encoding: "utf8", fla
 /** @type {(value: number, token: bigint) => Promise<void>} */
 const writeCounter = (value, token) => appendFile(journal, `${value} ${token}\n`);
 
-// region signal
 /** @param {AbortSignal} signal ends the wait, but not the hold */
 async function increment(signal) {
   const hold = await client.acquire("counter", { waitMillis: 60_000, signal });
@@ -25,7 +24,6 @@ async function increment(signal) {
 }
 
 process.once("SIGTERM", () => client.close());
-// endregion
 
 const server = createServer((request, response) => {
   const gone = new AbortController();

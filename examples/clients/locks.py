@@ -6,7 +6,6 @@ import locker
 
 client = locker.Client(sys.argv[1:])
 
-# region object
 stock = client.lock("stock", wait=10)
 
 
@@ -15,13 +14,9 @@ def restock() -> None:
     print("Restocking with token", stock.hold.token)
 
 
-# endregion
-
 restock()
 
-# region wrong
 stock.acquire()  # wrong: after 10 seconds it returns False, and the program goes on
-# endregion
 stock.release()
 
 # region right

@@ -5,7 +5,20 @@ declare global {
     }
 }
 
-/** A client of one cluster. It needs no closing: only waits and holds keep the process running. */
+/**
+ * A client of one cluster. It needs no closing: only waits and holds keep the process running.
+ *
+ * The client renews a lease when a quarter of it has passed, and learns of a break then or at the release. It tries the
+ * next node if one fails, or is silent for 4 seconds (less with a lease below 24). While no node serves, a call with a
+ * limited wait fails at the latest after its wait plus twice the failover timeout. A call without a limit keeps
+ * waiting, unless no node has ever answered. A waiter whose lease has ended joins the queue again at the back. A
+ * release gives up after the failover timeout. The client uses no proxy from the environment, and follows no redirect.
+ *
+ * Any number of calls may wait, over at most 72 connections. The client puts at most 250 different locks into the
+ * server's queues, at most 50 calls for one lock unless they are shared, and at most 1,000 calls beside the first for
+ * each lock. With a lease below 12 seconds, a call counts several times. Further calls wait in this process, where
+ * others can pass them. Beyond 50 different locks, a grant can be noticed half a second late.
+ */
 export class Client {
     /** @param urls the HTTP URLs of all nodes, as an array or separated by commas */
     constructor(urls: string | readonly string[], options?: ClientOptions);

@@ -31,6 +31,14 @@ class Lock:
     """A named lock, for `with`, `async with` and `acquire`, or as a decorator. `Client.lock` creates it.
 
     Threads and tasks may share it, and use it again. Each entry is a claim of its own, so the lock is not reentrant.
+    A block releases its own hold, even if it ends on another thread or task. As a decorator, the lock goes below
+    `@contextmanager`.
+
+    You may call `__enter__` and `__exit__` yourself: from your own context manager, or from two hooks that run on the
+    same thread or task. Use a separate lock object for each hold then. When one object has several holds, the client
+    cannot always tell which of them an `__exit__` should release, for example if the two calls go to a thread pool.
+    That `__exit__` logs a warning and releases nothing. The holds that it could have meant all stay held until
+    `__exit__` has been called once for each of them.
     """
 
     def __init__(self, client: ClientState, request: LockRequest, wait: float | None) -> None:

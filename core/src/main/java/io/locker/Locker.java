@@ -451,6 +451,8 @@ public final class Locker implements AutoCloseable {
      * {@link #close}. From this call on, new ones are refused with an {@link IllegalStateException}, unless a running
      * worker or computation submits them. Locks and elections are not affected.
      *
+     * <p>Without this call, {@code close} gives running work only one request timeout to finish.
+     *
      * @param timeout the maximum wait, from 1 ms to ten years
      * @return false if work is still pending after the timeout; that work continues
      * @throws InterruptedException if the thread is interrupted while waiting
@@ -514,6 +516,10 @@ public final class Locker implements AutoCloseable {
      * its whole lease. If all clients exit sooner, a dead holder keeps its lock. On these backends, this method blocks
      * until a live client's next heartbeat, or for a dead client's lease, by this client's monotonic clock. On the
      * others, it only sends a few requests. It never shortens a lease, and ignores claims that arrive after the call.
+     *
+     * <p>Once a session has ended, the next client that wants one of its locks removes its holds and waits, and any
+     * attached value that has expired. Active clients also sweep a store in the background, for locks that nobody asks
+     * for again.
      *
      * @param names the locks or semaphores
      * @return true if a dead client may have blocked one of the locks; false if the clients were alive, even if they
@@ -581,6 +587,12 @@ public final class Locker implements AutoCloseable {
      * Ends the sessions of an idle client, and {@linkplain Backend#suspend closes its connections}. The client of a
      * store also does this by itself after a few idle minutes. The client remains usable, and its next call connects
      * again. Holds and waiters are not affected. Blocks for up to half a second, and for ending each session.
+     *
+     * <p>A client that suspends itself closes its session within two minutes, and its connections within another 90 s.
+     * A client of {@code kafka:}, {@code rabbitmq:} or {@code locker:} does so only in this method. A client is not
+     * idle while it takes part in an election or a shard group, observes an election, or keeps inspecting locks.
+     * Connections that it has reserved in a program's pool stay reserved, and the pool may still send queries to
+     * validate them.
      *
      * @return false if the client still holds, awaits or reads a lock
      */

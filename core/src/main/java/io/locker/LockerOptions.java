@@ -182,6 +182,41 @@ public record LockerOptions(
      * although the lock was unused. Another client's {@code tryAcquire} can take half a second, because it recalls the
      * lock.
      *
+     * <p>The client <b>begins to keep</b> an exclusive lock when it has acquired it 32 times in a row with the same
+     * lease and purpose, and has seen no other waiter for 5 s. Each of those acquires must have taken under 25 ms, and
+     * have come within 100 ms of the one before. The client keeps at most 1,024 locks. It also gives a lock back after
+     * it has kept it for one second, when it closes, and when the JVM exits normally. It then takes another 32 acquires
+     * before it keeps that lock again.
+     *
+     * <p>The client <b>keeps no lock</b>:
+     *
+     * <ul>
+     *   <li>for {@code acquireAsync}, tickets, semaphores, multi-locks or the command {@code locker};
+     *   <li>with {@code maxHold}, {@code holdAtLeast}, {@code withoutRenewal}, an {@code actor}, an attached value, or
+     *       a lease over 30 s;
+     *   <li>on {@code nis:}, on {@code postgresql:} without {@code LISTEN}, or on a test clock.
+     * </ul>
+     *
+     * <p>Keeping has these <b>further effects</b>:
+     *
+     * <ul>
+     *   <li>On a store, a client that wants a kept lock waits longer than for another lock, because it must recall it
+     *       first. Polling, {@code locker wait} and HTTP requests without a wait recall it too. If the lock is in use,
+     *       a try or a wait of under 100 ms can take half a second to fail, and may run the holder's {@code
+     *       onContended} callback.
+     *   <li>On {@code locker:}, {@code tryAcquire} can recall a kept lock only if its user has the right {@code
+     *       inspect}. Otherwise it reports the lock as busy.
+     *   <li>{@code breakHolds} and {@code locker unlock --force} recall a kept lock first. After a break through the
+     *       server's HTTP or gRPC API, the keeping client may begin new holds until it learns of the break.
+     *   <li>A lock that has been kept has gaps in its ticket numbers. While the lock is kept, nobody can use its name
+     *       for a semaphore.
+     *   <li>Other threads of the keeping process can overtake a waiting thread for up to 25 ms. During that time,
+     *       {@code inspect()} does not show the thread, and a value that was attached with {@code Duration.ZERO} can
+     *       expire as if nobody waited.
+     *   <li>The backend's metrics and audit log show up to 1,024 holds as one grant. The client's metrics count each
+     *       hold.
+     * </ul>
+     *
      * @param keepsLocks true to keep locks; false to send every release to the backend
      * @return a modified copy
      */

@@ -83,6 +83,16 @@ public final class AcquireOptions {
      * Sets the lease, which is how long the hold outlives this process if it dies. Each distinct lease that a client
      * uses costs one more session with its own heartbeat.
      *
+     * <p>The client sends twelve heartbeats per lease. With a lease under 3 s, it sends one every 250 ms, and at least
+     * three per lease. On RabbitMQ, NIS and versioned stores without a clock, other clients judge by the heartbeats
+     * whether a holder is alive, so a client that holds or awaits a lock sends one at least every 4 s. On {@code
+     * kafka:}, a client has a session for each lease and partition.
+     *
+     * <p>If a heartbeat gets no answer, the client reconnects and tries the next host of its address. It does so after
+     * the request timeout, or after half of the remaining lease if that is shorter. A pause that outlasts the lease
+     * ends all holds of the session, even if nobody else wanted the locks: the process cannot know that. Its next
+     * acquire opens a new session.
+     *
      * @param lease the lease, at least 100 ms; the default is the client's lease
      * @return a modified copy
      * @throws IllegalArgumentException if the duration is shorter than 100 ms or longer than ten years

@@ -36,6 +36,39 @@ import java.time.Instant;
  *
  * <p>On a backend that cannot keep a value with a free lock, all methods that run work throw a
  * {@link NotPermittedException}. All methods may be called from any thread.
+ *
+ * <h2>Records</h2>
+ *
+ * <p>The records of a job are the attached values of four further locks, which {@code locker ls} does not list: {@code
+ * NAME~runs}, {@code NAME~ticks}, {@code NAME~interval} and {@code NAME~schedule}. On the lock server, the job's user
+ * needs the same rights for them as for the job's own lock. Without those rights, {@code locker run --once-per} adds no
+ * run to the history, and warns of that only with {@code --history} or {@code --overdue-after}.
+ *
+ * <p>The history has the last 10 runs and the last successful run. The last run that died also stays until it is an
+ * hour old, so that monitoring has time to notice it. Skipped runs are not recorded. If a run throws, the history has
+ * the class of the exception, but never its message. If a job no longer runs, its history expires 90 days after the job
+ * has become overdue.
+ *
+ * <p>On a backend without a clock, the records never expire. There, the first command below deletes the time of the
+ * last success, unless the job is paused. The second deletes all other records:
+ *
+ * <pre>{@code
+ * locker run --once-per 1ms --no-history NAME -- sleep 1
+ * locker jobs --forget NAME
+ * }</pre>
+ *
+ * <h2>Ticks, periods and clocks</h2>
+ *
+ * <p>Ticks and periods are counted separately: after a job has run for a tick, {@link #runOncePer} still runs it.
+ *
+ * <p>The process whose clock is furthest ahead reaches each tick first, so it usually runs the job. If the clocks
+ * differ by more than the time between two ticks, the ticks may run out of order. A tick that has run too early does
+ * not run again at the right time. So if a clock has long been an hour ahead and is then corrected, the job does not
+ * run for that hour, and becomes overdue. {@link #forget} lets it run again at once.
+ *
+ * <p>On {@code kubernetes:} and {@code dynamodb:}, the backend's clock is coarse, so a period lasts a few seconds
+ * longer than it was set. On a backend without a clock, a run with a fixed rate or delay comes early if the job moves
+ * to a machine whose clock is ahead.
  */
 public interface DistributedJob {
 
@@ -69,6 +102,11 @@ public interface DistributedJob {
      * the two honor each other's successes. The success replaces any value that is attached to the lock. The job is
      * overdue after two periods without a run.
      *
+     * <p>The period is measured back from this call, and not from the time when it gets the lock. For example, with a
+     * period of an hour and a successful run from 03:00 to 05:00, a call at 03:30 skips the work, and a call at 04:30
+     * runs it at 05:00. If the process dies after the work has ended, but before the success is recorded, the job runs
+     * again. To rule that out, let the work record its own success, in a write that its token guards.
+     *
      * @param period from 1 ms to ten years, by the backend's clock, or by the machines' wall clocks if it has none;
      *     choose it a little shorter than the interval of the calls
      * @param work the work
@@ -90,6 +128,9 @@ public interface DistributedJob {
      *
      * <p>A call that throws before the work has begun does not use the tick up. This client can retry at once, and
      * others can as soon as this client has reached the backend again.
+     *
+     * <p>The tick is marked as started before the work is called. If the process dies or loses its connection between
+     * those two steps, nobody runs the tick. The job then shows a missed tick, or a run that has died.
      *
      * <p>This method does not wait for another run to end. If the backend cannot tell whether the lock's holder is
      * alive, it waits for that holder's next heartbeat, and at most for its lease.
@@ -144,6 +185,10 @@ public interface DistributedJob {
      * Pauses this job in all processes until {@link #resume} is called. {@code runOnceFor}, {@code runOncePer} and
      * scheduled calls then skip the work, and the job neither misses ticks nor becomes overdue. A run that is starting
      * or has started goes on, and {@link #runNow} still runs.
+     *
+     * <p>A paused job shows the state of its last run. A pause does not clear an earlier missed tick: after the pause,
+     * the job is overdue again until its next run. On the lock server, a client that may not inspect the lock {@code
+     * NAME~schedule} runs the job in spite of the pause.
      *
      * @return false if the job was already paused
      * @throws InterruptedException if interrupted while another client updates the records

@@ -111,6 +111,9 @@ public interface Election {
      * one is always reported, and never out of order. Nothing is reported while the backend does not respond;
      * {@link Observation#seenAgo()} returns the age of the last result.
      *
+     * <p>On {@code kafka:}, {@code rabbitmq:} and {@code locker:}, the observers of a client do not share their
+     * requests.
+     *
      * <p>An observer occupies a pooled daemon thread only while its listener runs. A listener that blocks does not stop
      * other listeners, and receives the latest state when it returns. Its exceptions are logged.
      *

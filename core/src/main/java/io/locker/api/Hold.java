@@ -75,6 +75,9 @@ import java.util.concurrent.CompletableFuture;
  * <p>A loss is also written to the logger {@code io.locker.holds}, as a warning. So is a hold that the program has
  * dropped without releasing it; such a hold lasts until the client is closed, because the work may still be running.
  *
+ * <p>That logger also warns if a thread has waited 5 s for a lock that it took itself, or that another thread of its
+ * process has held for at least 2.5 s.
+ *
  * <h2>Units and clocks</h2>
  *
  * <p>The lease runs from the moment the renewing request was <em>first sent</em>, on the monotonic clock of this

@@ -8,6 +8,10 @@ import java.util.Optional;
 /**
  * A snapshot of the state of a lock.
  *
+ * <p>Threads of one process that want the same exclusive lock appear as one waiter. For half a second after a grant,
+ * they can pass the lock on without telling the backend. The purpose, time and token of an exclusive holder are those
+ * of the first hold of such a series. Once the time shown is over half a second, the next hold gets a grant of its own.
+ *
  * @param name the name of the lock
  * @param limit the total number of permits if the lock is in use as a semaphore; 0 for a lock with modes
  * @param holders the holders; empty if the lock is free

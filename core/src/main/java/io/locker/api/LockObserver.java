@@ -4,6 +4,9 @@ package io.locker.api;
  * Observes the claims of one client, for metrics and tracing. It sees locks, semaphores, tickets and elections, but not
  * the holds that merge points take. The name of a lock may contain a customer's key, so an observer sees it only if it
  * overrides {@link #claimed(ObservedClaim)}.
+ *
+ * <p>Pass an observer to {@code Locker.addObserver}, or make it a bean in Spring Boot. The starter adds observers when
+ * all singletons exist, so they miss locks that a bean takes during its initialization.
  */
 @FunctionalInterface
 public interface LockObserver {

@@ -58,8 +58,9 @@ public final class MergeOptions<O, R> {
     }
 
     /**
-     * Sets the maximum length of a result. A lower limit lets a process send more operations together, because 60,000
-     * characters are reserved for the results of each group that it sends.
+     * Sets the maximum length of a result. A lower limit lets a process send more operations together, because each
+     * group that it sends has room for about 65,000 characters of results. An operation reserves this length plus 30,
+     * so with the default, a group has at most 122 operations.
      *
      * @param characters the maximum length, from 1 to {@value #MAX_TEXT}; the default is 500
      * @return a modified copy

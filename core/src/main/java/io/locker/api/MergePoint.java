@@ -35,6 +35,13 @@ import java.util.concurrent.CompletableFuture;
  * wait for that lock, none is left for your operation, and the program deadlocks. The client logs a warning after five
  * seconds. Release the lock before you submit, or set {@link WorkerOptions#withMaxRunTime}.
  *
+ * <h2>Large operations and results</h2>
+ *
+ * <p>Some backends limit the size of an operation that can be sent to the holder. A larger operation does not fail, but
+ * waits until its own process gets the lock. If a result is too large for the backend, the holder cannot send it to
+ * another process, and its caller there gets an {@link OutcomeUnknownException}. If the caller's codec throws while it
+ * decodes a result, the operation has been applied.
+ *
  * @param <O> the type of the operations
  * @param <R> the type of the results
  */

@@ -6,6 +6,22 @@ package io.locker.api;
  *
  * <p>Only the worker's thread may use it, and only while the worker runs.
  *
+ * <h2>Exactly once</h2>
+ *
+ * <p>To apply each operation only once at a resource that {@code JdbcMergeGuard} does not support, let the worker do
+ * this:
+ *
+ * <ol>
+ *   <li>Store {@link #id()} and {@link #outcome()} atomically with the work.
+ *   <li>Store failures too. To do so, call {@link #fail} instead of throwing.
+ *   <li>If an operation's id is already stored, call {@link #settleAgain} with the stored outcome, and change nothing.
+ * </ol>
+ *
+ * <p>The ids need not be kept for ever. An id consists of the name of the submitting client and a rising number. If
+ * {@link #leastOpen()} is 40, that client has received the outcomes of its operations up to 39, so the worker may
+ * delete their ids, and store the number 40 for that client instead. If one of the client's operations later arrives
+ * with a lower number, the worker must call {@code fail} on it, and must not apply it.
+ *
  * @param <O> the type of the operations
  * @param <R> the type of the results
  */

@@ -10,6 +10,15 @@ import java.util.Map;
  * and an owner that dies or freezes is replaced when its lease ends. Once the group has settled, the members' numbers
  * of shards differ by at most one. A change of members moves only as many shards as that requires.
  *
+ * <p>A member of a settled group polls one lock, as often as an {@linkplain Election#observe observer}. A member that
+ * lacks shards reads the locks of all others. On {@code kafka:}, {@code rabbitmq:} and {@code locker:}, that takes one
+ * request per shard, so large groups settle more slowly. If the shards do not divide evenly, the oldest members take
+ * one more each.
+ *
+ * <p>A member that has lost its shards while it was frozen or cut off rejoins by itself. A member that restarts after a
+ * crash joins when its predecessor's lease has ended, so a crash loop blocks only one member's share. If the backend
+ * refuses a member, it retries every ten seconds.
+ *
  * <p>All members must use the same set of shards. While their sets differ, no shard has two owners, but some may have
  * none. Instances are immutable and thread-safe.
  */

@@ -14,6 +14,9 @@ public interface ShardListener {
     /**
      * Starts the work on a shard, on other threads.
      *
+     * <p>After a failure, the member retries with pauses that grow to 10 s. After three failures in a row, it keeps the
+     * shards that work, and leaves the rest to the others, for a pause that doubles from 30 s to at most 5 minutes.
+     *
      * @param shard the shard that the member now owns
      * @throws Exception if the work cannot start; the member logs it, calls {@link #lost}, and releases the shard for
      *     another attempt. After three failures in a row, the member leaves its quota to the others for a while

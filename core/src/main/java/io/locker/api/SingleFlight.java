@@ -28,6 +28,10 @@ import java.util.concurrent.CompletableFuture;
  *       read it, and return its location.
  * </ul>
  *
+ * <p>A computation that returns null fails. If somebody breaks the lock, the caller that supplied the running
+ * computation gets an {@link OperationFailedException}. The other callers keep waiting, and the computation of one of
+ * them runs. If a result is too large for the backend, each process runs the computation for its own callers.
+ *
  * <p>Creating a single flight is cheap and does no I/O. The computation runs under the exclusive hold of the lock of
  * the same name, on a thread of the client or its {@linkplain WorkerOptions#withExecutor executor}, with the caller's
  * context class loader and without inherited thread-local values. All methods may be called from any thread, virtual or

@@ -8,6 +8,10 @@ import java.util.concurrent.Executor;
 /**
  * Options for running the workers of merge points and the computations of single flights. Immutable.
  *
+ * <p>The client's threads are reused, so work must remove any thread-local value that it sets. If workers or
+ * computations wait for each other in a cycle that the client does not detect, they hang for ever, unless there is a
+ * {@linkplain #withMaxRunTime time limit}.
+ *
  * @param maxConcurrency the maximum number of lock names for which the client runs work concurrently; work for other
  *     names waits without occupying a thread
  * @param maxRunTime how long one batch or computation may run; empty for no limit
@@ -46,6 +50,10 @@ public record WorkerOptions(int maxConcurrency, Optional<Duration> maxRunTime, O
      * Sets the maximum number of lock names for which the client runs work concurrently. Work that a running worker
      * submits may exceed the limit, so that nested calls do not starve.
      *
+     * <p>Nested asynchronous calls may use up to twice the limit, and nested blocking calls have no limit. If an
+     * {@linkplain #withExecutor executor} does not start such work within a second, the client runs it on its own
+     * threads.
+     *
      * @param maxConcurrency the maximum number of lock names, at least 1
      * @return a modified copy
      */
@@ -56,7 +64,11 @@ public record WorkerOptions(int maxConcurrency, Optional<Duration> maxRunTime, O
     /**
      * Sets how long one batch or computation may run before the client interrupts it. If it ignores the interrupt, the
      * client abandons it and releases the lock. The callers of a computation then get an
-     * {@link OperationFailedException}, and those of a batch an {@link OutcomeUnknownException}.
+     * {@link OperationFailedException}, and those of a batch an {@link OutcomeUnknownException}, or an
+     * {@code OperationFailedException} if their operation has certainly not been applied.
+     *
+     * <p>Work is abandoned half a second after the interrupt, also if that came from the loss of its hold. Abandoned
+     * work can still write, and only a guard prevents that.
      *
      * @param maxRunTime the time limit, from 1 ms to ten years, on the client's clock
      * @return a modified copy

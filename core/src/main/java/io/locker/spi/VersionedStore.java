@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A store never sends a write again unless it is certain that the first attempt changed nothing: the second attempt
  * would report a conflict with the first. A failed call throws {@link BackendUnavailableException} or
  * {@link NotPermittedException} if nothing was changed, and otherwise {@link OutcomeUnknownException}.
+ *
+ * <p>Locker calls the store on threads of its own, with up to 32 requests and 8 heartbeats at the same time. An
+ * interrupt of the application's thread never reaches the store.
  */
 public interface VersionedStore extends AutoCloseable {
     /** The maximum length of a key, in characters. */
@@ -108,6 +111,9 @@ public interface VersionedStore extends AutoCloseable {
     /**
      * Lists items in the order of their keys, in which digits precede letters. The page need not be an atomic snapshot,
      * but reflects every write that returned before the call.
+     *
+     * <p>If the server returns fewer items than the limit, or a key is deleted meanwhile, this method must fetch more
+     * until the page is full or the end is reached.
      *
      * @param prefix the prefix of the keys; at least one character
      * @param after the page has only greater keys than this one, which need not exist; empty for the first page

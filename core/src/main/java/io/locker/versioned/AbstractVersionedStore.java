@@ -12,6 +12,10 @@ import java.util.Set;
 /**
  * A store that only sends requests and classifies their errors. Each method that takes an {@link Attempt} runs on a
  * thread of the {@link StoreRunner}, which describes what it may throw. It must not call a method that takes a timeout.
+ *
+ * <p>A firewall can silently drop all connections in the pool of a client library. Each heartbeat then times out on
+ * another dead connection, until the lease ends and the locks are lost. A store that cannot clear its pool should pass
+ * a cheap request to {@code StoreRunner.probePoolWith}.
  */
 public abstract class AbstractVersionedStore implements VersionedStore {
     private final StoreRunner runner;

@@ -64,9 +64,7 @@ final class ActiveInstance {
 
     /** Joins with a body that only starts the work, and so gives up the lead at once. */
     Candidate joinWithoutWaiting(Runnable start) {
-        // region body-wrong
         Candidate candidate = election.join("node-7", leadership -> start.run()); // wrong: gives up the lead at once
-        // endregion
         return candidate;
     }
 
@@ -87,11 +85,9 @@ final class ActiveInstance {
      * @return whether the other one waits, and is the next leader
      */
     static boolean handOver(Candidate candidate) {
-        // region hand-over
         Optional<Leadership> mine = candidate.leadership();
         boolean done = mine.isPresent() && mine.get().handOver("node-8");
         candidate.close(); // waits until the lead has passed on
-        // endregion
         return done;
     }
 

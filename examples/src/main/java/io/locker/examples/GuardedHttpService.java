@@ -40,11 +40,9 @@ final class GuardedHttpService implements AutoCloseable {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(threads);
         MemoryTokens tokens = new MemoryTokens();
-        // region guarded-service
         HttpContext context = server.createContext("/orders/", this::handle);
         context.getFilters()
                 .add(new ExchangeGuard(tokens, exchange -> "orders/" + idOf(exchange), Duration.ofSeconds(5)));
-        // endregion
         server.start();
     }
 

@@ -19,19 +19,15 @@ final class GuardedPrices {
 
     /** Reads past the guard, so that an earlier holder's late write is accepted and then lost. */
     void readPastTheGuard(Hold hold, UnaryOperator<byte[]> change) throws IOException {
-        // region read-wrong
         byte[] before = Files.readAllBytes(directory.resolve("prices")); // wrong: the guard has not seen the token
         byte[] after = change.apply(before); // your predecessor can still write now
         guard.write("prices", hold, out -> out.write(after)); // and this overwrites its change
-        // endregion
     }
 
     /** Reads through the guard, which refuses earlier holders from then on. */
     void readThroughTheGuard(Hold hold, UnaryOperator<byte[]> change) throws IOException {
-        // region read-right
         byte[] before = guard.read("prices", hold).orElseThrow(); // right: earlier holders are refused from now on
         byte[] after = change.apply(before);
         guard.write("prices", hold, out -> out.write(after));
-        // endregion
     }
 }

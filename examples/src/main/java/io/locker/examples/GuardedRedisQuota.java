@@ -23,9 +23,7 @@ final class GuardedRedisQuota {
      * @param jedis any client that can run a script
      */
     GuardedRedisQuota(UnifiedJedis jedis) {
-        // region redis-guard
         guard = new RedisGuard(script -> jedis.eval(script.text(), script.keys(), script.arguments()));
-        // endregion
     }
 
     /**
@@ -36,9 +34,7 @@ final class GuardedRedisQuota {
      * @throws StaleTokenException if a later holder has been here; nothing was changed
      */
     void set(int left, Hold hold) {
-        // region redis-command
         guard.run("quota:7", hold, RedisCommand.of("HSET", "quota:7", "left", "" + left));
-        // endregion
     }
 
     /**

@@ -32,13 +32,11 @@ final class GuardedReportFiles {
      * @throws StaleTokenException if a later holder has been here; nothing was changed
      */
     void add(String line, Hold hold) throws IOException {
-        // region guarded-file
         FileGuard files = new FileGuard(directory);
         byte[] before = files.read("report.csv", hold).orElse(NOTHING);
         files.write("report.csv", hold, out -> {
             out.write(before);
             out.write((line + "\n").getBytes(UTF_8));
         });
-        // endregion
     }
 }

@@ -31,7 +31,6 @@ final class InspectingLocks {
      */
     static List<String> one(Locker locker) {
         List<String> lines = new ArrayList<>();
-        // region inspect
         LockInfo info = locker.lock("orders/42").inspect();
         for (LockInfo.Holder holder : info.holders()) {
             lines.add(holder.holder() + " holds it with token " + holder.token() + " for " + holder.purpose());
@@ -39,7 +38,6 @@ final class InspectingLocks {
         for (LockInfo.Waiter waiter : info.waiters()) { // in the order of their turns
             lines.add(waiter.holder() + " waits");
         }
-        // endregion
         return lines;
     }
 

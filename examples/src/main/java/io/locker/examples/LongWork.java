@@ -54,18 +54,14 @@ final class LongWork {
 
     /** Mistakes the lease for a limit on the hold. */
     static Hold limitedByLease(DistributedLock lock) throws InterruptedException {
-        // region lease-as-limit
         // Wrong: the client renews the lease, so work that hangs keeps the lock.
         return lock.acquire(AcquireOptions.defaults().lease(ofMinutes(5)));
-        // endregion
     }
 
     /** Limits the hold. */
     static Hold limitedByMaxHold(DistributedLock lock) throws InterruptedException {
-        // region max-hold-as-limit
         // Right: the hold is lost after five minutes, and the lock is free again.
         return lock.acquire(AcquireOptions.defaults().maxHold(ofMinutes(5)));
-        // endregion
     }
 
     /**

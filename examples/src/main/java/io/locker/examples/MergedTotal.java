@@ -9,12 +9,10 @@ final class MergedTotal {
 
     /** Changes the total before it knows that the whole batch is valid. */
     void addOneByOne(MergeBatch<Integer, String> batch) {
-        // region merge-wrong
         for (int amount : batch.values()) {
             total.addAndGet(requirePositive(amount)); // wrong: this change stays if a later amount throws
         }
         batch.settleAll("added");
-        // endregion
     }
 
     /** Changes the total once, when nothing else can fail. */

@@ -55,13 +55,11 @@ final class SingleWriterFeed {
      * @throws Exception if the lock could not be acquired or was lost
      */
     static void addAll(SingleWriterFeed feed, DistributedLock lock, List<String> all) throws Exception {
-        // region claim-then-verify
         try (Hold hold = lock.acquire();
                 var writer = new ClaimThenVerify<>(lock, hold, token -> feed.claim())) {
             for (String record : all) {
                 writer.write(claim -> feed.add(claim, record));
             }
         }
-        // endregion
     }
 }

@@ -1,28 +1,15 @@
 package io.locker.examples;
 
-import static io.locker.api.Liveness.ALIVE;
 
 import io.locker.Locker;
-import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.DistributedLock.LockedAction;
 import io.locker.api.Hold;
 import io.locker.api.Leadership;
-import io.locker.api.LockInfo;
 import io.locker.api.LockName;
-import io.locker.api.LockStatus;
 import io.locker.api.MultiHold;
-import io.locker.api.OutcomeUnknownException;
-import io.locker.api.OwnedShard;
-import io.locker.api.ShardGroup;
-import io.locker.api.ShardListener;
-import io.locker.api.ShardMember;
 import io.locker.api.SingleFlight;
-import io.locker.guards.jdbc.JdbcGuard;
-import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.function.BiConsumer;
 
 /** The right lines that the guides show beside wrong ones. They are compiled, and not run. */
@@ -83,39 +70,6 @@ abstract class Snippets {
         // endregion
     }
 
-    void letTheLockBeKept(DistributedLock lock, LockedAction<RuntimeException> work) throws InterruptedException {
-        // region kept
-        lock.run(work);
-        // endregion
-    }
-
-    Optional<Hold> recallAKeptLock(DistributedLock lock) throws InterruptedException {
-        // region recall
-        Optional<Hold> mine = lock.tryAcquire();
-        // endregion
-        return mine;
-    }
-
-    boolean askWhetherAHolderLives(LockStatus status, LockInfo.Holder holder) {
-        // region alive
-        boolean alive = status.liveness(holder) == ALIVE;
-        // endregion
-        return alive;
-    }
-
-    Hold nameATemplate(DistributedLock lock, AcquireOptions options) throws InterruptedException {
-        // region template
-        return lock.acquire(options.nameTemplate("orders/{id}"));
-        // endregion
-    }
-
-    JdbcGuard guardAHandler() {
-        // region handler-guard
-        JdbcGuard guard = new JdbcGuard("handler_guard");
-        // endregion
-        return guard;
-    }
-
     void doTheWorkInTheJob(Reports reports) {
         // region work-in-job
         reports.sendAll();
@@ -132,36 +86,6 @@ abstract class Snippets {
     void writeAsTheLeader(Leadership leadership, BiConsumer<String, Hold> billing, String invoice) {
         // region leader-writes
         billing.accept(invoice, leadership.hold());
-        // endregion
-    }
-
-    ShardMember joinUnderAStableName(ShardGroup group, String podName, ShardListener listener) {
-        // region member-name
-        return group.join(podName, listener);
-        // endregion
-    }
-
-    abstract static class Consumers implements ShardListener {
-        abstract void startConsumer(OwnedShard shard);
-
-        @Override
-        // region gained
-        public void gained(OwnedShard shard) {
-            startConsumer(shard);
-        }
-        // endregion
-    }
-
-    String chooseAVersion() {
-        // region version
-        String next = UUID.randomUUID().toString();
-        // endregion
-        return next;
-    }
-
-    Optional<String> reportALostResponse(IOException e) {
-        // region lost-response
-        throw new OutcomeUnknownException("No reply.", e);
         // endregion
     }
 }

@@ -41,7 +41,7 @@ class ReadmeCommandsTest {
     private Path state;
 
     static Stream<Markdown.Fence> shellBlocks() {
-        return Stream.concat(blocksOf("README.md"), blocksOf("docs/guide/who-holds-what.md"));
+        return Stream.concat(blocksOf("README.md"), blocksOf("docs/guide/monitoring.md"));
     }
 
     static Stream<Markdown.Fence> serverBlocks() {

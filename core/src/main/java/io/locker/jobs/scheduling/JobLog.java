@@ -236,7 +236,7 @@ final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
             warn(
                     "An application with another name also schedules this job, so each tick runs in only one of the"
                             + " two. Unless it was renamed, give each its own job name, or its own locker.namespace."
-                            + " Setting that is a migration; see docs/guide/guards.md#moving-the-locks.",
+                            + " Setting that is a migration; see docs/guide/leases-and-guards.md#moving-the-locks.",
                     "application=" + own + " other=" + other);
         }
     }

@@ -8,7 +8,6 @@ import java.util.*;
 import org.h2.tools.Server;
 import org.junit.jupiter.api.*;
 
-// region own-tests
 class TableStoreTest {
     private static Server server;
 
@@ -66,4 +65,3 @@ class TableStoreTest {
         }
     }
 }
-// endregion

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  *     {@value FencedHttp#HEADER}</td></tr>
  * <tr><td>modifies the resource, without a token</td><td>status 428</td></tr>
  * <tr><td>has a malformed token or an invalid resource name</td><td>status 400</td></tr>
- * <tr><td>exceeds the maximum wait, or the tokens cannot be looked up</td><td>status 503</td></tr>
+ * <tr><td>exceeds the maximum wait, or the tokens cannot be looked up</td><td>status 503, with
+ *     {@code Retry-After: 1}</td></tr>
  * <tr><td>GET, HEAD, OPTIONS or TRACE without a token</td><td>handled</td></tr>
  * <tr><td>GET, HEAD, OPTIONS or TRACE with a token</td><td>treated like a modification, so that a holder can present
  * its token before it acts on what it reads</td></tr>

@@ -47,9 +47,13 @@ import javax.sql.DataSource;
  *
  * <h2>Databases and isolation</h2>
  *
- * <p>PostgreSQL, MariaDB (and MySQL with the same SQL, untested), SQLite, H2, HSQLDB and Derby are supported, and
- * detected from the connection. So are SQL Server, Oracle and Db2, whose SQL has not been run on those servers. Any
- * isolation level works. With {@code READ COMMITTED} a check waits for the previous one and then continues. With
+ * <p>PostgreSQL, MariaDB, MySQL, SQLite, H2, HSQLDB and Derby are supported, and detected from the connection. So are
+ * SQL Server, Oracle and Db2, whose SQL has not been run on those servers.
+ *
+ * <p>The SQL is written for SQL Server 2016, Oracle 12.2, Db2 11.1 (Linux, UNIX and Windows) and later versions. On SQL
+ * Server, {@code NOCOUNT} must be off. Other databases are refused, including TiDB, which has no shared row locks.
+ *
+ * <p>Any isolation level works. With {@code READ COMMITTED} a check waits for the previous one and then continues. With
  * {@code REPEATABLE READ} or {@code SERIALIZABLE} the check, like any update, may instead fail with SQLSTATE 40001 once
  * the other transaction has committed. The caller must roll back, and may retry the transaction from the start as long
  * as the hold is valid. A check reports MariaDB's error 1020, SQL Server's 3960 and ORA-08177 with that state too. On

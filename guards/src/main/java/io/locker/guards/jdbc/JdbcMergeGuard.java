@@ -36,6 +36,10 @@ import javax.sql.DataSource;
  * <p>Each batch is one transaction, which begins with the {@linkplain JdbcGuard#check check} of the token: a holder
  * that has lost the lock changes nothing. The notes of {@link JdbcGuard} on databases and isolation also apply here.
  *
+ * <p>If the database is down, or the tables {@code locker_guard} and {@code locker_merged} are missing, the callers get
+ * an {@code OutcomeUnknownException}. If the worker leaves an operation without an outcome, nothing that it has written
+ * for that operation is committed.
+ *
  * <h2>What is remembered, and for how long</h2>
  *
  * <p>The table has one row for each client and merge point, with the outcomes that the client may still ask for. Each

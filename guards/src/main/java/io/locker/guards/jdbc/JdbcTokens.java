@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * connection breaks, the database admits the next writer, so prefer {@link JdbcGuard#check} for work that can be
  * checked in its own transaction.
  *
+ * <p>If the admitted writer also uses a {@code JdbcGuard}, give that guard a table of its own, as with {@code new
+ * JdbcGuard("handler_guard")}. Otherwise its check waits for the row that this store has locked.
+ *
  * <p>On SQLite the open transaction blocks all other writes to the same file, including those of the admitted writer.
  * Use a separate file for the guard.
  */

@@ -40,6 +40,12 @@ import java.util.regex.Pattern;
  * another limit with {@link #show(Connection, Hold)}, or with {@code set local locker.wait_millis = 2000}; a shorter
  * {@code lock_timeout} stays in force. The change then fails with SQLSTATE 55P03, and with the message of a
  * {@link GuardTimeoutException}. PostgreSQL applies the limit to each transaction that the trigger has to wait for.
+ *
+ * <p>The trigger rejects every {@code TRUNCATE} of the table or of one of its partitions, even with a valid token.
+ * After you add a partition, run the script again, so that this also holds for the new partition. If a superuser ran
+ * the script, it protects new partitions automatically. The trigger does not check the detaching or dropping of a
+ * partition, or the truncating of a partition that is a foreign table. Nor does it check writes to child tables ({@code
+ * INHERITS}), unless you run the script for each of them.
  */
 public final class PostgresTrigger {
     /** The setting that carries the token of a transaction. */

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * guard.run("order:42", hold, RedisCommand.of("HSET", "order:42", "state", "shipped"));
  * }</pre>
  *
+ * <p>With Lettuce, run the script with {@code ScriptOutputType.MULTI}. {@code RedisCommand.script} runs a script of
+ * your own in place of a command.
+ *
  * <h2>Guarantees</h2>
  *
  * <ul>

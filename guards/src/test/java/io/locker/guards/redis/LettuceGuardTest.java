@@ -36,9 +36,7 @@ class LettuceGuardTest extends RedisGuardContract {
                 "--cluster-enabled", "yes", "--cluster-port", "" + TestServers.freePort()));
         client = RedisClient.create(server.url());
         // Otherwise Lettuce sends a script again whose answer was lost.
-        // region lettuce
         client.setOptions(ClientOptions.builder().autoReconnect(false).build());
-        // endregion
         connection = client.connect();
         connection.sync().clusterAddSlots(IntStream.range(0, ClusterSlots.COUNT).toArray());
         Await.until("the cluster serves", () -> connection.sync().clusterInfo().contains("cluster_state:ok"));

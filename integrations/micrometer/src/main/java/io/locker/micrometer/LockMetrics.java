@@ -26,6 +26,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <p>Each election that a client has joined gets the gauge {@code locker.election.leading} and the counter
  * {@code locker.election.failed.leads}. Their {@code lock} tag is its name, or {@code other} once 200 are in use.
  *
+ * <p>The meters do not count the holds of merge points and single flights.
+ *
  * <p>Create one for each registry, and {@linkplain Locker#addObserver add it} to any number of clients.
  */
 public final class LockMetrics implements LockObserver {

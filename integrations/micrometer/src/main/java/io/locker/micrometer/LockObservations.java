@@ -21,6 +21,13 @@ import java.util.Objects;
  * <p>The lock's name is the high-cardinality value {@code lock.name}. A timeout, a failure of the backend and a loss
  * mark the span as failed. The run of a job makes only one span: its hold, or the acquire if that failed. Its other
  * observations still count in the timers that Micrometer derives.
+ *
+ * <p>A lock that is only busy is no failure. The span of a job's hold has the value {@code waited}, the time before the
+ * grant. For a {@code @Locked} {@code Mono} or {@code Flux}, the parent is the observation in the subscriber's context,
+ * such as that of a WebFlux request.
+ *
+ * <p>With OpenTelemetry's Java agent, a request's trace has the queries that its thread sends for its lock, and the
+ * stages of its {@code acquireAsync}, but no heartbeats or other background work.
  */
 public final class LockObservations implements LockObserver {
     private static final String ACQUIRE = "locker.acquire";

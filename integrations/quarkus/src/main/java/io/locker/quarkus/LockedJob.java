@@ -23,6 +23,18 @@ import java.lang.annotation.Target;
  * </ul>
  *
  * <p>Transactions and a lost lock are treated as with {@link Locked}, and {@link CurrentHolds} returns the hold.
+ *
+ * <p>The rules of the Spring Boot starter's {@code LockedJob} for late runs and changed schedules apply here too.
+ *
+ * <p>The build fails if the method has both {@code every} and another schedule. With Quartz, the call after a misfire
+ * stands for the latest tick, and runs only if that tick has not started.
+ *
+ * <p>When Locker retries a tick after an outage, or makes up for one with {@link #catchUp()}, the method runs on one of
+ * Locker's threads. It has its interceptors and a request context there, but the scheduler fires no events for it.
+ *
+ * <p>If {@code skipExecutionIf} or {@code Scheduler.pause} suppresses a tick on all instances, the tick is reported as
+ * missed. To skip a tick without that report, return early from the method, or {@linkplain DistributedJob#pause() pause
+ * the job}.
  */
 @Documented
 @InterceptorBinding

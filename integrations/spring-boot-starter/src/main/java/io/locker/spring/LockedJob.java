@@ -26,6 +26,35 @@ import org.springframework.scheduling.annotation.Scheduled;
  * <p>Transactions and a lost lock are treated as with {@link Locked}, and {@link CurrentHolds} returns the hold. The
  * method must not be {@code @Async} or return a future. If it returns a {@code Mono}, a {@code Flux} or a {@code Flow},
  * or is a suspending function, each subscription counts as a call, and the run lasts until its work has ended.
+ *
+ * <h2>Schedules</h2>
+ *
+ * <ul>
+ *   <li>With {@code fixedRate}, one run starts in each interval. After a late start, the gap to the next run can be as
+ *       short as half an interval. With {@code fixedDelay}, a run starts one interval after the last run ended.
+ *   <li>If the previous run still holds the lock when a tick comes, the call waits about 0.75 s for that run to end,
+ *       and then skips the tick. But if it finds within a minute that the previous run has died, it runs the tick late.
+ *   <li>All attempts of {@code @Retryable} count as one run.
+ *   <li>If a rolling deploy changes the schedule, the job runs at the ticks of both schedules until the old instances
+ *       have stopped.
+ *   <li>If the schedule is disabled with {@code cron = "-"}, each call is a direct call, and runs. To let another
+ *       scheduler trigger the job once for all instances, pass its tick to {@code DistributedJob.runOnceFor}.
+ *   <li>A reactive or suspending run occupies a thread of the scheduler only with {@code fixedDelay}. It is cancelled
+ *       if the lock is lost, but not at a shutdown.
+ * </ul>
+ *
+ * <h2>Methods that are refused</h2>
+ *
+ * <p>The application also does not start if the method:
+ *
+ * <ul>
+ *   <li>has no {@code @Scheduled}, has a schedule with only an {@code initialDelay}, or has more than one fixed rate or
+ *       delay;
+ *   <li>has a random placeholder in its cron, zone, rate or delay, directly or through a property, because each
+ *       instance would have its own schedule. An initial delay may be random;
+ *   <li>is also {@code @Locked}; or
+ *   <li>has the same job name as another method.
+ * </ul>
  */
 @Documented
 @Locked
@@ -36,6 +65,10 @@ public @interface LockedJob {
     /**
      * {@return the name of the job and of its lock, which may contain placeholders, and properties of the bean as in
      * {@code report/#{tenant}}}
+     *
+     * <p>That name gives each bean its own job, named after its {@code getTenant()}. From the moment that the bean is
+     * initialized, the getter must always return the same value, on all instances. That also applies to a bean in
+     * {@code @RefreshScope}.
      */
     @AliasFor(annotation = Locked.class)
     String value();
