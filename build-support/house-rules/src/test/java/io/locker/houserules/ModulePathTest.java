@@ -185,7 +185,7 @@ class ModulePathTest {
 
     @Test
     void theManualsRecipeLinksAnImageThatLocksInFiles() throws IOException {
-        Markdown manual = Markdown.read(Repository.here().root().resolve("docs/reference/artifacts.md"));
+        Markdown manual = Markdown.read(Repository.here().root().resolve("docs/reference/versions.md"));
         Path project = directory.resolve("recipe");
         Files.writeString(Files.createDirectories(project.resolve("src/app")).resolve("Main.java"), PROGRAM);
         Files.writeString(project.resolve("src/module-info.java"), onlyFence(manual, "java"));
