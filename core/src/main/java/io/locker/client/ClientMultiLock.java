@@ -18,6 +18,7 @@ import io.locker.statemachine.Demand;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Several locks, which a {@link MultiAcquire} takes in the same way on every backend. */
 final class ClientMultiLock implements MultiLockTerms.Adjustable {
@@ -35,7 +36,7 @@ final class ClientMultiLock implements MultiLockTerms.Adjustable {
     }
 
     @Override
-    public MultiLock on(MultiLockTerms other) {
+    public MultiLockTerms.Adjustable on(MultiLockTerms other) {
         return new ClientMultiLock(client, acquirer, names, other);
     }
 
@@ -71,11 +72,16 @@ final class ClientMultiLock implements MultiLockTerms.Adjustable {
 
     @Override
     public CompletableFuture<MultiHold> acquireAsync(AcquireOptions options) {
+        return acquireAsync(options, Supplier::get);
+    }
+
+    @Override
+    public CompletableFuture<MultiHold> acquireAsync(AcquireOptions options, MultiLockTerms.Trace trace) {
         MultiAcquire acquire = acquiring(options, WaitMode.QUEUE);
         PendingMultiHold promise = new PendingMultiHold(acquire);
         Thread asking = Thread.currentThread();
         ClientThreads threads = client.threads();
-        CompletableFuture<?> unused = acquire.startInBackground()
+        CompletableFuture<?> unused = acquire.startInBackground(trace)
                 .whenCompleteAsync(
                         (holds, failure) -> {
                             if (failure == null && holds.isPresent()) {

@@ -29,6 +29,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,7 @@ final class MultiAcquire {
     private final CompletableFuture<Optional<List<ClientHold>>> done = new CompletableFuture<>();
     private Step next = this::begin;
     private boolean inBackground;
+    private MultiLockTerms.Trace trace = Supplier::get;
     private CompletableFuture<Boolean> waitEnded = new CompletableFuture<>();
 
     /** The latest attempt for the smallest name that is lacking. */
@@ -132,7 +134,8 @@ final class MultiAcquire {
     }
 
     /** Begins without I/O, and returns a future that must not reach the program. */
-    CompletableFuture<Optional<List<ClientHold>>> startInBackground() {
+    CompletableFuture<Optional<List<ClientHold>>> startInBackground(MultiLockTerms.Trace ofCaller) {
+        trace = ofCaller;
         inBackground = true;
         advanceAfter(advance());
         return done;
@@ -147,7 +150,7 @@ final class MultiAcquire {
 
     private CompletableFuture<?> advance() {
         try {
-            return next.run();
+            return trace.call(next::run);
         } catch (RuntimeException failure) {
             waitEnded.complete(true);
             return giveUp(failure);

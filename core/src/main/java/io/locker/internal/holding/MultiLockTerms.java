@@ -1,8 +1,10 @@
 package io.locker.internal.holding;
 
+import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
+import io.locker.api.MultiHold;
 import io.locker.api.MultiLock;
 import java.util.List;
 import java.util.Map;
@@ -36,14 +38,24 @@ public record MultiLockTerms(
     public record Wait(
             LockName name, Supplier<List<Hold>> held, CompletableFuture<?> busy, CompletableFuture<?> ended) {}
 
+    /** The trace of a caller, for which observers look on the thread that tells them of a claim. */
+    @FunctionalInterface
+    public interface Trace {
+        /** Runs a step on this thread, in the trace. */
+        <T> T call(Supplier<T> step);
+    }
+
     /** The multi-lock of a client. */
     public interface Adjustable extends MultiLock {
         /** Returns a multi-lock of the same names on other terms. */
-        MultiLock on(MultiLockTerms terms);
+        Adjustable on(MultiLockTerms terms);
+
+        /** Does what {@link #acquireAsync(AcquireOptions)} does, and runs each step in a trace. */
+        CompletableFuture<MultiHold> acquireAsync(AcquireOptions options, Trace trace);
     }
 
     /** Returns a multi-lock that takes the names of a result of {@code Locker.all} on these terms. */
-    public MultiLock applyTo(MultiLock lock) {
+    public Adjustable applyTo(MultiLock lock) {
         return ((Adjustable) lock).on(this);
     }
 }

@@ -47,6 +47,11 @@ class LockedFutureAndPublisherTest {
             return work;
         }
 
+        @Locked(all = {"c", "d", "e"})
+        public Mono<String> several(Mono<String> work) {
+            return work;
+        }
+
         @Locked("a")
         public Mono<String> mono(Mono<String> work) {
             return work;
@@ -74,13 +79,13 @@ class LockedFutureAndPublisherTest {
         Observation request = Observation.start("request", registry);
         application.bean(Locker.class).addObserver(new LockObservations(registry));
 
-        later.mono(later.inner(Mono.just("done")))
+        later.mono(later.inner(later.several(Mono.just("done"))))
                 .contextWrite(context -> context.put("micrometer.observation", request))
                 .block();
 
         assertThat(created)
                 .filteredOn(each -> each.getName().startsWith("locker."))
-                .hasSize(4)
+                .hasSize(10)
                 .allMatch(each -> request.equals(each.getParentObservation()));
         assertThat(registry.getCurrentObservation()).isNull();
     }

@@ -6,6 +6,7 @@ import io.locker.api.LockName;
 import io.locker.api.MultiHold;
 import io.locker.api.MultiLock;
 import io.locker.internal.holding.MultiLockTerms;
+import io.locker.internal.holding.MultiLockTerms.Trace;
 import io.locker.internal.holding.MultiLockTerms.Wait;
 import io.locker.internal.holding.PendingHold;
 import java.util.List;
@@ -56,12 +57,15 @@ public record LockBatch(List<LockRequest> requests, AcquireOptions options) {
      * Does the same without blocking.
      *
      * @param unwanted completes when the claims are to be withdrawn
+     * @param trace the trace in which observers learn of each claim
      */
-    public CompletableFuture<List<Hold>> acquireAsync(Consumer<Wait> waits, CompletableFuture<?> unwanted) {
+    public CompletableFuture<List<Hold>> acquireAsync(
+            Consumer<Wait> waits, CompletableFuture<?> unwanted, Trace trace) {
         if (requests.size() > 1) {
-            return cancelledBy(unwanted, multiLock(waits).acquireAsync(options)).thenApply(MultiHold::holds);
+            return cancelledBy(unwanted, multiLock(waits).acquireAsync(options, trace))
+                    .thenApply(MultiHold::holds);
         }
-        CompletableFuture<Hold> sent = cancelledBy(unwanted, first().acquireAsync());
+        CompletableFuture<Hold> sent = cancelledBy(unwanted, trace.call(first()::acquireAsync));
         CompletableFuture<?> busy = sent instanceof PendingHold pending ? pending.waiting() : new CompletableFuture<>();
         waits.accept(new Wait(first().name(), List::of, busy, sent.handle((hold, failure) -> true)));
         return sent.thenApply(List::of);
@@ -72,7 +76,7 @@ public record LockBatch(List<LockRequest> requests, AcquireOptions options) {
         return acquire;
     }
 
-    private MultiLock multiLock(Consumer<Wait> waits) {
+    private MultiLockTerms.Adjustable multiLock(Consumer<Wait> waits) {
         LockRequest first = first();
         Map<LockName, String> templates = requests.stream()
                 .collect(Collectors.toMap(

@@ -276,7 +276,7 @@ final class ScopeLocks {
             }
         };
         CompletableFuture<List<Hold>> claim = ReactiveThreads.offEventLoop(
-                () -> inTrace(() -> (first ? batch : batch.waitingSince(start)).acquireAsync(waits, unwanted)));
+                () -> (first ? batch : batch.waitingSince(start)).acquireAsync(waits, unwanted, this::inTrace));
         CompletableFuture<?> unused = claim.handle(
                 (holds, failure) -> failure == null ? granted.complete(holds) : granted.completeExceptionally(failure));
         taken.addFirst(() -> {
