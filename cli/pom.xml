@@ -28,7 +28,7 @@
     <etcd.groups>${locker.groups}</etcd.groups>
     <kubernetes.groups>com.grack,org.snakeyaml</kubernetes.groups>
     <mongodb.groups>org.mongodb,org.slf4j</mongodb.groups>
-    <dynamodb.groups>software.amazon,org.apache.httpcomponents,commons-logging,org.reactivestreams,org.slf4j</dynamodb.groups>
+    <dynamodb.groups>software.amazon,org.apache.httpcomponents,commons-codec,commons-logging,org.reactivestreams,org.slf4j</dynamodb.groups>
     <drivers.groups>com.h2database</drivers.groups>
   </properties>
 
@@ -320,7 +320,7 @@
               <mainClass>io.locker.cli.Main</mainClass>
             </manifest>
             <manifestEntries>
-              <Class-Path>lib/locker-core-${project.version}.jar lib/locker-jdbc-${project.version}.jar lib/locker-guards-${project.version}.jar lib/locker-ui-${project.version}.jar lib/locker-kafka-${project.version}.jar lib/locker-nis-${project.version}.jar lib/locker-rabbitmq-${project.version}.jar lib/locker-zookeeper-${project.version}.jar lib/locker-etcd-${project.version}.jar lib/locker-redis-${project.version}.jar lib/locker-remote-${project.version}.jar lib/locker-kubernetes-${project.version}.jar lib/locker-mongodb-${project.version}.jar lib/sqlite-jdbc-${sqlite.version}.jar lib/postgresql-${pgjdbc.version}.jar lib/picocli-${picocli.version}.jar lib/jackson-core-${jackson.version}.jar lib/commons-codec-${commons-codec.version}.jar</Class-Path>
+              <Class-Path>lib/locker-core-${project.version}.jar lib/locker-jdbc-${project.version}.jar lib/locker-guards-${project.version}.jar lib/locker-ui-${project.version}.jar lib/locker-kafka-${project.version}.jar lib/locker-nis-${project.version}.jar lib/locker-rabbitmq-${project.version}.jar lib/locker-zookeeper-${project.version}.jar lib/locker-etcd-${project.version}.jar lib/locker-redis-${project.version}.jar lib/locker-remote-${project.version}.jar lib/locker-kubernetes-${project.version}.jar lib/locker-mongodb-${project.version}.jar lib/sqlite-jdbc-${sqlite.version}.jar lib/postgresql-${pgjdbc.version}.jar lib/picocli-${picocli.version}.jar lib/jackson-core-${jackson.version}.jar</Class-Path>
               <!-- SQLite's library is loaded without a warning on Java 24 and later. -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>

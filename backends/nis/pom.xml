@@ -27,10 +27,6 @@
       <artifactId>locker-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>commons-codec</groupId>
-      <artifactId>commons-codec</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.locker</groupId>
       <artifactId>locker-test-support</artifactId>
       <scope>test</scope>

@@ -10,7 +10,6 @@ import java.util.HexFormat;
 import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.apache.commons.codec.digest.Sha2Crypt;
 
 /**
  * The secret of all clients, from which they derive the passwords of the accounts. A password depends on what the
@@ -68,9 +67,9 @@ final class AccountPasswordDeriver {
         return mac("password:" + entry.name() + ":" + entry.gecos());
     }
 
-    /** The hash of that password. It is random, long and used once, so one salt and the fewest rounds suffice. */
+    /** The hash of that password. No password is used twice, so a single salt suffices. */
     String passwordHash(PasswdEntry entry) {
-        return Sha2Crypt.sha256Crypt(password(entry).getBytes(StandardCharsets.UTF_8), "$5$rounds=1000$locker");
+        return Sha256Crypt.hash(password(entry), "locker");
     }
 
     /** Returns a fingerprint that identifies the secret, and is safe to publish. */
