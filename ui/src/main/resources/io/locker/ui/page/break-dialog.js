@@ -17,6 +17,10 @@ const cancel = byId('break-cancel', HTMLElement);
 
 /** @type {Target | null} */
 let latest = null;
+/** The identity of the holds that the viewer was asked about. */
+let asked = '';
+/** Whether the server has found other holds than those. The viewer is then asked about the next ones in the list. */
+let isOutdated = false;
 let noticeTimer = 0;
 
 /** @param {{status: Status, lock?: Lock | null, grants?: string | null}} answer about the lock that the page shows */
@@ -24,6 +28,9 @@ export function followLock({ lock, grants }) {
     latest = lock ? { lock, grants: grants ?? '' } : latest;
     if (latest && dialog.open) {
         showHolders(latest.lock);
+        if (isOutdated && asked !== identity(latest)) {
+            askAbout(latest);
+        }
     }
 }
 
@@ -37,8 +44,7 @@ export async function askToBreak() {
     if (!latest) {
         return;
     }
-    /** @type {string | null} The holds that the viewer was asked about; null for those in the list. */
-    let asked = identity(latest);
+    askAbout(latest);
     showHolders(latest.lock);
     await runDialog('break', async () => {
         const first = latest?.lock.holders[0];
@@ -46,18 +52,24 @@ export async function askToBreak() {
             throw new Error('The lock is no longer held, so nothing was broken.');
         }
         const { lock, grants } = latest;
-        const hasChanged = asked !== null && asked !== identity(latest);
-        asked = identity(latest);
+        const hasChanged = asked !== identity(latest);
+        askAbout(latest);
         if (hasChanged) {
             throw askAgain();
         }
         const reason = byId('break-reason', HTMLInputElement).value.trim();
         await breakLock({ name: lock.name, token: first.token, grants, reason }).catch(error => {
-            asked = error instanceof ApiError && error.status === 409 ? null : asked;
+            isOutdated = error instanceof ApiError && error.status === 409;
             throw error instanceof ApiError ? explain(error) : error;
         });
         showNotice(lock);
     });
+}
+
+/** @param {Target} target */
+function askAbout(target) {
+    asked = identity(target);
+    isOutdated = false;
 }
 
 /** @param {Target} target */

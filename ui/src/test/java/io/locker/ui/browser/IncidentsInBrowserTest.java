@@ -60,6 +60,28 @@ final class IncidentsInBrowserTest extends BrowserTest {
         browser.awaitText("#notice", "ended 2 holds");
     }
 
+    @Test
+    void aBreakAsksAgainAlsoAfterTheServerHasRefusedIt() throws Exception {
+        page.stopClock();
+        permit("alice");
+        openBreakDialog("pool");
+        page.holdRounds();
+        permit("bob");
+        browser.type("#break-reason", "hangs", Keys.ENTER);
+        browser.awaitText("#break-error", "The holders have changed, so nothing was broken.");
+        page.resumeRounds();
+        browser.awaitExactly(LISTED, "alice", "bob");
+
+        permit("carol");
+        browser.awaitExactly(LISTED, "alice", "bob", "carol");
+        browser.click("#break-submit");
+
+        browser.awaitExactly("#break-form[aria-busy=false] #break-title", "Break this lock?");
+        assertThat(pool("alice").inspect().holders()).hasSize(3);
+        browser.click("#break-submit");
+        browser.awaitText("#notice", "ended 3 holds");
+    }
+
     private DistributedSemaphore pool(String client) {
         return page.client(client).semaphore("pool", 3);
     }
