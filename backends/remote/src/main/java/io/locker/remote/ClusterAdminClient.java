@@ -288,7 +288,7 @@ public final class ClusterAdminClient implements AutoCloseable {
         }
     }
 
-    /** Returns the version of a node; empty if the node does not respond, or is too old to report it. */
+    /** Returns the version of a node; empty if the node does not respond. */
     String version(HostPort node) {
         try {
             return ask(node, stub -> stub.status(Proto.StatusRequest.getDefaultInstance()))

@@ -40,7 +40,7 @@ final class LeaderConnector implements AutoCloseable {
     private final ExecutorService resolver =
             Executors.newSingleThreadExecutor(DaemonThreads.factory("locker-http-resolver"));
 
-    /** Thrown if the leader is reachable, but the nodes do not trust each other or it is too old for TLS forwarding. */
+    /** Thrown if the leader is reachable, but the nodes do not trust each other. */
     static final class HandshakeException extends SSLException {
         private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 // The answers of the server, as io.locker.ui.web.ViewJson writes them. Only the type check reads this file.
 // Fields that end in Millis are durations as of the answer. Tokens are strings, because they may exceed 2^53.
-// An optional field is missing if this page comes from a follower whose leader runs the previous release.
+// An optional field may be missing, because a follower serves this page with the answers of its leader.
 
 /**
  * @typedef {object} Status
