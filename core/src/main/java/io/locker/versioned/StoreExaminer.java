@@ -17,7 +17,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** The checks of {@code locker doctor} that all versioned stores share. */
+/**
+ * The checks of {@code locker doctor} that all versioned stores share.
+ *
+ * <p>They write and delete temporary keys in Locker's table or collection, if that exists, and check that only one of
+ * several simultaneous conditional writes succeeds. This is a short test, so a server that fails only rarely can still
+ * pass.
+ */
 final class StoreExaminer {
     /** A feed connects in the background, and may miss the first writes. */
     private static final int FEED_ATTEMPTS = 10;

@@ -11,7 +11,11 @@ import software.amazon.awssdk.core.SdkPojo;
 import software.amazon.awssdk.services.dynamodb.model.GlobalSecondaryIndexDescription;
 import software.amazon.awssdk.services.dynamodb.model.TableDescription;
 
-/** Checks the limits on the throughput of a table and of its indexes for {@code locker doctor}. */
+/**
+ * Checks the limits on the throughput of a table and of its indexes for {@code locker doctor}.
+ *
+ * <p>It does not check how much of the capacity is in use.
+ */
 final class DynamoDbCapacity {
     /** A client that polls for one lock and renews one session needs a few units a second of each kind. */
     private static final long MIN_UNITS = 10;

@@ -15,7 +15,16 @@ import io.locker.spi.Question;
 import java.util.List;
 import java.util.Optional;
 
-/** Examines etcd for {@code locker doctor}. It writes no key. */
+/**
+ * Examines etcd for {@code locker doctor}. It writes no key.
+ *
+ * <p>It examines alarms, free file descriptors, the limits on a request, and a growing history that was never
+ * compacted. It does not check the disks, the clock, {@code --unsafe-no-fsync}, whether compaction is turned on, or the
+ * lag of members that the address does not name. If the client port does not serve {@code /metrics}, it checks neither
+ * the quota nor the members outside the address.
+ *
+ * <p>{@code --max-txn-ops} must be at least 128, and {@code --max-request-bytes} at least 1,200,000.
+ */
 final class EtcdExaminer {
     private EtcdExaminer() {}
 

@@ -20,7 +20,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Examines a cluster for {@code locker doctor}. */
+/**
+ * Examines a cluster for {@code locker doctor}.
+ *
+ * <p>It examines the user's permissions, and whether watches work. A token is a finding if it expires within 14 days,
+ * or within 11 minutes if it is read from a file. Tokens from a pod or a plugin are not checked, because those are
+ * renewed. Quotas are checked only if the user may list the {@code resourcequotas}.
+ */
 final class KubernetesExaminer {
     private static final String LEASE_COUNT = "count/leases.coordination.k8s.io";
     private static final Pattern COUNT = Pattern.compile("([0-9]{1,9})(k|M|)");

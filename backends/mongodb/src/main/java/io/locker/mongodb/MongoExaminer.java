@@ -16,7 +16,13 @@ import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
 import org.bson.Document;
 
-/** Examines MongoDB for {@code locker doctor}. It does not create the collection. */
+/**
+ * Examines MongoDB for {@code locker doctor}. It does not create the collection.
+ *
+ * <p>It examines the replica set, the journal's setting, Locker's collection and change streams. It does not check a
+ * collection's validator, the shards behind a router, or SRV records. A complete report needs {@code replSetGetConfig},
+ * {@code replSetGetStatus}, {@code serverStatus}, {@code dbStats} and {@code listCollections}.
+ */
 final class MongoExaminer {
     private static final String OLDEST_VERSION = "4.4";
 

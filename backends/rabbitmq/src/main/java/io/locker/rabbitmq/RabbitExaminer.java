@@ -19,7 +19,13 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** Examines the first node that responds, for {@code locker doctor}. It creates no stream, and stores nothing. */
+/**
+ * Examines the first node that responds, for {@code locker doctor}. It creates no stream, and stores nothing.
+ *
+ * <p>It examines the user's permissions, the limit on queues, and alarms for disk or memory. It publishes one test
+ * message, which reaches no queue. It does not check replicas, the clock or retention, and notices a lack of space only
+ * by an alarm.
+ */
 final class RabbitExaminer {
     /** The first version with streams. */
     private static final String OLDEST = "3.9";

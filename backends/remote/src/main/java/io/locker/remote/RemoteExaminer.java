@@ -25,7 +25,13 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Examines the nodes of a lock server for {@code locker doctor}. */
+/**
+ * Examines the nodes of a lock server for {@code locker doctor}.
+ *
+ * <p>It examines each node's cluster id, data directory and disk. The version, the members and the space need the right
+ * {@code administer}. It does not check the clock, or whether a file system such as {@code overlay} is local. Whether a
+ * member lags is left to {@code locker cluster status --check}.
+ */
 final class RemoteExaminer {
     private RemoteExaminer() {}
 

@@ -27,7 +27,12 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.client.ZKClientConfig;
 
-/** Examines an ensemble for {@code locker doctor}. It creates no znode. */
+/**
+ * Examines an ensemble for {@code locker doctor}. It creates no znode.
+ *
+ * <p>It checks that each server opens a session, and is not read-only. It does not check {@code forceSync=no}, members
+ * that the address does not name, or a quorum's groups and weights. It cannot read the version if the address uses TLS.
+ */
 final class ZooKeeperExaminer {
     private static final Pattern STATUS = Pattern.compile("(?s)Zookeeper version: (\\S+).*\nMode: (\\S+)");
     private static final int MAX_STATUS_BYTES = 4_096;

@@ -49,7 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.SAME_THREAD)
 @SuppressWarnings({"NullAway.Init", "try"}) // start() sets the fields, and a member only has to exist
 final class AccessRightsTest {
-    private static final Path MANUAL = Path.of("../../docs/operate/security-of-the-server.md");
+    private static final Path MANUAL = Path.of("../../docs/operate/server-security.md");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (`.*`) \\| `([a-z]+)` \\|(.*)\\|$");
     private static final LockerOptions PATIENT =
             LockerOptions.defaults().withLease(Duration.ofMinutes(10)).withRequestTimeout(Await.SOON);

@@ -20,7 +20,7 @@ class ManualsCertificatesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "docs/operate/security-of-the-server.md, openssl req, ```",
+        "docs/operate/server-security.md, openssl req, ```",
         "deploy/kubernetes/locker.yaml, names=, certify clients"
     })
     void passAStrictVerification(String file, String first, String end) throws IOException {

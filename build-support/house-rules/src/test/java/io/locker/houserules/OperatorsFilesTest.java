@@ -85,7 +85,7 @@ class OperatorsFilesTest {
     @Test
     void theScriptRunsEveryCommandOfTheManual() throws IOException {
         List<String> documented =
-                matches("(?m)^#+ (locker [a-z-]+)$", Files.readString(ROOT.resolve("docs/operate/cli.md")));
+                matches("(?m)^\\|`(locker [a-z-]+)`", Files.readString(ROOT.resolve("docs/operate/cli.md")));
 
         assertThat(documented).contains("locker run", "locker server");
         assertThat(COMMANDS).contains(documented);

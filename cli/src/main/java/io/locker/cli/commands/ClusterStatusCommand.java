@@ -19,7 +19,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code locker cluster status}: the role and the lag of each node. */
+/**
+ * {@code locker cluster status}: the role and the lag of each node.
+ *
+ * <p>Followers get half a second to catch up before they are measured, so a healthy one shows no lag even under load.
+ * In JSON, the field {@code diskFault} says whether a node's disk hangs or is nearly full.
+ */
 @Command(
         name = "status",
         description = "Shows the role and the lag of each node. One node's address is enough.",

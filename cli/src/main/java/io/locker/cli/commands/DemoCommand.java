@@ -8,7 +8,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code locker demo}: shows with real processes what goes wrong without a lock, and what a lock does about it. */
+/**
+ * {@code locker demo}: shows with real processes what goes wrong without a lock, and what a lock does about it.
+ *
+ * <p>It ignores {@code LOCKER_AT}. The act on merging fails on {@code nis:}, which does not support merging.
+ */
 @Command(
         name = "demo",
         description = "Demonstrates locks, leases, fencing tokens and merging with real processes.",

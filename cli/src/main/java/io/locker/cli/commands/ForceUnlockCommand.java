@@ -15,7 +15,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code locker unlock --force}: ends all holds of a lock, whoever has them. */
+/**
+ * {@code locker unlock --force}: ends all holds of a lock, whoever has them.
+ *
+ * <p>The exit code is 0 if the lock is already free, and 75 if no holder has the given token.
+ */
 @Command(name = "unlock", description = "Breaks a lock by ending all its holds.", sortOptions = false)
 final class ForceUnlockCommand implements Callable<Integer> {
     @Mixin

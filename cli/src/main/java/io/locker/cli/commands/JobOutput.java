@@ -21,7 +21,31 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Formats the history of a job as text and as JSON. */
+/**
+ * Formats the history of a job as text and as JSON.
+ *
+ * <p>The names of the JSON fields are promised; new ones may come.
+ *
+ * <ul>
+ *   <li>{@code nextTick} is a time, and {@code missedTicks} lists the times of the latest missed ticks.
+ *   <li>{@code paused} is null, or has the fields {@code by} and {@code at}.
+ *   <li>{@code sinceLastSuccessMillis} counts from the end of the last successful run. It may be null, as may {@code
+ *       periodMillis} and {@code overdueAfterMillis}.
+ *   <li>{@code running} lists the recorded runs that are in progress, and {@code runs} the finished ones. A run's
+ *       {@code ageMillis} counts from its start. {@code startedAt} comes from the clock of the host that ran the job.
+ * </ul>
+ *
+ * <p>A run's {@code ending} says how it ended, and its {@code exitCode} is 0 only for a success:
+ *
+ * <ul>
+ *   <li>For {@code exited}, and for {@code not-started} if the command could not be started, it is the exit code of
+ *       {@code locker run}.
+ *   <li>For {@code stopped}, it is that code too. But if the command handled a signal and exited with 0, it is 128 plus
+ *       the signal's number.
+ *   <li>For {@code died}, it is 137, and {@code durationMillis} is 0 because it is unknown.
+ *   <li>For a failed run of a Java job, it is 1, and {@code exception} has the name of the exception's class.
+ * </ul>
+ */
 final class JobOutput {
     private JobOutput() {}
 

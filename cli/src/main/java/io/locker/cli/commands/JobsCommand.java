@@ -34,6 +34,10 @@ import picocli.CommandLine.Parameters;
 /**
  * {@code locker jobs}: lists the recorded runs of jobs, pauses jobs, and checks for monitoring that they have
  * succeeded.
+ *
+ * <p>{@code --check} and {@code --succeeded-within} also exit with 1 if there is no job at all, so that a wrong address
+ * does not pass. They ignore a job whose first run is not yet due, unless that job is named. After {@code --forget}, a
+ * job with {@code --once-per} is still skipped until the period since its last success is over.
  */
 @Command(
         name = "jobs",

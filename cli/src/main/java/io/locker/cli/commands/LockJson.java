@@ -12,6 +12,17 @@ import java.util.stream.IntStream;
 
 /**
  * A lock as JSON. The names of the fields are promised; new ones may come. Tokens are strings: they may exceed 2^53.
+ *
+ * <ul>
+ *   <li>{@code limit} is a semaphore's number of permits, or 0.
+ *   <li>{@code mode} is {@code exclusive}, {@code update} or {@code shared}.
+ *   <li>{@code liveness} is {@code alive}, {@code dead} or {@code unknown}.
+ *   <li>{@code heldForMillis} is null if the store has no clock.
+ *   <li>{@code released} means that the holder is done, but its minimum hold time is not over.
+ *   <li>{@code kept} marks a lock that a client keeps between its holds, and which may be unused.
+ *   <li>{@code value} is null if the lock has no value. Otherwise its {@code text} is the value exactly as it is
+ *       stored.
+ * </ul>
  */
 final class LockJson {
 

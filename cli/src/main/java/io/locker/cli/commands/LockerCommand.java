@@ -21,7 +21,14 @@ import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The root of the picocli command hierarchy. {@code run} is only described here. */
+/**
+ * The root of the picocli command hierarchy. {@code run} is only described here.
+ *
+ * <p>The commands that inspect or break locks create no tables, topics or files. If Locker has never been used at the
+ * address, {@code watch}, {@code nis-map}, {@code ui} and a live {@code top} wait until it is set up, {@code top
+ * --once} exits with 69, and the others find no locks. On {@code kafka:} and {@code rabbitmq:}, even these commands
+ * write an empty entry to the topic or stream.
+ */
 @Command(
         name = "locker",
         description = "Runs commands under distributed locks, and inspects those locks.",

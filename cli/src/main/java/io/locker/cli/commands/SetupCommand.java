@@ -15,7 +15,12 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code locker setup}: creates or upgrades a backend's schema, and reports the difference that it then finds. */
+/**
+ * {@code locker setup}: creates or upgrades a backend's schema, and reports the difference that it then finds.
+ *
+ * <p>It takes no lock. The exit code is 77 if parts of the schema are still missing or outdated afterwards. Redis,
+ * etcd, NIS and the lock server have nothing to create.
+ */
 @Command(
         name = "setup",
         description = "Creates or upgrades the tables, topics or files of a backend, and says what it did.",

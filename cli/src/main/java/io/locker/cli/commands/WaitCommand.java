@@ -24,7 +24,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code locker wait}: returns when nobody holds a lock. It takes no place in the queue and leaves no trace. */
+/**
+ * {@code locker wait}: returns when nobody holds a lock. It takes no place in the queue and leaves no trace.
+ *
+ * <p>After the timeout, the exit code is 75, or 69 if the backend did not answer.
+ */
 @Command(name = "wait", description = "Waits until a lock is free, without acquiring it.", sortOptions = false)
 final class WaitCommand implements Callable<Integer> {
     private static final long LOOK_MILLIS = 200;

@@ -20,7 +20,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A single run of {@code locker doctor}: the backend's own checks, followed by trials with a scratch lock. */
+/**
+ * A single run of {@code locker doctor}: the backend's own checks, followed by trials with a scratch lock.
+ *
+ * <p>If Locker is not set up and must not be created, the run only checks that a client could set it up. It tries no
+ * lock on a replica, because a write there can stop the replication. The times in the report are no benchmark, because
+ * the JVM has only just started.
+ */
 public final class Doctor {
     private static final Duration LEASE = Duration.ofSeconds(30);
 

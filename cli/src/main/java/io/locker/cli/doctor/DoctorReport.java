@@ -17,7 +17,22 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The results of {@code locker doctor}, as text, as JSON and as an exit code. */
+/**
+ * The results of {@code locker doctor}, as text, as JSON and as an exit code.
+ *
+ * <p>The names of the JSON fields are promised; new ones may come.
+ *
+ * <ul>
+ *   <li>{@code results} has the checks. {@code findings} and {@code notChecked} count its entries, and not those of
+ *       {@code answers}.
+ *   <li>{@code answers} has one entry for each of the questions {@code lock-now}, {@code restart}, {@code member-loss},
+ *       {@code space}, {@code deletion} and {@code one-store}.
+ *   <li>{@code status} is {@code sound}, {@code finding} or {@code not-checked}.
+ *   <li>Only a finding has the fields {@code fix} and {@code weakens}, and an answer never has {@code weakens}. That
+ *       field names the guarantee that is at risk: {@code linearizable}, {@code tokens-increase}, {@code durable},
+ *       {@code prompt-wake-up} or {@code progress}.
+ * </ul>
+ */
 public final class DoctorReport {
     private static final String ROW = "%-11s  %-11s  %s";
     private static final String ANSWER_ROW = "%-45s %s";

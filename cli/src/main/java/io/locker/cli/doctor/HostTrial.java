@@ -20,7 +20,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Holds a scratch lock through one host of an address, and tries it through each of the others. */
+/**
+ * Holds a scratch lock through one host of an address, and tries it through each of the others.
+ *
+ * <p>If two hosts both grant it, they are separate servers, which is a finding. A host that grants no locks, such as a
+ * standby, is not checked. On MongoDB, each secondary takes one request timeout.
+ */
 final class HostTrial implements AutoCloseable {
     /** The parameter with which an address of PostgreSQL can replace its hosts. */
     private static final String HOST_PARAMETER = "host";

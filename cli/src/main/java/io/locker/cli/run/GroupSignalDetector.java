@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * job signal all processes of a job, others only this one. Nobody tells who sent a signal, or to whom else. But whoever
  * signals all signals the witness too, and it dies of that. A command that has the signal must not get it again: many
  * programs take the second for "at once".
+ *
+ * <p>The command can still receive a signal twice: if the signal comes just as the command starts, if the command has
+ * left its process group, or if a supervisor takes over 0.2 s to signal all processes.
  */
 final class GroupSignalDetector implements AutoCloseable {
     /** The witness, which exits when this process does, because its input ends. A signal leaves no core file. */

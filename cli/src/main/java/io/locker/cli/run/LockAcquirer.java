@@ -29,6 +29,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Acquires the lock. While it waits in the queue, it reports progress, joins again if it loses its place, and leaves on
  * a signal.
+ *
+ * <p>It loses its place if it is suspended or cut off from the backend for longer than the lease, and then joins the
+ * end of the queue.
  */
 final class LockAcquirer {
     private static final int LONGEST_PURPOSE = 200;

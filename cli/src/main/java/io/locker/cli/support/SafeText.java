@@ -4,6 +4,8 @@ import io.locker.ui.text.UnsafeCharacters;
 
 /**
  * Sanitizes text from other clients, such as names and reasons, so that it cannot control a terminal or reorder a line.
+ *
+ * <p>Control and format characters become {@code ?}. The option {@code --json} prints the exact text.
  */
 public final class SafeText {
     private SafeText() {}

@@ -13,6 +13,9 @@ import java.util.Optional;
 /**
  * Decides whether other users could replace a jar, and so run their code as the user of the command. That user, root
  * and the owner of the command's own jar are trusted, and so are the directories above that jar.
+ *
+ * <p>The jar and its directories must belong to one of them. Nobody else may have write access, except a group that has
+ * the same name as the file's owner.
  */
 final class WriteAccess {
     private static final int STICKY = 0x200;

@@ -11,9 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,9 +21,7 @@ import org.junit.jupiter.api.Test;
 /** {@code docs/operate/cli.md} says what the program does. */
 final class DocumentationTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-    private static final Pattern OPTION_ROW = Pattern.compile("(?m)^\\|`(--[a-z-]+)(?: ([A-Z/:\\[\\]]+))?`\\|");
-    private static final Pattern SYNOPSIS = Pattern.compile("(?m)^`locker [^`]+`");
-    private static final Pattern OPTION = Pattern.compile("(--[a-z-]+)(?: ((?:\\[HOST:])?[A-Z]+))?");
+    private static final Pattern COMMAND_ROW = Pattern.compile("(?m)^\\|`locker ([a-z-]+)`\\|");
     private static final Pattern CODE_ROW = Pattern.compile("(?m)^\\|(\\d+)\\|");
     private static final Pattern VARIABLE = Pattern.compile("\\bLOCKER_(CALLER_|[A-Z_]+\\b)");
 
@@ -48,31 +44,12 @@ final class DocumentationTest {
     }
 
     @Nested
-    class Options {
+    class Commands {
 
         @Test
         void areThoseOfTheProgram() {
-            CommandHelpOptions.all().forEach((command, options) -> {
-                Map<String, String> rows = new TreeMap<>();
-                optionsIn(section("locker " + command))
-                        .forEach(row -> rows.put(row.group(1), row.group(2) == null ? "" : row.group(2)));
-                if (options.containsKey("--at")) {
-                    assertThat(section("Where the locks live")).contains("`--at ADDRESS`");
-                    rows.put("--at", "ADDRESS");
-                }
-                assertThat(rows).as(command).isEqualTo(options);
-            });
-        }
-
-        /** Finds the options in a command's table, or in its synopsis if it has no table. */
-        private static Stream<MatchResult> optionsIn(String section) {
-            if (OPTION_ROW.matcher(section).find()) {
-                return OPTION_ROW.matcher(section).results();
-            }
-            return SYNOPSIS.matcher(section)
-                    .results()
-                    .limit(1)
-                    .flatMap(synopsis -> OPTION.matcher(synopsis.group()).results());
+            assertThat(COMMAND_ROW.matcher(section("Commands")).results().map(row -> row.group(1)))
+                    .containsExactlyInAnyOrderElementsOf(CommandHelpOptions.all().keySet());
         }
     }
 

@@ -31,6 +31,9 @@ import javax.security.auth.x500.X500Principal;
  *
  * <p>It reads a server's chain in a handshake that it then aborts. So it also sees a chain that a client would refuse,
  * and sends nothing to a server that it has not verified.
+ *
+ * <p>The server may log that handshake as aborted. It takes place only if the address makes clients verify the server's
+ * certificate.
  */
 public final class CertificateExaminer {
     /** The spellings that the backends accept, in lower case and without separators. */

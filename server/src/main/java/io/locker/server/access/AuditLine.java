@@ -2,7 +2,19 @@ package io.locker.server.access;
 
 import java.util.HexFormat;
 
-/** One line of the audit, in JSON: all values are strings. */
+/**
+ * One line of the audit, in JSON: all values are strings.
+ *
+ * <ul>
+ *   <li>{@code outcome} is {@code done}, {@code failed}, {@code nothing to do} or {@code unknown}, and {@code why} is
+ *       the reason why an administrator's command failed.
+ *   <li>{@code holder}, {@code sessionOf}, {@code purpose} and {@code fencingToken} are the holder, user, purpose and
+ *       token of a hold that was broken.
+ *   <li>{@code holds} says how many holds the break ended. The first 100 of them get a line each.
+ *   <li>{@code from} is the address of a caller that was denied. {@code A via B} means that the request came from B,
+ *       which claimed to forward it for A.
+ * </ul>
+ */
 final class AuditLine {
     private static final int LONGEST = 600;
 

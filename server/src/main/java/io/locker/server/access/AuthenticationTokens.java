@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
  * <p>A token is long and random, so it cannot be guessed and a plain hash reveals nothing; a deliberately slow hash
  * helps only with secrets that people choose. A text shorter than {@value #SHORTEST} characters is therefore never
  * accepted as a token, even if the file lists it.
+ *
+ * <p>A user name has up to 64 characters: ASCII letters, digits and {@code . _ - @ : / + =}. It must begin with a
+ * letter or a digit.
  */
 public final class AuthenticationTokens {
     static final int SHORTEST = 32;

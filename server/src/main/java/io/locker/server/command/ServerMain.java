@@ -20,6 +20,9 @@ import java.util.concurrent.CompletableFuture;
  * <p>The exit code is 78 if a setting is invalid, 69 if a port or the data cannot be used, and 70 if the node failed.
  * On a termination signal, the node transfers leadership before it stops. If it runs out of memory, it exits
  * immediately with code 3.
+ *
+ * <p>{@code locker server check} makes the same checks as a start, and exits at the first mistake, with the same codes.
+ * It also fails if other nodes would refuse this node's {@code peer-cert}.
  */
 public final class ServerMain {
     static final int UNAVAILABLE = 69;

@@ -15,6 +15,9 @@ import java.util.function.LongConsumer;
  * that, so a wait that began under another leader is not measured.
  *
  * <p>Keeping it in the table would change the format of entries and snapshots.
+ *
+ * <p>The metric {@code locker_wait_seconds} measures only requests that had to queue, so it is not the average time of
+ * an acquire. It omits upgrades to exclusive mode.
  */
 final class QueueWaitRecorder {
     /** Bounds the memory; further claims are not measured while this many are being timed. */

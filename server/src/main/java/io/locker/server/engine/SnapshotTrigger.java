@@ -4,7 +4,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Decides when to take a snapshot: after a given number of bytes of entries, and never two at once. */
+/**
+ * Decides when to take a snapshot: after a given number of bytes of entries, and never two at once.
+ *
+ * <p>While a node saves a snapshot, it needs up to 180 more bytes of heap and 360 bytes of disk for each lock. With a
+ * million locks, a snapshot pauses the node for up to 0.2 s; on a busy machine, clients may wait for a second.
+ */
 final class SnapshotTrigger {
     private static final System.Logger LOG = System.getLogger(SnapshotTrigger.class.getName());
 

@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The last poll is needed because, after a stall, a node reads a request before the disconnection that follows it. A
  * reset after the response revokes nothing: proxies also reset connections whose response they have delivered.
+ *
+ * <p>A request id that is reused within 5 seconds after the release of its hold gets 409 {@code stale-request}. If it
+ * is reused later, the request counts as a new acquire, but its grant may come up to a second late.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the exchange receives every outcome
 final class PendingClaimRequest implements ClaimRequests.Request {

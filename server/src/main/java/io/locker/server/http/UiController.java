@@ -38,6 +38,8 @@ import java.util.function.Supplier;
  * Serves the web page under {@code /ui/}. One monitor reads all locks, and each response is filtered by the viewer's
  * current rights. A follower forwards requests for data to the leader. A node that knows no leader answers them itself,
  * so that the page can show the outage.
+ *
+ * <p>If the node's heap is below 1 GB, the monitor tracks one lock for each 8 KiB of heap.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the exchange receives every outcome
 final class UiController implements AutoCloseable {

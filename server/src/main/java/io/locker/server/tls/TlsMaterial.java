@@ -7,7 +7,11 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The contents of the TLS files at one moment. Not a record, so that the key is never printed by accident. */
+/**
+ * The contents of the TLS files at one moment. Not a record, so that the key is never printed by accident.
+ *
+ * <p>A key must be unencrypted, in PKCS #8 or in OpenSSL's RSA or EC format. The node supports TLS 1.2 and 1.3.
+ */
 public final class TlsMaterial {
     private final PrivateKey key;
     private final List<X509Certificate> certificates;

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * backend in rounds of bounded size, from a viewer's first request until ten seconds after the last one, or
  * {@linkplain #keepObserving() all the time}. The last known locks outlast a pause, because the next viewer may come
  * while the backend is down. Thread-safe.
+ *
+ * <p>By default, it tracks 120,000 locks. Beyond that, it has room for 30,000 more that need attention, such as
+ * contended locks and those with dead holders.
  */
 public final class Monitor implements AutoCloseable {
     /** The default polling interval. */

@@ -20,7 +20,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The latest differences between reads. Thread-safe. */
+/**
+ * The latest differences between reads. Thread-safe.
+ *
+ * <p>A hold that was broken elsewhere appears as broken on Kafka, on RabbitMQ and on the lock server's own page. Other
+ * backends keep the reason only until the holder has read it, so there the hold may appear as ended, unless the holder
+ * is frozen or dead.
+ */
 final class Timeline {
     static final int CAPACITY = 1_000;
 

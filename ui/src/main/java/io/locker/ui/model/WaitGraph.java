@@ -25,6 +25,18 @@ import org.jspecify.annotations.Nullable;
  * {@link ObservedLock#PERSISTENCE}. Immutable.
  *
  * <p>A longer time would raise fewer false alarms for long holds, but {@code locker top --once} has to wait for it.
+ *
+ * <p>A semaphore is part of a cycle only if all its holders wait. The page calls a cycle of programs a possible
+ * deadlock, and a cycle of nested {@code locker run} commands a likely one. The graph lacks these waiters, and so any
+ * cycle that one of them is part of:
+ *
+ * <ul>
+ *   <li>a client that polls or repeats {@code tryAcquire} instead of queuing, as every waiter does on {@code nis:};
+ *   <li>a holder that waits to upgrade its lock to exclusive mode;
+ *   <li>a thread that waits for an exclusive lock which another thread of the same process already holds or awaits;
+ *   <li>a call that waits for permits or for update mode inside its client, because that client already has too many
+ *       waiters in the queue.
+ * </ul>
  */
 public final class WaitGraph {
     /** Bounds the edges of a lock with many holders and many waiters. Holders that wait themselves come first. */

@@ -4,7 +4,12 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps other sites from using a visitor's browser to reach the standalone server. */
+/**
+ * Keeps other sites from using a visitor's browser to reach the standalone server.
+ *
+ * <p>A request is also refused unless the host in its URL is an IP address, {@code localhost}, or the name on which the
+ * server listens.
+ */
 final class OriginCheck {
     private static final Pattern LITERAL = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|\\[[0-9a-f:.]+]");
 

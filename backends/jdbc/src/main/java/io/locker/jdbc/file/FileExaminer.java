@@ -12,7 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** Examines the directory's file system for {@code locker doctor}. It opens no file. */
+/**
+ * Examines the directory's file system for {@code locker doctor}. It opens no file.
+ *
+ * <p>It notices a file system on the network or in memory, but not where one such as {@code overlay} really keeps its
+ * data.
+ */
 final class FileExaminer {
     private FileExaminer() {}
 

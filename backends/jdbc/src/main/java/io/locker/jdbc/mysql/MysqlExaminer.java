@@ -25,7 +25,18 @@ import java.nio.ByteOrder;
 import java.time.Instant;
 import java.util.List;
 
-/** Examines the server for {@code locker doctor}. It creates no table, and changes no row. */
+/**
+ * Examines the server for {@code locker doctor}. It creates no table, and changes no row.
+ *
+ * <p>It examines the settings for durability and replication, and the engine of Locker's tables. A connected replica is
+ * a finding, because it can miss the latest grants in a failover. So is a user who is limited to less than 360,000
+ * queries, 36,000 updates or 600 connections an hour. If a database has the table {@code locker_guard}, a transaction
+ * there is a finding once it has changed rows and has been idle for three seconds.
+ *
+ * <p>It does not check the disk, how much of the user's hourly limits is used up, or whether the storage writes each
+ * page atomically, which matters if {@code innodb_doublewrite} is off. It checks the replicas only if the user may list
+ * them.
+ */
 final class MysqlExaminer {
     private static final int HEADER_BYTES = 4;
     private static final int SSL_REQUEST_BYTES = 32;

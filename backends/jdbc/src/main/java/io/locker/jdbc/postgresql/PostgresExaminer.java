@@ -27,7 +27,24 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 
-/** Examines the server for {@code locker doctor}. It leaves no schema, and changes no row. */
+/**
+ * Examines the server for {@code locker doctor}. It leaves no schema, and changes no row.
+ *
+ * <p>It examines the user's privileges, {@code LISTEN}, the settings for durability, the standbys, and Locker's tables
+ * and sequences. A transaction is a finding if it has a row of {@code locker_guard}, and either has been idle for three
+ * seconds or blocks a later holder. It does not check:
+ *
+ * <ul>
+ *   <li>the disk;
+ *   <li>on Neon, durability and replicas;
+ *   <li>behind a pooler, the number of connections;
+ *   <li>whether tools for change data capture filter Locker's messages;
+ *   <li>whether the subscribers of a publication have Locker's tables;
+ *   <li>whether clients keep the same locks in a database from which this one copies other tables by logical
+ *       replication;
+ *   <li>which standbys are synchronous, unless the user has the role {@code pg_read_all_stats}.
+ * </ul>
+ */
 final class PostgresExaminer {
     private static final int SSL_REQUEST = 80_877_103;
 

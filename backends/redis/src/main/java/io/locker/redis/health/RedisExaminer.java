@@ -38,7 +38,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/** Examines the primary for {@code locker doctor}. It creates no key. */
+/**
+ * Examines the primary for {@code locker doctor}. It creates no key.
+ *
+ * <p>It examines persistence, eviction, pub/sub, and whether a failover would be safe and fast enough for the default
+ * lease. It does not check the disk, the configuration file, the limit on a request's size, or the machine's free
+ * memory. A complete report needs {@code CONFIG GET}, {@code INFO}, {@code CLUSTER NODES} and the Sentinels' commands.
+ */
 public final class RedisExaminer {
     private static final String DURABLE_SETTINGS =
             "Set appendonly yes, appendfsync always and no-appendfsync-on-rewrite no, or protect the resource with a"

@@ -11,6 +11,9 @@ import java.util.stream.Collectors;
  * The host names that a node accepts over HTTP, as a defence against DNS rebinding. The owner of a domain can point it
  * at this node; a browser then lets that domain's pages read all responses, but it sends the domain as the host. An IP
  * address cannot be rebound, so all IP addresses are accepted.
+ *
+ * <p>The node's names are those in the settings {@code host}, {@code listen}, {@code nodes} and {@code http-hosts}.
+ * Health checks and requests for metrics are answered under any name.
  */
 public final class AllowedHosts {
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|\\[[0-9a-fA-F:.]+(%.*)?]");

@@ -29,6 +29,14 @@ import java.util.function.LongSupplier;
  *
  * <p>Founders already share their numbers, so they need no agreement. The id has 31 random bits for each founder, up to
  * 64.
+ *
+ * <p>A restored cluster gets a new id, which begins with {@code restored-}. It has none until all its nodes have been
+ * up at the same time. Meanwhile, a client whose address also lists nodes of another cluster may open with only a
+ * warning; {@code locker doctor} finds such an address. A node with an empty disk that finds two clusters among its
+ * nodes logs a warning, and waits instead of joining.
+ *
+ * <p>Running clients accept a new id after a restore, or if most of the nodes that reported the old id now report the
+ * new one, as after a loss of all data. They refuse it while any node in their address reports a different one.
  */
 final class ClusterIdDecision {
     private ClusterIdDecision() {}

@@ -21,6 +21,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>The file {@code alone} marks such a cluster until it has committed a second member. The list of members could not
  * serve instead, because a node that was removed from it may call at any time. A node that stops does not empty its
  * directory: only the operator can tell a healed partition from an abandoned cluster that was started again.
+ *
+ * <p>The node can miss the call of its earlier cluster, for example while the other nodes are down, or DNS is out of
+ * date. A node that was restored from a back-up keeps running when it is called.
  */
 public final class SecondClusterGuard {
     private static final System.Logger LOG = System.getLogger(SecondClusterGuard.class.getName());

@@ -14,6 +14,9 @@ import org.rocksdb.RocksDB;
 /**
  * Loads RocksDB's native library. RocksDB unpacks it into a temporary file, which it deletes only at an orderly exit.
  * So a node that crashes again and again would fill the disk.
+ *
+ * <p>One of these directories must be writable, and not mounted {@code noexec}: {@code java.io.tmpdir}, the data
+ * directory, or the user's cache directory.
  */
 final class RocksLibrary {
     /** Where this names a directory, RocksDB unpacks into one file there, which the next start replaces. */
