@@ -6,6 +6,20 @@ import java.util.Objects;
 /**
  * Thrown when waiting for a lock would complete a cycle of actors that wait for each other. Nothing was changed.
  * Release the locks that are held and start again; a retry while holding them fails again.
+ *
+ * <p>No search finds all cycles. On {@code locker:}, {@code rabbitmq:}, and {@code kafka:} with one partition, the
+ * backend searches the acquires of all clients that set an {@linkplain AcquireOptions#actor(String) actor}. It misses a
+ * cycle among so many waiters that it gives up its search. On other backends, a client searches only its own such
+ * acquires. It misses a cycle through a semaphore, or through a caller that waits behind another waiter.
+ *
+ * <p>Spring's {@code @Locked} searches the nested calls of all instances, after about a second. It misses a cycle
+ * through a semaphore, a row lock of the database, or a lock taken with the {@code Locker} bean. In Quarkus, nested
+ * calls that take two locks in opposite order wait until a wait time ends.
+ *
+ * <p>Merge points and single flights search the workers in all processes that wait in {@code get} or {@code submit}, or
+ * that wait without a time limit for the future of {@code getAsync} or {@code submitAsync}. They miss a cycle through a
+ * plain lock, through a derived future such as that of {@code thenApply}, or through a call on a second {@code Locker}.
+ * Their calls may instead throw an {@link OutcomeUnknownException} whose cause is this exception.
  */
 public final class DeadlockException extends LockException {
     private static final long serialVersionUID = 1L;

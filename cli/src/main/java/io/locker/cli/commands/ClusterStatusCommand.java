@@ -24,6 +24,13 @@ import picocli.CommandLine.Option;
  *
  * <p>Followers get half a second to catch up before they are measured, so a healthy one shows no lag even under load.
  * In JSON, the field {@code diskFault} says whether a node's disk hangs or is nearly full.
+ *
+ * <p>It shows each node's role. A node {@code serves} if it is the leader and serves clients. It {@code follows} if it
+ * is a member and hears from the leader; {@code lag} says by how many log entries it is behind. With {@code no-leader},
+ * it is cut off, or the cluster has no majority. With {@code waits-to-join}, it waits for the cluster to admit it, and
+ * does not vote until then. {@code not-a-member} means that it is not in the leader's list of members,
+ * {@code other-cluster} that it has another cluster id, {@code stopped} that it has stopped after a failure, and
+ * {@code unreachable} that it did not answer.
  */
 @Command(
         name = "status",

@@ -28,6 +28,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * address, {@code watch}, {@code nis-map}, {@code ui} and a live {@code top} wait until it is set up, {@code top
  * --once} exits with 69, and the others find no locks. On {@code kafka:} and {@code rabbitmq:}, even these commands
  * write an empty entry to the topic or stream.
+ *
+ * <p>These commands print a notice if Locker has never been used at the address. The default {@code file:} store and
+ * {@code etcd:} just look empty, without that notice.
  */
 @Command(
         name = "locker",

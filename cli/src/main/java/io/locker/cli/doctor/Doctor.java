@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * <p>If Locker is not set up and must not be created, the run only checks that a client could set it up. It tries no
  * lock on a replica, because a write there can stop the replication. The times in the report are no benchmark, because
  * the JVM has only just started.
+ *
+ * <p>The run leaves no lock or session behind. It cannot see replicas that are disconnected, that a hosted service
+ * hides, or that a tool such as MirrorMaker fills as an ordinary client.
  */
 public final class Doctor {
     private static final Duration LEASE = Duration.ofSeconds(30);

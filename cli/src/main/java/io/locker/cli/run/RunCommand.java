@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@code locker run} command, which acquires a lock, runs a command under it, and exits with that command's exit
  * code.
+ *
+ * <p>If the command calls {@code locker run} for the same lock, and would have to wait for the outer run, the inner run
+ * exits with 75 instead. That does not hold for {@code --permits}: an inner run waits even for the permits of its outer
+ * run.
  */
 public final class RunCommand {
     private final long requestedAt = System.nanoTime();

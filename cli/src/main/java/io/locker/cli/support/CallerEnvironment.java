@@ -18,6 +18,8 @@ import java.util.Optional;
  * <p>A variable whose name a shell refuses, such as {@code a.b=1}, survives only in that copy, and must be valid text
  * in the locale. {@code /bin/sh} can drop it outside Linux, or if the environment exceeds a third of {@code ARG_MAX} or
  * 700 kB, because there is no copy then.
+ *
+ * <p>If the locale is C, POSIX or not installed, {@code locker} reads arguments and paths as UTF-8.
  */
 public final class CallerEnvironment {
     private static final String PREFIX = "LOCKER_CALLER_";

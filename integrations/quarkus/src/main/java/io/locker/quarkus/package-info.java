@@ -27,6 +27,10 @@
  * closes the persistence units, the data sources, and all beans that have a destroy method. The destroy method of any
  * bean can stop the call, and Locker waits up to 5 s more for such a call.
  *
+ * <p>Quarkus has two timeouts of its own, which add to Locker's. Before Locker's waits, it waits for HTTP requests if
+ * {@code quarkus.shutdown.timeout} is set. After them, it waits for its worker threads for up to
+ * {@code quarkus.thread-pool.shutdown-timeout}, 60 s by default, and interrupts them after 10 s.
+ *
  * <ul>
  *   <li>A call that only waits for its lock does not delay the shutdown. It fails when the client closes.
  *   <li>A call that begins after the first wait keeps its lock too, but the framework may destroy the beans that it

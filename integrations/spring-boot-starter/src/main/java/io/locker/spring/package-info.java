@@ -257,6 +257,10 @@
  * use those. A destroy method can stop the call if it belongs to one of those beans, and Locker waits up to 5 s more
  * for such a call.
  *
+ * <p>Spring waits for its schedulers and executors for up to {@code spring.lifecycle.timeout-per-shutdown-phase}, 30 s
+ * by default. That wait overlaps with Locker's. But Spring waits separately for web requests, so a request that hangs
+ * can add that time again. After Locker's first wait, Spring interrupts the threads of its schedulers and executors.
+ *
  * <ul>
  *   <li>A call that only waits for its lock does not delay the shutdown. It fails when the client closes.
  *   <li>A call that begins after the first wait keeps its lock too, but the framework may destroy the beans that it

@@ -23,6 +23,8 @@ import java.util.function.LongSupplier;
  *
  * <p>A denial is logged the first time and then only counted, so that repeated attempts cannot fill the disk or
  * displace other records. A dedicated thread does the writing.
+ *
+ * <p>A line names the user that the client is logged in as, so the client cannot blame somebody else.
  */
 public final class Audit implements AutoCloseable {
     static final String LOGGER = "io.locker.audit";

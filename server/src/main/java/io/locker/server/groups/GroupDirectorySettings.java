@@ -12,6 +12,11 @@ import java.util.Set;
  * <p>If several {@code directory} and {@code group} lines define one group, it has the members of all of them. A
  * directory that has no group of a given name adds no members. One that does not answer can delay the node's start, or
  * a reload of its rules, by ten seconds.
+ *
+ * <p>The address's parameter {@code refreshSeconds} is the pause between two look-ups, 30 by default.
+ * {@code maxAgeSeconds}, 900 by default, says how long the node keeps using a group's last known members while the
+ * directory is down. {@code ypservPort} is the TCP port of ypserv, which by default comes from rpcbind. The LDAP
+ * password is the first line of {@code passwordFile}; without {@code bindDn}, the login is anonymous.
  */
 public record GroupDirectorySettings(BackendUri address, Set<String> groups) {
     private static final String REFRESH = "refreshSeconds";

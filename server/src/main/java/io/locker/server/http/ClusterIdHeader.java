@@ -8,7 +8,11 @@ import io.locker.spi.TimeSource;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaders;
 
-/** The header that has the node's cluster in a response, and in a request the cluster for which it is meant. */
+/**
+ * The header that has the node's cluster in a response, and in a request the cluster for which it is meant.
+ *
+ * <p>Every response except an event stream has the header.
+ */
 final class ClusterIdHeader {
     static final String NAME = "Locker-Cluster-Id";
 

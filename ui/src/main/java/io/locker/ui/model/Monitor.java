@@ -27,6 +27,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>By default, it tracks 120,000 locks. Beyond that, it has room for 30,000 more that need attention, such as
  * contended locks and those with dead holders.
+ *
+ * <p>While nobody views it, a monitor that keeps observing polls at about an eighth of its usual rate.
+ *
+ * <p>The page and {@code locker top} raise an alarm if an election has had no live leader for five seconds. If all
+ * candidates are stopped on purpose, a running page still shows that alarm for 15 minutes.
  */
 public final class Monitor implements AutoCloseable {
     /** The default polling interval. */

@@ -24,6 +24,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * <p>The node can miss the call of its earlier cluster, for example while the other nodes are down, or DNS is out of
  * date. A node that was restored from a back-up keeps running when it is called.
+ *
+ * <p>Before a node founds a cluster, it waits a second for a call from an earlier one, and rejoins that cluster if a
+ * call comes.
  */
 public final class SecondClusterGuard {
     private static final System.Logger LOG = System.getLogger(SecondClusterGuard.class.getName());
