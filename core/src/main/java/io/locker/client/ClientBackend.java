@@ -13,8 +13,8 @@ import io.locker.driver.PartitionRouter;
 import io.locker.driver.SessionDriver;
 import io.locker.driver.SessionPool;
 import io.locker.hold.LockFailureTranslator;
+import io.locker.internal.concurrent.Throttle;
 import io.locker.internal.failure.ColdCall;
-import io.locker.internal.failure.LogThrottle;
 import io.locker.internal.failure.RetryPolicy;
 import io.locker.internal.failure.SlowStart;
 import io.locker.internal.store.ValueSwap;
@@ -44,7 +44,7 @@ final class ClientBackend {
     private final SlowStart.@Nullable Phase firstCalls;
     private final Executor logs;
     private final LongAdder answers = new LongAdder();
-    private final LogThrottle throttle = new LogThrottle();
+    private final Throttle throttle = new Throttle();
     private final RefusedGrants refusedGrants = new RefusedGrants();
     private volatile boolean reached;
 

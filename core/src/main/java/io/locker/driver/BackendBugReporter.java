@@ -3,8 +3,8 @@ package io.locker.driver;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.concurrent.Throttle;
 import io.locker.internal.failure.BackendBugException;
-import io.locker.internal.failure.LogThrottle;
 import java.lang.System.Logger.Level;
 import java.util.function.Supplier;
 
@@ -17,7 +17,7 @@ final class BackendBugReporter {
     private static final String LOGGER = "io.locker.client.Backend";
 
     private final ClientContext client;
-    private final LogThrottle throttle = new LogThrottle();
+    private final Throttle throttle = new Throttle();
 
     BackendBugReporter(ClientContext client) {
         this.client = client;

@@ -3,7 +3,7 @@ package io.locker.driver;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
-import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.concurrent.Throttle;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
 import io.locker.protocol.ClaimUpdate;
@@ -36,8 +36,8 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     private final TimeSource time;
     private final CombiningMutex guard = new CombiningMutex(this::dispatchResults);
     private final Map<ClaimId, ClaimHandle> handles = new HashMap<>();
-    private final LogThrottle failureWarnings = new LogThrottle();
-    private final LogThrottle tokenWarnings = new LogThrottle();
+    private final Throttle failureWarnings = new Throttle();
+    private final Throttle tokenWarnings = new Throttle();
     private final AtomicInteger waitingHeartbeats = new AtomicInteger();
     private final AtomicBoolean urgentWorkScheduled = new AtomicBoolean();
     private boolean closed;
@@ -130,7 +130,7 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
         warn(failureWarnings, sentence + " detail=" + why.getMessage());
     }
 
-    private void warn(LogThrottle throttle, @Nullable String message) {
+    private void warn(Throttle throttle, @Nullable String message) {
         if (message != null && !client.isClosed() && throttle.tryAcquire(now())) {
             client.threads()
                     .log(() -> System.getLogger("io.locker.client.Backend").log(Level.WARNING, message));

@@ -3,8 +3,8 @@ package io.locker.driver;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
+import io.locker.internal.concurrent.Throttle;
 import io.locker.internal.failure.BackendBugException;
-import io.locker.internal.failure.LogThrottle;
 import io.locker.spi.LogBackend;
 import io.locker.spi.LogBackend.Entry;
 import io.locker.spi.LogBackend.Follower;
@@ -39,7 +39,7 @@ final class LogFollower {
     @GuardedBy("guard")
     private @Nullable Subscription subscription;
 
-    private final LogThrottle stopErrors = new LogThrottle();
+    private final Throttle stopErrors = new Throttle();
 
     @GuardedBy("guard")
     private boolean closed;

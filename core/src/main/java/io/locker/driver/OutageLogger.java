@@ -1,7 +1,7 @@
 package io.locker.driver;
 
 import io.locker.api.LockException;
-import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.concurrent.Throttle;
 import io.locker.internal.failure.RetryPolicy;
 import io.locker.spi.LockRecord;
 import java.lang.System.Logger.Level;
@@ -16,7 +16,7 @@ final class OutageLogger {
     private static final String LOGGER = "io.locker.sessions";
 
     private final ClientContext client;
-    private final LogThrottle throttle = new LogThrottle();
+    private final Throttle throttle = new Throttle();
     private final AtomicBoolean warned = new AtomicBoolean();
     private final AtomicLong loggedPause = new AtomicLong();
 

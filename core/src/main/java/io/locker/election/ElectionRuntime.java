@@ -6,7 +6,7 @@ import io.locker.api.DistributedLock;
 import io.locker.api.Election;
 import io.locker.internal.concurrent.BackgroundPool;
 import io.locker.internal.concurrent.DaemonThreads;
-import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.concurrent.Throttle;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class ElectionRuntime {
     private final LockElection.Settings defaults;
     private final Executor candidates = boundedPool("locker-election");
     private final Executor listeners = BackgroundPool.onDemand(IDLE, DaemonThreads.factory("locker-election-listener"));
-    private final LogThrottle campaignWarnings = new LogThrottle();
+    private final Throttle campaignWarnings = new Throttle();
     private final Set<LockCandidate> joined = ConcurrentHashMap.newKeySet();
     private final ObserverPoller poller;
 
@@ -82,7 +82,7 @@ public final class ElectionRuntime {
         return listeners;
     }
 
-    LogThrottle campaignWarnings() {
+    Throttle campaignWarnings() {
         return campaignWarnings;
     }
 

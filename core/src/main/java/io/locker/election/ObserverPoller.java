@@ -1,7 +1,7 @@
 package io.locker.election;
 
 import io.locker.api.LockInfo;
-import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.concurrent.Throttle;
 import io.locker.internal.failure.RetryPolicy;
 import io.locker.spi.TimeSource;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class ObserverPoller {
     private final int batchSize;
     private final BlockingQueue<ElectionObserver> idle = new LinkedBlockingQueue<>();
     private final AtomicBoolean timerSet = new AtomicBoolean();
-    private final LogThrottle warnings = new LogThrottle();
+    private final Throttle warnings = new Throttle();
 
     ObserverPoller(ElectionLocks locks, LockElection.Settings settings, Executor executor, int batchSize) {
         this.locks = locks;

@@ -9,7 +9,7 @@ import io.locker.api.JobInfo;
 import io.locker.api.JobScheduleInfo;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.concurrent.Throttle;
 import io.locker.internal.holding.InterruptOnLoss;
 import io.locker.jobs.history.JobClient;
 import io.locker.jobs.history.JobHistoryStore;
@@ -37,7 +37,7 @@ public final class LockJob implements DistributedJob {
     private final AcquireOptions options;
     private final JobHistoryStore history;
     private final ScheduleStore schedules;
-    private final LogThrottle clockWarnings = new LogThrottle();
+    private final Throttle clockWarnings = new Throttle();
 
     /** The work of a job, which may throw whatever an intercepted method throws. */
     @FunctionalInterface

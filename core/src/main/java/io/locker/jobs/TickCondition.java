@@ -4,7 +4,7 @@ import io.locker.api.FencingToken;
 import io.locker.api.LockInfo;
 import io.locker.api.LockInfo.AttachedValue;
 import io.locker.api.LockName;
-import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.concurrent.Throttle;
 import io.locker.internal.store.ValueSwap.Reading;
 import io.locker.jobs.history.JobBacklog;
 import io.locker.jobs.history.JobClient;
@@ -37,7 +37,7 @@ public final class TickCondition implements RunCondition {
     private final long tick;
     private final long next;
     private final LockName job;
-    private final LogThrottle warnings;
+    private final Throttle warnings;
     private final TimeSource time;
     private final JobBacklog backlog;
     private final boolean hasClock;
@@ -50,7 +50,7 @@ public final class TickCondition implements RunCondition {
 
     private Optional<Claim> latestSeen = Optional.empty();
 
-    TickCondition(JobClient client, LockName job, Instant tick, Instant next, LogThrottle warnings) {
+    TickCondition(JobClient client, LockName job, Instant tick, Instant next, Throttle warnings) {
         this.warnings = warnings;
         time = client.time();
         backlog = client.backlog();

@@ -1,7 +1,7 @@
 package io.locker.merging;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.concurrent.Throttle;
 import io.locker.spi.TimeSource;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
@@ -25,7 +25,7 @@ final class WorkerPool {
     @GuardedBy("mutex")
     private final Map<Priority, Set<Job>> waiting = new EnumMap<>(Priority.class);
 
-    private final LogThrottle warnings = new LogThrottle();
+    private final Throttle warnings = new Throttle();
 
     @GuardedBy("mutex")
     private int running;

@@ -1,6 +1,6 @@
 package io.locker.sharding;
 
-import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.concurrent.Throttle;
 import io.locker.spi.TimeSource;
 import java.lang.System.Logger.Level;
 import java.util.Map;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Logs each kind of a member's failures at a bounded rate. */
 final class ShardWarnings {
-    private final Map<String, LogThrottle> throttles = new ConcurrentHashMap<>();
+    private final Map<String, Throttle> throttles = new ConcurrentHashMap<>();
     private final TimeSource time;
     private final String memberFields;
 
@@ -19,7 +19,7 @@ final class ShardWarnings {
     }
 
     void warn(String sentence, @Nullable String shard, @Nullable Throwable cause) {
-        if (throttles.computeIfAbsent(sentence, key -> new LogThrottle()).tryAcquire(time.nanos())) {
+        if (throttles.computeIfAbsent(sentence, key -> new Throttle()).tryAcquire(time.nanos())) {
             try {
                 System.getLogger("io.locker.shards")
                         .log(

@@ -1,7 +1,7 @@
 package io.locker.server.http;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.concurrent.Throttle;
 import io.locker.server.http.request.Route;
 import io.locker.spi.TimeSource;
 import io.netty.channel.Channel;
@@ -41,7 +41,7 @@ final class ConnectionAdmission {
     private final TimeSource time;
     private final Executor logger;
     private final BlockingQueue<Channel> reserve = new LinkedBlockingQueue<>(RESERVE);
-    private final LogThrottle throttle = new LogThrottle();
+    private final Throttle throttle = new Throttle();
 
     /** Creates an instance that logs on the given executor, and lowers the limit if the process has too few files. */
     ConnectionAdmission(int limit, HttpMetrics metrics, TimeSource time, Executor logger) {

@@ -1,13 +1,13 @@
 package io.locker.server.log;
 
-import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.concurrent.Throttle;
 import io.locker.spi.TimeSource;
 
 /** Logs the calls that one port refuses because they belong to another cluster, at most once in 30 seconds. */
 public final class ForeignCallLog {
     private static final System.Logger LOG = System.getLogger(ForeignCallLog.class.getName());
 
-    private final LogThrottle throttle = new LogThrottle();
+    private final Throttle throttle = new Throttle();
     private final TimeSource time;
 
     /** Creates the log of one port, on a monotonic clock. */

@@ -3,7 +3,7 @@ package io.locker.jdbc.connection;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.concurrent.Throttle;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
@@ -71,7 +71,7 @@ public final class SchemaRepair {
     private final boolean installs;
     private final Duration quietPeriod;
     private final Duration settlingPeriod;
-    private final LogThrottle warnings = new LogThrottle();
+    private final Throttle warnings = new Throttle();
 
     /** Null while the tables are in use. */
     private final AtomicReference<@Nullable Observation> observed = new AtomicReference<>();

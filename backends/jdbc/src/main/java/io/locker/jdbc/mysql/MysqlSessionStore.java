@@ -3,7 +3,7 @@ package io.locker.jdbc.mysql;
 import static io.locker.jdbc.mysql.MysqlStatement.call;
 
 import io.locker.api.LockException;
-import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.concurrent.Throttle;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.spi.StoreSessions;
 import java.lang.System.Logger.Level;
@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Sessions as rows that expire by the server's clock.
@@ -22,14 +21,15 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class MysqlSessionStore implements StoreSessions {
     private static final System.Logger LOG = System.getLogger(MysqlSessionStore.class.getName());
-    private static final long SWEEP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final MysqlRequestSender sender;
     private final MysqlSchema schema;
     private final MysqlWakeUpPoller poller;
-    private final AtomicLong sweepAt = new AtomicLong(System.nanoTime());
-    private final LogThrottle warnings = new LogThrottle();
+    private final Throttle warnings = new Throttle();
     private volatile boolean hasClosedSession;
+
+    /** One heartbeat in ten seconds also removes expired sessions that nobody asks about. */
+    private final Throttle sweeps = new Throttle(Duration.ofSeconds(10));
 
     MysqlSessionStore(MysqlRequestSender sender, MysqlSchema schema, MysqlWakeUpPoller poller) {
         this.sender = sender;
@@ -67,7 +67,7 @@ final class MysqlSessionStore implements StoreSessions {
     @Override
     public boolean beat(String session, Duration timeout) {
         poller.noteHeartbeat(session);
-        MysqlStatement beat = call(schema.name("beat"), session, isTimeToSweep());
+        MysqlStatement beat = call(schema.name("beat"), session, sweeps.tryAcquire(System.nanoTime()));
         try {
             boolean alive = schema.repairing(() -> sender.beat(beat, row -> row.getBoolean(1), timeout))
                     .get(0);
@@ -83,13 +83,6 @@ final class MysqlSessionStore implements StoreSessions {
             }
             throw e;
         }
-    }
-
-    /** One heartbeat in ten seconds also removes expired sessions that nobody asks about. */
-    private boolean isTimeToSweep() {
-        long due = sweepAt.get();
-        long now = System.nanoTime();
-        return now - due >= 0 && sweepAt.compareAndSet(due, now + SWEEP_NANOS);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.locker.jdbc.postgresql;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.concurrent.Throttle;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.product.PostgresSafeguards;
 import io.locker.spi.StoreSessions;
@@ -20,7 +21,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /**
@@ -32,7 +32,6 @@ final class PostgresSessionStore implements StoreSessions {
     /** A quarter of what {@link UnflushedReleases} remembers, so that releases continue during the heartbeat. */
     static final int RELEASES_PER_EARLY_HEARTBEAT = 500;
 
-    private static final long SWEEP_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final String[] NOBODY = {};
 
     private final PostgresRequestSender calls;
@@ -47,8 +46,10 @@ final class PostgresSessionStore implements StoreSessions {
     private final String bury;
     private final String findExpired;
     private final Map<String, Unflushed> unflushed = new ConcurrentHashMap<>();
-    private final AtomicLong sweepAt = new AtomicLong(System.nanoTime());
     private volatile boolean hasClosedSession;
+
+    /** One heartbeat in ten seconds also removes expired sessions that no client asks about. */
+    private final Throttle sweeps = new Throttle(Duration.ofSeconds(10));
 
     /** A session's unflushed releases, and how many it has made since an early heartbeat was last considered. */
     private record Unflushed(UnflushedReleases releases, AtomicInteger recent) {}
@@ -170,7 +171,7 @@ final class PostgresSessionStore implements StoreSessions {
 
     @Override
     public boolean beat(String session, Duration timeout) {
-        boolean sweep = isTimeToSweep();
+        boolean sweep = sweeps.tryAcquire(System.nanoTime());
         boolean alive = recovery.withSchema(() ->
                 calls.beat((sql, lockTimeoutMillis) -> sendBeat(sql, session, sweep, lockTimeoutMillis), timeout));
         if (!alive) {
@@ -239,13 +240,6 @@ final class PostgresSessionStore implements StoreSessions {
     private void forget(String session) {
         watch.forget(session);
         unflushed.remove(session);
-    }
-
-    /** One heartbeat in ten seconds also removes expired sessions that no client asks about. */
-    private boolean isTimeToSweep() {
-        long due = sweepAt.get();
-        long now = System.nanoTime();
-        return now - due >= 0 && sweepAt.compareAndSet(due, now + SWEEP_NANOS);
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.locker.internal.failure;
+package io.locker.internal.concurrent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,10 +6,10 @@ import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-class LogThrottleTest {
+class ThrottleTest {
     @Test
     void theFirstMessagePassesAndThenOnePerInterval() {
-        LogThrottle throttle = new LogThrottle(Duration.ofNanos(10));
+        Throttle throttle = new Throttle(Duration.ofNanos(10));
 
         assertThat(LongStream.range(-5, 20).filter(throttle::tryAcquire)).containsExactly(-5L, 5L, 15L);
     }
