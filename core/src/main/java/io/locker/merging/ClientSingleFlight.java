@@ -6,6 +6,7 @@ import io.locker.api.SingleFlight;
 import io.locker.api.TextCodec;
 import io.locker.api.WorkerOptions;
 import io.locker.internal.concurrent.CallerTrace;
+import io.locker.internal.text.Texts;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

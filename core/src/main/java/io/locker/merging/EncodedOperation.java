@@ -2,6 +2,7 @@ package io.locker.merging;
 
 import io.locker.api.LimitReachedException;
 import io.locker.api.OperationId;
+import io.locker.internal.text.Texts;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

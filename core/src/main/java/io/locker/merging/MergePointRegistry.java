@@ -5,6 +5,7 @@ import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
 import io.locker.api.MergeOptions;
 import io.locker.api.WorkerOptions;
+import io.locker.internal.text.Texts;
 import io.locker.merging.InFlightComputations.Flight;
 import io.locker.merging.ResultWaiter.TimeLimit;
 import io.locker.spi.TimeSource;

@@ -1,6 +1,7 @@
 package io.locker.merging;
 
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.text.Texts;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,5 +1,6 @@
 package io.locker.ui.jobs;
 
+import io.locker.internal.text.Texts;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +32,6 @@ public record RunPurpose(String text, @Nullable String enclosingSession) {
             return text;
         }
         String suffix = " [in " + enclosingSession + "]";
-        int end = Math.min(text.length(), MAX_LENGTH - suffix.length());
-        boolean splitsPair = end > 0 && Character.isHighSurrogate(text.charAt(end - 1));
-        return text.substring(0, splitsPair ? end - 1 : end) + suffix;
+        return Texts.truncate(text, MAX_LENGTH - suffix.length()) + suffix;
     }
 }

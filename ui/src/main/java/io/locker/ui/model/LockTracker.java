@@ -7,6 +7,7 @@ import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
 import io.locker.election.LeaderAttachment;
+import io.locker.internal.text.Texts;
 import io.locker.jobs.history.JobHistory;
 import io.locker.ui.jobs.RunPurpose;
 import io.locker.ui.model.ObservedLock.Claims;
@@ -163,16 +164,10 @@ final class LockTracker {
                 .map(whole -> new LeaderAttachment(
                         whole.kind(),
                         whole.token(),
-                        cut(whole.text()) + (whole.text().length() > MAX_VALUE ? "…" : "")))
+                        Texts.truncate(whole.text(), MAX_VALUE) + (whole.text().length() > MAX_VALUE ? "…" : "")))
                 .orElse(null);
-        return new Value(cut(attached.text()), attached.text().length() > MAX_VALUE, ago(attached.age()), leader, job);
-    }
-
-    private static String cut(String text) {
-        if (text.length() <= MAX_VALUE) {
-            return text;
-        }
-        return text.substring(0, Character.isHighSurrogate(text.charAt(MAX_VALUE - 1)) ? MAX_VALUE - 1 : MAX_VALUE);
+        String shown = Texts.truncate(attached.text(), MAX_VALUE);
+        return new Value(shown, attached.text().length() > MAX_VALUE, ago(attached.age()), leader, job);
     }
 
     /** Only its form identifies a shard group, and only its last leader's value an election without candidates. */

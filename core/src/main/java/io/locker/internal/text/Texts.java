@@ -1,18 +1,18 @@
-package io.locker.merging;
+package io.locker.internal.text;
 
 import java.nio.charset.StandardCharsets;
 
-/** Keeps the texts of operations and outcomes well-formed, so that every store returns them unchanged. */
-final class Texts {
+/** Keeps texts well-formed, so that every store returns them unchanged. */
+public final class Texts {
     private Texts() {}
 
     /** Returns whether a text has no unpaired surrogate. */
-    static boolean isWellFormed(String text) {
+    public static boolean isWellFormed(String text) {
         return StandardCharsets.UTF_8.newEncoder().canEncode(text);
     }
 
     /** Returns at most the given number of chars, without splitting a surrogate pair. */
-    static String truncate(String text, int length) {
+    public static String truncate(String text, int length) {
         if (text.length() <= length) {
             return text;
         }
