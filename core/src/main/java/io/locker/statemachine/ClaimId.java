@@ -23,15 +23,16 @@ public record ClaimId(String session, long number) implements Comparable<ClaimId
     }
 
     /**
-     * Checks the id of a session.
+     * Checks the id of a session, and returns it.
      *
      * @throws IllegalArgumentException if it is empty or too long
      */
-    static void checkSession(String session) {
+    public static String checkSession(String session) {
         if (session.isEmpty() || session.length() > MAX_SESSION) {
             throw new IllegalArgumentException(
                     "A session id must have 1 to " + MAX_SESSION + " characters. length=" + session.length());
         }
+        return session;
     }
 
     /**

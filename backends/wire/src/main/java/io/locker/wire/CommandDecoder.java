@@ -15,9 +15,10 @@ final class CommandDecoder {
     static Command command(Proto.Call call) {
         return switch (call.getKindCase()) {
             case OPEN_SESSION -> openSession(call.getOpenSession());
-            case BEAT -> new Command.Heartbeat(session(call.getBeat().getSession()));
+            // These two commands do not validate the session id themselves.
+            case BEAT -> new Command.Heartbeat(ClaimId.checkSession(call.getBeat().getSession()));
             case CLOSE_SESSION ->
-                new Command.CloseSession(session(call.getCloseSession().getSession()));
+                new Command.CloseSession(ClaimId.checkSession(call.getCloseSession().getSession()));
             case ACQUIRE -> acquire(call.getAcquire());
             case WITHDRAW -> withdraw(call.getWithdraw());
             case RELEASE -> release(call.getRelease());
@@ -29,15 +30,6 @@ final class CommandDecoder {
             case RESUME, LOOK, LIST_NAMES, KIND_NOT_SET ->
                 throw new IllegalArgumentException("This version of Locker does not support this type of call.");
         };
-    }
-
-    /** Validates a session id, which the commands themselves do not. */
-    static String session(String session) {
-        if (session.isEmpty() || session.length() > ClaimId.MAX_SESSION) {
-            throw new IllegalArgumentException(
-                    "A session id must have 1 to " + ClaimId.MAX_SESSION + " characters. length=" + session.length());
-        }
-        return session;
     }
 
     private static Command openSession(Proto.OpenSession command) {

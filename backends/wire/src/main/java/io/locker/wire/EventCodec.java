@@ -1,6 +1,7 @@
 package io.locker.wire;
 
 import io.locker.api.LockName;
+import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.Event;
 import io.locker.wire.proto.Proto;
 
@@ -79,7 +80,7 @@ final class EventCodec {
             }
             case SESSION_ENDED ->
                 new Event.SessionEnded(
-                        CommandDecoder.session(event.getSessionEnded().getSession()),
+                        ClaimId.checkSession(event.getSessionEnded().getSession()),
                         event.getSessionEnded().getExpired());
             case KIND_NOT_SET ->
                 throw new IllegalArgumentException("This version of Locker does not support this type of event.");

@@ -2,6 +2,7 @@ package io.locker.wire;
 
 import io.locker.api.LockName;
 import io.locker.service.ServiceCall;
+import io.locker.statemachine.ClaimId;
 import io.locker.wire.proto.Proto;
 
 /** A codec that converts a client's calls to and from Protobuf. */
@@ -39,7 +40,7 @@ public final class ServiceCallCodec {
         return switch (call.getKindCase()) {
             case RESUME ->
                 new ServiceCall.ResumeSession(
-                        id, CommandDecoder.session(call.getResume().getSession()));
+                        id, ClaimId.checkSession(call.getResume().getSession()));
             case LOOK ->
                 new ServiceCall.InspectLock(id, new LockName(call.getLook().getLock()));
             case LIST_NAMES -> listNames(id, call.getListNames());
