@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /** The size limits of a lock, a session and a table. Reaching one causes a refusal, never an out-of-memory error. */
 public record StateMachineLimits(LockLimits lock, SessionLimits session, TableLimits table, SizeLimits sizes) {
     private static final StateMachineLimits DEFAULTS = new StateMachineLimits(
-            new LockLimits(100_000, 200_000),
+            new LockLimits(100_000, 200_000, Integer.MAX_VALUE),
             new SessionLimits(20_000, 20_000),
             new TableLimits(100_000, 1_000_000, 10_000),
             new SizeLimits(65_536, 1_024, 64));
@@ -21,12 +21,7 @@ public record StateMachineLimits(LockLimits lock, SessionLimits session, TableLi
      * @param claims the maximum number of claims including holders, so that readers cannot exhaust the memory either
      * @param document the maximum length of the lock's document in a store, in characters
      */
-    public record LockLimits(int waiting, int claims, int document) {
-        /** Creates limits for a lock whose document may have any length. */
-        public LockLimits(int waiting, int claims) {
-            this(waiting, claims, Integer.MAX_VALUE);
-        }
-    }
+    public record LockLimits(int waiting, int claims, int document) {}
 
     /**
      * Limits of one session.
@@ -73,16 +68,8 @@ public record StateMachineLimits(LockLimits lock, SessionLimits session, TableLi
         return new StateMachineLimits(changed, session, table, sizes);
     }
 
-    public StateMachineLimits with(SessionLimits changed) {
-        return new StateMachineLimits(lock, changed, table, sizes);
-    }
-
     public StateMachineLimits with(TableLimits changed) {
         return new StateMachineLimits(lock, session, changed, sizes);
-    }
-
-    public StateMachineLimits with(SizeLimits changed) {
-        return new StateMachineLimits(lock, session, table, changed);
     }
 
     Reply.@Nullable Refused refusalOf(Claim claim) {

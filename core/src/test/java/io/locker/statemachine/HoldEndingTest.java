@@ -206,7 +206,7 @@ class HoldEndingTest {
         @Test
         void cutsAReasonThatIsTooLong() {
             StoredLockFixture small = new StoredLockFixture(
-                    StateMachineLimits.defaults().with(new StateMachineLimits.SizeLimits(3, 2, 1)));
+                    TestLimits.ofSizes(3, 2, 1));
             small.acquire(exclusive("a1"));
             small.breakHolds("ann", "stuck");
 

@@ -221,7 +221,7 @@ class LockGrantingTest {
         @Test
         void aWaiterBeyondTheLimitIsRefused() {
             StoredLockFixture small =
-                    new StoredLockFixture(StateMachineLimits.defaults().with(new StateMachineLimits.LockLimits(1, 10)));
+                    new StoredLockFixture(StateMachineLimits.defaults().with(new StateMachineLimits.LockLimits(1, 10, Integer.MAX_VALUE)));
             small.acquire(exclusive("a1"));
             small.acquire(exclusive("b1"));
 
@@ -232,7 +232,7 @@ class LockGrantingTest {
         @Test
         void aClaimBeyondTheLimitIsRefused() {
             StoredLockFixture small =
-                    new StoredLockFixture(StateMachineLimits.defaults().with(new StateMachineLimits.LockLimits(10, 2)));
+                    new StoredLockFixture(StateMachineLimits.defaults().with(new StateMachineLimits.LockLimits(10, 2, Integer.MAX_VALUE)));
             small.acquire(shared("a1"));
             small.acquire(shared("b1"));
 
@@ -244,7 +244,7 @@ class LockGrantingTest {
         @Test
         void anOverlongTextIsRefused() {
             StoredLockFixture small = new StoredLockFixture(
-                    StateMachineLimits.defaults().with(new StateMachineLimits.SizeLimits(3, 2, 1)));
+                    TestLimits.ofSizes(3, 2, 1));
 
             assertThat(small.acquire(ClaimFixtures.withPayload("a1", "1234")))
                     .isEqualTo(

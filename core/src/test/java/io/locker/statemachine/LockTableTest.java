@@ -287,7 +287,7 @@ class LockTableTest {
         @Test
         void aClaimBeyondTheLimitIsRefused() {
             LockTableFixture small = new LockTableFixture(
-                    StateMachineLimits.defaults().with(new StateMachineLimits.SessionLimits(1, 10)));
+                    TestLimits.ofSession(1, 10));
             small.open("a");
             small.acquire("x", exclusive("a1"));
 
@@ -301,7 +301,7 @@ class LockTableTest {
         @Test
         void aClaimWithTooManyNamesIsRefused() {
             LockTableFixture small = new LockTableFixture(
-                    StateMachineLimits.defaults().with(new StateMachineLimits.SizeLimits(9, 9, 2)));
+                    TestLimits.ofSizes(9, 9, 2));
             small.open("a");
 
             assertThat(small.acquireAll(exclusive("a1"), "x", "y")).isInstanceOf(Reply.Granted.class);

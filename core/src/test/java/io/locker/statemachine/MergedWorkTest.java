@@ -78,7 +78,7 @@ class MergedWorkTest {
         @Test
         void refusesAResultThatIsTooLong() {
             StoredLockFixture small = new StoredLockFixture(
-                    StateMachineLimits.defaults().with(new StateMachineLimits.SizeLimits(3, 2, 1)));
+                    TestLimits.ofSizes(3, 2, 1));
             small.acquire(withPayload("a1", "1"));
             small.acquire(withPayload("b1", "2"));
 

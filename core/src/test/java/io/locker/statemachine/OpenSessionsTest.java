@@ -180,7 +180,7 @@ class OpenSessionsTest {
         @Test
         void areBounded() {
             LockTableFixture small = new LockTableFixture(
-                    StateMachineLimits.defaults().with(new StateMachineLimits.SessionLimits(10, 2)));
+                    TestLimits.ofSession(10, 2));
             small.open("a");
             small.apply(new Command.Withdraw(new RequestId("a", 1, 0), id("a1")));
             small.apply(new Command.Withdraw(new RequestId("a", 2, 0), id("a1")));

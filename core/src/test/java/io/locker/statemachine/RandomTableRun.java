@@ -39,9 +39,8 @@ final class RandomTableRun {
     RandomTableRun(Random random, int searchSteps, Map<String, Integer> tally) {
         this.random = random;
         this.tally = tally;
-        limits = StateMachineLimits.defaults()
-                .with(new StateMachineLimits.LockLimits(6, 9))
-                .with(new StateMachineLimits.SessionLimits(7, 8))
+        limits = TestLimits.ofSession(7, 8)
+                .with(new StateMachineLimits.LockLimits(6, 9, Integer.MAX_VALUE))
                 .with(new StateMachineLimits.TableLimits(4, 3, searchSteps));
         table = new LockTable(now, limits);
         replica = new LockTable(now, limits);

@@ -149,7 +149,7 @@ record StoreScenario(StoreCharacteristics rules, Size size, List<LockSpec> locks
                 new StoreLockSettings.PollIntervals(lookAgain, 3 * EventScheduler.SECOND, audit, 500 * MILLI, moving);
         StateMachineLimits limits = StateMachineLimits.defaults();
         if (dice.chance(50)) {
-            limits = limits.with(new StateMachineLimits.LockLimits(1 + dice.below(3), 100));
+            limits = limits.with(new StateMachineLimits.LockLimits(1 + dice.below(3), 100, Integer.MAX_VALUE));
         }
         int queued = 1 + dice.below(6);
         StoreLockSettings.HandOverLimits handOvers =
