@@ -69,7 +69,7 @@ public final class LockTable {
     /** Applies one command at the time of its log entry. A time before that of an earlier entry counts as that time. */
     public CommandResult apply(long timeMicros, Command command) {
         time = Math.max(time, timeMicros);
-        OperationContext context = new OperationContext(time, limits, locks);
+        OperationContext context = new OperationContext(time, limits, locks, false);
         if (command instanceof Command.RaiseTokens raise && raise.micros() <= MAX_TOKEN_COUNTER) {
             // First, because grants that become due in this same entry also need tokens above the lost ones.
             locks.raiseTokens(raise.micros());

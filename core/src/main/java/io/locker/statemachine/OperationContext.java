@@ -55,11 +55,7 @@ public final class OperationContext {
     private final boolean paused;
     private final List<Event> events = new ArrayList<>(2);
 
-    OperationContext(long now, StateMachineLimits limits, GrantPolicy policy) {
-        this(now, limits, policy, false);
-    }
-
-    private OperationContext(long now, StateMachineLimits limits, GrantPolicy policy, boolean paused) {
+    OperationContext(long now, StateMachineLimits limits, GrantPolicy policy, boolean paused) {
         this.paused = paused;
         this.now = now;
         this.limits = limits;
@@ -71,12 +67,8 @@ public final class OperationContext {
      * them is done.
      *
      * @param now the store's time in microseconds; 0 if it is not known, in which case no scheduled change is due
+     * @param paused whether the store has paused its grants, so that every claim waits
      */
-    public static OperationContext atStore(long now, StateMachineLimits limits) {
-        return new OperationContext(now, limits, STORE);
-    }
-
-    /** Creates the context for one write to a store that may have paused its grants, so that every claim waits. */
     public static OperationContext atStore(long now, StateMachineLimits limits, boolean paused) {
         return new OperationContext(now, limits, STORE, paused);
     }

@@ -198,7 +198,7 @@ class CarriedRecordTest {
 
     private static LockRecord heldBy(ClaimId holder, long revision, long time) {
         LockState state = new LockState(NAME);
-        state.acquire(claim(holder), OperationContext.atStore(0, LIMITS));
+        state.acquire(claim(holder), OperationContext.atStore(0, LIMITS, false));
         return new LockRecord(revision, time, LockDocumentCodec.encode(state), List.of(), time);
     }
 }

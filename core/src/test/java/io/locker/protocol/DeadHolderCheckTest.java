@@ -74,7 +74,7 @@ final class DeadHolderCheckTest {
     private static LockRecord record(ClaimId... claims) {
         LockState state = new LockState(NAME);
         for (ClaimId id : claims) {
-            state.acquire(claim(id), OperationContext.atStore(0, ONE_WAITER));
+            state.acquire(claim(id), OperationContext.atStore(0, ONE_WAITER, false));
         }
         return new LockRecord(claims.length, 0, LockDocumentCodec.encode(state), List.of(), 0);
     }

@@ -25,7 +25,7 @@ class DocumentSizeTest {
             StateMachineLimits.defaults().with(new StateMachineLimits.LockLimits(100, 100, 1_000));
     private static final String SHARED = "*" + "x".repeat(600);
 
-    private final OperationContext context = OperationContext.atStore(1, LIMITS);
+    private final OperationContext context = OperationContext.atStore(1, LIMITS, false);
     private LockState stored = new LockState(NAME);
 
     private static ClaimId id(int client) {

@@ -160,7 +160,7 @@ final class LateGrantTest {
     private static LockRecord record(long revision, ClaimId... claims) {
         LockState state = new LockState(NAME);
         for (ClaimId id : claims) {
-            state.acquire(claim(id), OperationContext.atStore(0, LIMITS));
+            state.acquire(claim(id), OperationContext.atStore(0, LIMITS, false));
         }
         return new LockRecord(revision, 0, LockDocumentCodec.encode(state), List.of(), 0);
     }

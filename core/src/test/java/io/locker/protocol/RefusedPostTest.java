@@ -72,7 +72,7 @@ final class RefusedPostTest {
     private static LockRecord record(long revision, Claim... claims) {
         LockState state = new LockState(NAME);
         for (Claim claim : claims) {
-            state.acquire(claim, OperationContext.atStore(0, ONE_WAITER));
+            state.acquire(claim, OperationContext.atStore(0, ONE_WAITER, false));
         }
         return new LockRecord(revision, 0, LockDocumentCodec.encode(state), List.of(), 0);
     }

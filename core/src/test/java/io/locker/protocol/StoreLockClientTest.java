@@ -74,7 +74,7 @@ class StoreLockClientTest {
     private static LockRecord record(long revision, ClaimId... claims) {
         LockState state = new LockState(NAME);
         for (ClaimId id : claims) {
-            state.acquire(Claim.of(id, Demand.exclusive(), ClaimOrigin.NONE), OperationContext.atStore(0, LIMITS));
+            state.acquire(Claim.of(id, Demand.exclusive(), ClaimOrigin.NONE), OperationContext.atStore(0, LIMITS, false));
         }
         return new LockRecord(revision, 0, LockDocumentCodec.encode(state), List.of(), 0);
     }
@@ -459,7 +459,7 @@ class StoreLockClientTest {
 
         private LockRecord heldBy(long revision, boolean upgrading, Claim... others) {
             LockState state = new LockState(NAME);
-            OperationContext context = OperationContext.atStore(0, LIMITS);
+            OperationContext context = OperationContext.atStore(0, LIMITS, false);
             state.acquire(updater, context);
             List.of(others).forEach(other -> state.acquire(other, context));
             if (upgrading) {

@@ -141,7 +141,7 @@ class HoldEndingTest {
             lock.acquire(exclusive("a1"));
             lock.release("a1", lock.now() + 500);
             LockState state = lock.state();
-            state.advance(OperationContext.atStore(0, StateMachineLimits.defaults()));
+            state.advance(OperationContext.atStore(0, StateMachineLimits.defaults(), false));
 
             assertThat(state.lingering()).hasSize(1);
         }

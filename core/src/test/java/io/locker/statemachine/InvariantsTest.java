@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Breaks each invariant by hand, to see that it is noticed. */
 class InvariantsTest {
     private final LockState lock = new LockState(ClaimFixtures.NAME);
-    private final OperationContext context = OperationContext.atStore(7, StateMachineLimits.defaults());
+    private final OperationContext context = OperationContext.atStore(7, StateMachineLimits.defaults(), false);
 
     private static Grant grant(Claim claim) {
         return new Grant(claim, 1024, 1);

@@ -50,7 +50,7 @@ final class LockComparison {
     /** Applies operations in one write, at a store time; 0 if it is not known. */
     void write(long now, List<ComparedOperation> ops) {
         revision++;
-        OperationContext context = OperationContext.atStore(now, StateMachineLimits.defaults());
+        OperationContext context = OperationContext.atStore(now, StateMachineLimits.defaults(), false);
         for (ComparedOperation op : ops) {
             history.add("write " + revision + " at " + now + ": " + op.name());
             model.passTime(now);

@@ -21,7 +21,7 @@ class LockDocumentCodecTest {
     private static final ClaimOrigin ORIGIN = new ClaimOrigin("web-1 (pid 811)", "nightly", "");
 
     private final LockState lock = new LockState(NAME);
-    private final OperationContext context = OperationContext.atStore(NOW, StateMachineLimits.defaults());
+    private final OperationContext context = OperationContext.atStore(NOW, StateMachineLimits.defaults(), false);
 
     private static ClaimId web(int number) {
         return new ClaimId("3f9c2a7be01d4c55a8b1c2d3e4f50617", number);
@@ -313,7 +313,7 @@ class LockDocumentCodecTest {
 
         @Test
         void haveTheSameEffectAsTheirOperations() {
-            OperationContext fold = OperationContext.atStore(NOW, StateMachineLimits.defaults());
+            OperationContext fold = OperationContext.atStore(NOW, StateMachineLimits.defaults(), false);
             lock.applyRequest(InboxRequest.claim(exclusive("a1")), fold);
             lock.applyRequest(InboxRequest.claim(exclusive("b1")), fold);
 

@@ -43,7 +43,7 @@ final class StoredLockFixture {
 
     /** Applies an operation in one write, and returns its reply as it is read back with its tokens. */
     Reply write(Function<OperationContext, Reply> operation) {
-        OperationContext context = OperationContext.atStore(now, limits);
+        OperationContext context = OperationContext.atStore(now, limits, false);
         Reply reply = operation.apply(context);
         Invariants.check(lock);
         revision++;

@@ -83,7 +83,7 @@ final class ObservedLockState {
     /** Whether the next write would let somebody in, or has nothing left to keep. */
     boolean callsForWrite(long storeTime) {
         LockState coming = state.copy();
-        OperationContext context = OperationContext.atStore(storeTime, StateMachineLimits.defaults());
+        OperationContext context = OperationContext.atStore(storeTime, StateMachineLimits.defaults(), false);
         coming.advance(context);
         coming.resume(context);
         inbox.forEach(entry -> coming.applyRequest(InboxRequest.decode(entry.request()), context));

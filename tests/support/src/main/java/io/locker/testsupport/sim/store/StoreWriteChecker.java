@@ -120,7 +120,7 @@ final class StoreWriteChecker {
             LockState present = decode(name, after);
             LockState resumed = present.copy();
             if (around.hasPaused()) {
-                resumed.resume(OperationContext.atStore(0, StateMachineLimits.defaults()));
+                resumed.resume(OperationContext.atStore(0, StateMachineLimits.defaults(), false));
             }
             Invariants.check(resumed);
             return present;
