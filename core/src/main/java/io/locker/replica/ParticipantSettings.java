@@ -34,9 +34,4 @@ public record ParticipantSettings(
                 SLOT,
                 new RequestPacing(1_000, 200_000, 3, HandOverLimits.DEFAULT));
     }
-
-    /** Returns a copy with the given number of entries between two snapshots. */
-    public ParticipantSettings withSnapshotEvery(int entries) {
-        return new ParticipantSettings(writer, limits, entries, slot, pace);
-    }
 }

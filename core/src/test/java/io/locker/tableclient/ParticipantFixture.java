@@ -89,7 +89,10 @@ final class ParticipantFixture {
         private long claims;
 
         private Participant(String name) {
-            participant = new LogParticipant(ParticipantSettings.of(name).withSnapshotEvery(SNAPSHOT_EVERY), now);
+            ParticipantSettings usual = ParticipantSettings.of(name);
+            ParticipantSettings settings =
+                    new ParticipantSettings(usual.writer(), usual.limits(), SNAPSHOT_EVERY, usual.slot(), usual.pace());
+            participant = new LogParticipant(settings, now);
         }
 
         boolean step() {

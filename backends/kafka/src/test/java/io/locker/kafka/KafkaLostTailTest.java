@@ -46,7 +46,10 @@ final class KafkaLostTailTest {
     private static final String OTHER = "locker-log 1 other 1";
 
     private static Replica emptyReplica(LogBackend log) {
-        return Replica.ofNew(ParticipantSettings.of("test").withSnapshotEvery(1), log.madeAt());
+        ParticipantSettings usual = ParticipantSettings.of("test");
+        ParticipantSettings settings =
+                new ParticipantSettings(usual.writer(), usual.limits(), 1, usual.slot(), usual.pace());
+        return Replica.ofNew(settings, log.madeAt());
     }
 
     /** Appends a mark, and returns the snapshot at it. The log must have all its entries. */

@@ -87,9 +87,4 @@ public record ServerLimits(
     long backlogCharacters() {
         return Math.max(2L * ofEntry.longest(), tableBytes / 10);
     }
-
-    /** Returns a copy that takes a snapshot after the given bytes of entries. */
-    public ServerLimits withSnapshotBytes(long bytes) {
-        return new ServerLimits(ofConnection, ofEntry, calls, bytes, tableBytes);
-    }
 }

@@ -285,7 +285,7 @@ class OneNodeTest {
         @Test
         void takesASnapshotAfterTheConfiguredNumberOfBytes() {
             nodes.stop(0);
-            nodes.limit(ServerLimits.defaults().withSnapshotBytes(10_000));
+            nodes.limit(SimulatedNode.withSnapshotBytes(ServerLimits.defaults(), 10_000));
             nodes.start(0);
             NodeTestClient line = line();
             line.open("s", LONG);

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** One run of a node, from start to crash: the production {@link ServerEngine} on a simulated machine. */
 final class SimulatedNode {
-    private static final ServerLimits LIMITS = ServerLimits.of(256L << 20).withSnapshotBytes(4_000);
+    private static final ServerLimits LIMITS = withSnapshotBytes(ServerLimits.of(256L << 20), 4_000);
 
     /** The maximum error of a node's wall clock, in microseconds. */
     private static final long MOST_WRONG = 2_000_000;
@@ -175,5 +175,10 @@ final class SimulatedNode {
             });
             return () -> cancelled[0] = true;
         }
+    }
+
+    /** Returns a copy of the limits that takes a snapshot after the given bytes of entries. */
+    static ServerLimits withSnapshotBytes(ServerLimits limits, long bytes) {
+        return new ServerLimits(limits.ofConnection(), limits.ofEntry(), limits.calls(), bytes, limits.tableBytes());
     }
 }

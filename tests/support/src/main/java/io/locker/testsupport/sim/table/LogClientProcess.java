@@ -40,8 +40,10 @@ final class LogClientProcess extends TableClientProcess {
         this.host = host;
         this.link = link;
         bugs = new LogClientBugs(world.scenario().bugs(), dice.split());
-        ParticipantSettings settings = ParticipantSettings.of("p" + number)
-                .withSnapshotEvery(world.scenario().size().snapshotEvery());
+        int snapshotEvery = world.scenario().size().snapshotEvery();
+        ParticipantSettings usual = ParticipantSettings.of("p" + number);
+        ParticipantSettings settings =
+                new ParticipantSettings(usual.writer(), usual.limits(), snapshotEvery, usual.slot(), usual.pace());
         machine = new LogParticipant(settings, host.clock().now());
     }
 
