@@ -45,17 +45,6 @@ public final class LockerServer implements AutoCloseable {
     }
 
     /**
-     * Starts a node without access control, which listens only on this machine.
-     *
-     * @throws LogException if the data directory or the peer port cannot be used
-     * @throws BackendUnavailableException if a client port cannot be opened
-     * @throws IllegalArgumentException if the node would listen beyond this machine
-     */
-    public static LockerServer start(ServerConfig config) {
-        return start(config, SecurityConfig.none());
-    }
-
-    /**
      * Starts a node. When this method returns, the node has opened its log and listens for clients. It serves them once
      * it is {@linkplain #ready() ready}.
      *
@@ -65,11 +54,6 @@ public final class LockerServer implements AutoCloseable {
      * @throws IllegalArgumentException if the host is a wildcard address, the node would listen beyond this machine
      *     without protection, or a security file cannot be read
      */
-    public static LockerServer start(ServerConfig config, SecurityConfig security) {
-        return start(config, security, HttpLimits.defaults());
-    }
-
-    /** Starts a node as {@link #start(ServerConfig, SecurityConfig)} does, with the given HTTP limits. */
     public static LockerServer start(ServerConfig config, SecurityConfig security, HttpLimits httpLimits) {
         checkAddresses(config, security);
         NodeAddressCheck.checkFree(config);

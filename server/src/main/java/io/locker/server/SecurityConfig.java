@@ -25,9 +25,6 @@ public record SecurityConfig(
         Optional<TlsFiles> peers,
         Optional<Path> audit,
         Exposure exposure) {
-    private static final SecurityConfig NONE =
-            new SecurityConfig(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false);
-
     /**
      * The settings that control what a node exposes to the network.
      *
@@ -40,26 +37,6 @@ public record SecurityConfig(
         public Exposure {
             httpHosts = Set.copyOf(httpHosts);
         }
-
-        /** Creates the settings for a node that does not serve the web page. */
-        public Exposure(boolean insecure, Set<String> httpHosts) {
-            this(insecure, httpHosts, UiSettings.Mode.OFF, false);
-        }
-    }
-
-    /** Creates the settings for a node without additional HTTP host names. */
-    public SecurityConfig(
-            Optional<AccessFiles> access,
-            Optional<TlsFiles> clients,
-            Optional<TlsFiles> peers,
-            Optional<Path> audit,
-            boolean insecure) {
-        this(access, clients, peers, audit, new Exposure(insecure, Set.of()));
-    }
-
-    /** Returns settings without TLS or access control, for a node that accepts only local connections. */
-    public static SecurityConfig none() {
-        return NONE;
     }
 
     /**

@@ -15,9 +15,6 @@ import java.util.regex.Pattern;
  * @param listen the host name or IP address on which to listen for clients
  */
 public record ServerConfig(Path data, NodeAddress self, String listen, Cluster cluster, ServerLimits limits) {
-    /** Longer than the pauses of a healthy node under load, yet two election rounds still fit into two seconds. */
-    private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(500);
-
     /**
      * The nodes of a cluster.
      *
@@ -61,20 +58,6 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
         List<String> names() {
             return nodes.stream().map(NodeAddress::peer).toList();
         }
-    }
-
-    /** Returns the configuration of a standalone node. */
-    public static ServerConfig alone(Path data, NodeAddress self) {
-        return member(data, self, List.of(self));
-    }
-
-    /** Returns the configuration of an initial member of a new cluster. */
-    public static ServerConfig member(Path data, NodeAddress self, List<NodeAddress> nodes) {
-        return of(data, self, new Cluster(nodes, true, ELECTION_TIMEOUT, ""));
-    }
-
-    private static ServerConfig of(Path data, NodeAddress self, Cluster cluster) {
-        return new ServerConfig(data, self, self.host(), cluster, ServerLimits.defaults());
     }
 
     /**

@@ -46,7 +46,7 @@ final class DataDirectoryTest {
     }
 
     private static FencingToken use(ServerConfig config, String lock) throws Exception {
-        try (LockerServer server = LockerServer.start(config)) {
+        try (LockerServer server = TestNodes.start(config)) {
             Await.get(server.ready());
             try (Locker locker = Locker.open("locker://" + config.self().grpc());
                     Hold hold = locker.lock(lock).acquire()) {
@@ -66,13 +66,13 @@ final class DataDirectoryTest {
     @Test
     void aClusterRestoredFromACopyIssuesGreaterTokens() throws Exception {
         NodeAddress self = freeAddress();
-        FencingToken before = use(ServerConfig.alone(folder.resolve("data"), self), "a");
+        FencingToken before = use(TestNodes.alone(folder.resolve("data"), self), "a");
         Path copy = folder.resolve("copy");
         copy(folder.resolve("data"), copy);
-        FencingToken last = use(ServerConfig.alone(folder.resolve("data"), self), "a");
+        FencingToken last = use(TestNodes.alone(folder.resolve("data"), self), "a");
 
         assertThat(last).isGreaterThan(before);
-        assertThatThrownBy(() -> LockerServer.start(ServerConfig.alone(copy, self)))
+        assertThatThrownBy(() -> TestNodes.start(TestNodes.alone(copy, self)))
                 .isInstanceOf(LogException.class)
                 .hasMessageStartingWith("The data directory is a copy");
 
@@ -93,7 +93,7 @@ final class DataDirectoryTest {
         Files.writeString(file, "the operator's");
         Map<String, String> before = FileTree.describe(folder);
 
-        assertThatThrownBy(() -> LockerServer.start(ServerConfig.alone(folder, freeAddress()))
+        assertThatThrownBy(() -> TestNodes.start(TestNodes.alone(folder, freeAddress()))
                         .close())
                 .isInstanceOf(LogException.class)
                 .hasMessageContaining("give the node an empty directory");
@@ -111,22 +111,22 @@ final class DataDirectoryTest {
                     new NodeAddress(free.host(), freeAddress().peerPort(), port, free.httpPort()),
                     new NodeAddress(free.host(), freeAddress().peerPort(), free.grpcPort(), port),
                     new NodeAddress("no-such-host.invalid", free.peerPort(), free.grpcPort(), free.httpPort()))) {
-                ServerConfig config = ServerConfig.alone(data, wrong);
+                ServerConfig config = TestNodes.alone(data, wrong);
                 ServerConfig local = new ServerConfig(data, wrong, "127.0.0.1", config.cluster(), config.limits());
-                assertThatThrownBy(() -> LockerServer.start(wrong.host().equals("127.0.0.1") ? local : config, open()))
+                assertThatThrownBy(() -> TestNodes.start(wrong.host().equals("127.0.0.1") ? local : config, open()))
                         .as("%s", wrong)
                         .isInstanceOfAny(LogException.class, BackendUnavailableException.class);
             }
         }
-        assertThat(use(ServerConfig.alone(data, freeAddress()), "a").value()).isPositive();
+        assertThat(use(TestNodes.alone(data, freeAddress()), "a").value()).isPositive();
     }
 
     @Test
     void aWaitingNodeIsAliveButNotReadyAndReportsWhy() throws Exception {
         NodeAddress self = freeAddress();
         NodeAddress missing = freeAddress();
-        ServerConfig config = ServerConfig.member(folder.resolve("data"), self, List.of(self, missing));
-        try (LockerServer server = LockerServer.start(config)) {
+        ServerConfig config = TestNodes.member(folder.resolve("data"), self, List.of(self, missing));
+        try (LockerServer server = TestNodes.start(config)) {
             Await.until(
                     "it says for what it waits",
                     () -> server.status().log().waitsFor().orElse("").contains("missing="));
@@ -144,15 +144,15 @@ final class DataDirectoryTest {
     }
 
     private static SecurityConfig open() {
-        SecurityConfig none = SecurityConfig.none();
-        return new SecurityConfig(none.access(), none.clients(), none.peers(), none.audit(), true);
+        SecurityConfig none = TestNodes.unprotected();
+        return new SecurityConfig(none.access(), none.clients(), none.peers(), none.audit(), TestNodes.exposure(true));
     }
 
     @Test
     void aWildcardAddressIsRefusedAsANodeName() {
         for (String host : List.of("0.0.0.0", "*", "[::]", "::", "0")) {
             NodeAddress self = new NodeAddress(host, 1, 2, 3);
-            assertThatThrownBy(() -> LockerServer.start(ServerConfig.alone(folder.resolve("data"), self), open()))
+            assertThatThrownBy(() -> TestNodes.start(TestNodes.alone(folder.resolve("data"), self), open()))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("--listen");
         }
@@ -166,7 +166,7 @@ final class DataDirectoryTest {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x")));
         NodeAddress self = freeAddress();
         for (int start = 0; start < 2; start++) {
-            use(ServerConfig.alone(data, self), "a");
+            use(TestNodes.alone(data, self), "a");
             try (Stream<Path> all = Files.walk(data)) {
                 for (Path each : all.filter(Files::isDirectory).toList()) {
                     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(each)))
@@ -184,7 +184,7 @@ final class DataDirectoryTest {
                 folder.resolve("data"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x")));
         Files.writeString(data.resolve("something"), "");
-        use(ServerConfig.alone(data, freeAddress()), "a");
+        use(TestNodes.alone(data, freeAddress()), "a");
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(data)))
                 .isEqualTo("rwxr-xr-x");

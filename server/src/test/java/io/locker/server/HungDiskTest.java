@@ -24,11 +24,11 @@ final class HungDiskTest {
     @Test
     void aNodeIsUnhealthyWhileAWriteHangs(@TempDir Path root) {
         NodeAddress self = TestCluster.freeAddress();
-        ServerConfig config = ServerConfig.member(root, self, List.of(self));
+        ServerConfig config = TestNodes.member(root, self, List.of(self));
         String address = "locker://" + self.grpc();
         VirtualTime time = new VirtualTime();
         try (Nodes nodes = Nodes.started(root, 1);
-                NodeSecurity security = new NodeSecurity(SecurityConfig.none(), TimeSource.system(), () -> 0);
+                NodeSecurity security = new NodeSecurity(TestNodes.unprotected(), TimeSource.system(), () -> 0);
                 ClusterAdminClient admin = ClusterAdminClient.open(address, Await.SOON)) {
             NodeMetrics metrics = new NodeMetrics(config, security, time);
             ClientEndpoints endpoints =

@@ -26,7 +26,7 @@ class LockerServerTest {
 
     @Test
     void aStandaloneNodeServesWithDefaultSettings() throws Exception {
-        try (LockerServer server = LockerServer.start(ServerConfig.alone(root, freeAddress()))) {
+        try (LockerServer server = TestNodes.start(TestNodes.alone(root, freeAddress()))) {
             Await.get(server.ready());
             assertThat(server.status().serves()).isTrue();
         }
@@ -36,15 +36,15 @@ class LockerServerTest {
     @Tag("ci")
     @Tag("each-java")
     void refusesALogThatIsDamagedInTheMiddle() throws Exception {
-        ServerConfig config = ServerConfig.alone(root, freeAddress());
-        try (LockerServer server = LockerServer.start(config)) {
+        ServerConfig config = TestNodes.alone(root, freeAddress());
+        try (LockerServer server = TestNodes.start(config)) {
             Await.get(server.ready());
         }
-        try (LockerServer server = LockerServer.start(config)) {
+        try (LockerServer server = TestNodes.start(config)) {
             Await.get(server.ready());
         }
         damage(root.resolve("log"));
-        assertThatThrownBy(() -> LockerServer.start(config)).isInstanceOf(LogException.class);
+        assertThatThrownBy(() -> TestNodes.start(config)).isInstanceOf(LogException.class);
     }
 
     /** Flips bits near the beginning of each file that has entries. */

@@ -16,7 +16,7 @@ final class ServerConfigTest {
 
     private ServerConfig config(String... hosts) {
         List<NodeAddress> nodes = Stream.of(hosts).map(NodeAddress::parse).toList();
-        return ServerConfig.member(data, nodes.get(0), nodes);
+        return TestNodes.member(data, nodes.get(0), nodes);
     }
 
     @Test

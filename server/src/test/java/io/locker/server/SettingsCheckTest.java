@@ -29,13 +29,13 @@ final class SettingsCheckTest {
 
     private void check(TestCertificateAuthority authority, String audit) {
         LockerServer.check(
-                ServerConfig.alone(root.resolve("data"), TestCluster.freeAddress()),
+                TestNodes.alone(root.resolve("data"), TestCluster.freeAddress()),
                 new SecurityConfig(
                         Optional.of(new AccessFiles(root.resolve("rules"), Optional.empty())),
                         Optional.of(authority.files("node", ClientAuth.NONE)),
                         Optional.empty(),
                         Optional.of(root.resolve(audit)),
-                        false));
+                        TestNodes.exposure(false)));
     }
 
     @Test
@@ -58,8 +58,8 @@ final class SettingsCheckTest {
 
     private void checkPeer(TlsFiles peers) {
         LockerServer.check(
-                ServerConfig.alone(root.resolve("data"), TestCluster.freeAddress()),
-                new SecurityConfig(Optional.empty(), Optional.empty(), Optional.of(peers), Optional.empty(), false));
+                TestNodes.alone(root.resolve("data"), TestCluster.freeAddress()),
+                new SecurityConfig(Optional.empty(), Optional.empty(), Optional.of(peers), Optional.empty(), TestNodes.exposure(false)));
     }
 
     @Test
@@ -80,14 +80,14 @@ final class SettingsCheckTest {
     }
 
     private static void assertBothRefuse(ServerConfig config, String reason) {
-        assertThatThrownBy(() -> LockerServer.check(config, SecurityConfig.none()))
+        assertThatThrownBy(() -> LockerServer.check(config, TestNodes.unprotected()))
                 .hasMessageContaining(reason);
-        assertThatThrownBy(() -> LockerServer.start(config).close()).hasMessageContaining(reason);
+        assertThatThrownBy(() -> TestNodes.start(config).close()).hasMessageContaining(reason);
     }
 
     private static boolean passesCheck(ServerConfig config) {
         try {
-            LockerServer.check(config, SecurityConfig.none());
+            LockerServer.check(config, TestNodes.unprotected());
             return true;
         } catch (BackendUnavailableException portInUse) {
             return false;
@@ -97,19 +97,19 @@ final class SettingsCheckTest {
     @Test
     void refusesTheDataAndPortsThatAStartRefuses() throws IOException {
         NodeAddress address = TestCluster.freeAddress();
-        ServerConfig config = ServerConfig.alone(root.resolve("data"), address);
+        ServerConfig config = TestNodes.alone(root.resolve("data"), address);
         try (ServerSocket taken = new ServerSocket(address.httpPort(), 1, InetAddress.getLoopbackAddress())) {
             assertBothRefuse(config, "address=127.0.0.1:" + taken.getLocalPort());
         }
-        assertBothRefuse(ServerConfig.alone(Files.createFile(root.resolve("file")), address), "cannot be used");
+        assertBothRefuse(TestNodes.alone(Files.createFile(root.resolve("file")), address), "cannot be used");
 
-        try (LockerServer running = LockerServer.start(config)) {
+        try (LockerServer running = TestNodes.start(config)) {
             Await.until(Await.EVENTUALLY, "the node is ready", running.ready()::isDone);
-            LockerServer.check(config, SecurityConfig.none());
+            LockerServer.check(config, TestNodes.unprotected());
         }
         Await.until("the stopped node has released its ports", () -> passesCheck(config));
 
-        assertBothRefuse(ServerConfig.alone(config.data(), TestCluster.freeAddress()), "belongs to another node");
+        assertBothRefuse(TestNodes.alone(config.data(), TestCluster.freeAddress()), "belongs to another node");
         Files.createFile(config.data().resolve("restoring"));
         assertBothRefuse(config, "unfinished restore");
     }

@@ -5,13 +5,21 @@ import io.locker.benchmarks.lab.ChildState;
 import io.locker.benchmarks.lab.Command;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
+import io.locker.server.SecurityConfig;
 import io.locker.server.ServerConfig;
+import io.locker.server.engine.ServerLimits;
+import io.locker.server.http.HttpLimits;
+import io.locker.server.http.UiSettings;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** The commands for a child process that runs one node and nothing else. */
 final class NodeCommands {
@@ -21,7 +29,7 @@ final class NodeCommands {
     record Restore(String data, String address, String backup) implements Command<Boolean> {
         @Override
         public Boolean run(ChildState state) {
-            ServerConfig config = ServerConfig.alone(Path.of(data), NodeAddress.parse(address));
+            ServerConfig config = alone(Path.of(data), NodeAddress.parse(address));
             ServerConfig.Cluster alone = config.cluster();
             ServerConfig named = new ServerConfig(
                     config.data(),
@@ -39,8 +47,8 @@ final class NodeCommands {
     record Start(String data, String address) implements Command<Boolean> {
         @Override
         public Boolean run(ChildState state) {
-            LockerServer server = LockerServer.start(state.find(ServerConfig.class, data)
-                    .orElseGet(() -> ServerConfig.alone(Path.of(data), NodeAddress.parse(address))));
+            LockerServer server = startUnprotected(state.find(ServerConfig.class, data)
+                    .orElseGet(() -> alone(Path.of(data), NodeAddress.parse(address))));
             server.ready().join();
             state.put(LockerServer.class, "", server);
             return true;
@@ -109,5 +117,17 @@ final class NodeCommands {
         long begin = System.nanoTime();
         server.log().snapshot().join();
         return System.nanoTime() - begin;
+    }
+
+    private static ServerConfig alone(Path data, NodeAddress self) {
+        ServerConfig.Cluster cluster = new ServerConfig.Cluster(List.of(self), true, Duration.ofMillis(500), "");
+        return new ServerConfig(data, self, self.host(), cluster, ServerLimits.defaults());
+    }
+
+    private static LockerServer startUnprotected(ServerConfig config) {
+        SecurityConfig.Exposure local = new SecurityConfig.Exposure(false, Set.of(), UiSettings.Mode.OFF, false);
+        SecurityConfig none =
+                new SecurityConfig(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), local);
+        return LockerServer.start(config, none, HttpLimits.defaults());
     }
 }

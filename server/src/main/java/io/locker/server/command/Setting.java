@@ -35,6 +35,7 @@ enum Setting {
             "",
             "A previously unused name for a restored cluster. Set it for the restore, and on nodes that `join`"
                     + " later. The node stores it with its data."),
+    /** The default is longer than the pauses of a healthy node under load, yet two rounds fit into two seconds. */
     ELECTION_TIMEOUT_MS(
             "NUMBER",
             "500",

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.server.SecurityConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.remote.TestCertificateAuthority;
 import io.locker.server.remote.TestCluster;
 import io.locker.server.tls.ClientAuth;
@@ -57,7 +58,7 @@ final class ManualTablesTest {
                 Optional.empty(),
                 Optional.of(authority.files("node", ClientAuth.REQUIRE)),
                 Optional.empty(),
-                false);
+                TestNodes.exposure(false));
         try (TestCluster cluster = TestCluster.start(folder, 1, node -> security);
                 InputStream metrics = URI.create("http://" + cluster.address(0).http() + "/metrics")
                         .toURL()

@@ -7,6 +7,7 @@ import io.locker.api.Hold;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.ServerConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.raft.RaftReplicatedLog;
 import io.locker.statemachine.LockTable;
 import io.locker.testkit.Await;
@@ -95,7 +96,7 @@ class ServerReleasedDataTest {
 
         LockerServer.restore(data.extractTo(directory.resolve("old")), config);
 
-        try (LockerServer server = LockerServer.start(config)) {
+        try (LockerServer server = TestNodes.start(config)) {
             Await.get(server.ready());
             try (Locker locker = Locker.open("locker://" + self.grpc());
                     Hold hold = locker.lock("new").acquire()) {
@@ -128,7 +129,7 @@ class ServerReleasedDataTest {
         ServerConfig config = new ServerConfig(directory, self, self.host(), cluster, ServerLimits.defaults());
         markAsOriginal(data.extractTo(directory));
 
-        try (LockerServer server = LockerServer.start(config)) {
+        try (LockerServer server = TestNodes.start(config)) {
             Await.get(server.ready());
 
             assertThat(server.log().clusterId().id())

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.SecurityConfig;
-import io.locker.server.ServerConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.access.AccessFiles;
 import io.locker.server.http.request.AllowedHosts;
 import io.locker.testkit.Await;
@@ -40,7 +40,7 @@ final class CrossSiteRequestTest {
     private @Nullable LockerServer server;
 
     private void start(SecurityConfig security) throws Exception {
-        LockerServer started = LockerServer.start(ServerConfig.alone(root.resolve("data"), self), security);
+        LockerServer started = TestNodes.start(TestNodes.alone(root.resolve("data"), self), security);
         server = started;
         Await.get(started.ready());
     }
@@ -71,7 +71,7 @@ final class CrossSiteRequestTest {
                 "Origin: null"
             })
     void aCrossSiteRequestCannotAcquireALock(String header) throws Exception {
-        start(SecurityConfig.none());
+        start(TestNodes.unprotected());
 
         assertThat(send(TAKE, OWN, header))
                 .startsWith("HTTP/1.1 403 ")
@@ -90,14 +90,14 @@ final class CrossSiteRequestTest {
                 "Origin: http://localhost:7421"
             })
     void programsAndDirectBrowserRequestsAreServed(String header) throws Exception {
-        start(SecurityConfig.none());
+        start(TestNodes.unprotected());
 
         assertThat(send(TAKE, OWN, header)).startsWith("HTTP/1.1 200 ");
     }
 
     @Test
     void anUnknownHostNameIsRefused() throws Exception {
-        start(SecurityConfig.none());
+        start(TestNodes.unprotected());
         String evil = "Host: evil.example:" + self.httpPort();
 
         for (String request : List.of(SHOW, TAKE, "GET /v1/locks", "GET /v1/cluster", "POST /v1/locks/a/break")) {
@@ -119,7 +119,7 @@ final class CrossSiteRequestTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                new SecurityConfig.Exposure(false, Set.of("locks.example"))));
+                new SecurityConfig.Exposure(false, Set.of("locks.example"), UiSettings.Mode.OFF, false)));
 
         assertThat(send(TAKE, "Host: locks.example")).startsWith("HTTP/1.1 200 ");
         assertThat(send(SHOW, "Host: other.example")).startsWith("HTTP/1.1 403 ");
@@ -134,7 +134,7 @@ final class CrossSiteRequestTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                false));
+                TestNodes.exposure(false)));
 
         assertThat(send(SHOW, "Host: evil.example")).startsWith("HTTP/1.1 401 ");
         assertThat(send(TAKE, OWN, "Sec-Fetch-Site: cross-site")).startsWith("HTTP/1.1 403 ");

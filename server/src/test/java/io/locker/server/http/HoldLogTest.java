@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
-import io.locker.server.ServerConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.remote.TestCluster;
 import io.locker.testkit.Await;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ final class HoldLogTest {
 
     @Test
     void eachHoldIsLoggedOnceWithHowItEnded(@TempDir Path root) throws Exception {
-        try (LockerServer server = LockerServer.start(ServerConfig.alone(root, self))) {
+        try (LockerServer server = TestNodes.start(TestNodes.alone(root, self))) {
             Await.get(server.ready());
             HttpClients.Answer earlier = client.acquire("a", "\"ttl\":\"1h\",\"holder\":\"ann\"");
             server.logHolds(lines::add);

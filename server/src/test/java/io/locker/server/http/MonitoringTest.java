@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
-import io.locker.server.ServerConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.remote.TestCluster;
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
@@ -38,7 +38,7 @@ final class MonitoringTest {
 
     @BeforeAll
     void start(@TempDir Path root) throws Exception {
-        server = LockerServer.start(ServerConfig.member(root, self, List.of(self)));
+        server = TestNodes.start(TestNodes.member(root, self, List.of(self)));
         Await.get(server.ready());
     }
 

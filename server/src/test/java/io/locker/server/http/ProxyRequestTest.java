@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
-import io.locker.server.SecurityConfig;
-import io.locker.server.ServerConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.remote.TestCluster;
 import io.locker.testkit.Await;
 import java.io.IOException;
@@ -31,7 +30,7 @@ final class ProxyRequestTest {
     @BeforeAll
     void start(@TempDir Path root) throws Exception {
         HttpLimits limits = HttpLimits.defaults().withTimeouts(Duration.ofSeconds(1), Duration.ofSeconds(620));
-        server = LockerServer.start(ServerConfig.member(root, self, List.of(self)), SecurityConfig.none(), limits);
+        server = LockerServer.start(TestNodes.member(root, self, List.of(self)), TestNodes.unprotected(), limits);
         Await.get(server.ready());
     }
 

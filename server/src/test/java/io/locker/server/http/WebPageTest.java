@@ -3,6 +3,7 @@ package io.locker.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.server.SecurityConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.access.AccessFiles;
 import io.locker.server.access.Principal;
 import io.locker.server.access.TestTokens;
@@ -142,7 +143,7 @@ final class WebPageTest {
 
     @Test
     void thePageIsOffByDefault() {
-        start(1, SecurityConfig.none());
+        start(1, TestNodes.unprotected());
         assertThat(send("GET /ui/icon.svg", "")).startsWith("HTTP/1.1 404 ");
         assertThat(send("GET /ui/api/locks", "")).startsWith("HTTP/1.1 404 ");
     }

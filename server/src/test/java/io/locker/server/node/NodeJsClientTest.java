@@ -12,6 +12,7 @@ import io.locker.remote.ClusterAdminClient;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.ServerConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.engine.ServerLimits;
 import io.locker.server.process.FencedRegisterServer;
 import io.locker.server.process.ScriptProcess;
@@ -184,7 +185,7 @@ class NodeJsClientTest {
                     new ServerConfig.Cluster(List.of(self), true, Duration.ofSeconds(1), "second"),
                     ServerLimits.defaults());
             LockerServer.restore(root.resolve("backup"), config);
-            try (LockerServer restored = LockerServer.start(config)) {
+            try (LockerServer restored = TestNodes.start(config)) {
                 proxy.leadTo(self.grpcPort());
                 proxy.cut();
 

@@ -9,6 +9,7 @@ import io.locker.api.Hold;
 import io.locker.server.NodeAddress;
 import io.locker.server.OneAtATime;
 import io.locker.server.SecurityConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.access.AccessFiles;
 import io.locker.server.access.Principal;
 import io.locker.server.access.TestTokens;
@@ -475,7 +476,7 @@ class ClientPackagesTest {
                 Optional.of(authority.files("node", ClientAuth.WANT)),
                 Optional.empty(),
                 Optional.empty(),
-                false);
+                TestNodes.exposure(false));
         try (TestCluster secured = TestCluster.start(root, 3, node -> security)) {
             String urls = urls("https", secured::address, secured.leader() + 1);
             String ca = "ca=" + authority.ca();

@@ -8,7 +8,7 @@ import io.locker.remote.ClusterAdminClient;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.OneAtATime;
-import io.locker.server.ServerConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.remote.TestCluster;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.TestServer;
@@ -70,7 +70,7 @@ final class NamesakeTest {
         List<LockerServer> nodes = new ArrayList<>();
         for (NodeAddress self : names) {
             nodes.add(
-                    LockerServer.start(ServerConfig.member(root.resolve(Integer.toString(nodes.size())), self, names)));
+                    TestNodes.start(TestNodes.member(root.resolve(Integer.toString(nodes.size())), self, names)));
         }
         Await.until(
                 Await.EVENTUALLY,

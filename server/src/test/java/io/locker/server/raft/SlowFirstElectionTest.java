@@ -8,7 +8,7 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.storage.LogManager;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
-import io.locker.server.ServerConfig;
+import io.locker.server.TestNodes;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.TestServers;
 import java.lang.reflect.Field;
@@ -43,7 +43,7 @@ final class SlowFirstElectionTest {
             }
             return true;
         });
-        try (LockerServer server = LockerServer.start(ServerConfig.alone(root, address))) {
+        try (LockerServer server = TestNodes.start(TestNodes.alone(root, address))) {
             assertThat(timedOut).isDone();
             started.complete(true);
             Await.get(server.ready());

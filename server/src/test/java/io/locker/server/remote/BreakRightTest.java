@@ -11,7 +11,7 @@ import io.locker.api.NotPermittedException;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.SecurityConfig;
-import io.locker.server.ServerConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.access.AccessFiles;
 import io.locker.server.access.Principal;
 import io.locker.server.access.TestTokens;
@@ -50,9 +50,9 @@ final class BreakRightTest {
                         .map(user -> TestTokens.line(new Principal(user), token(user)))
                         .toList());
         Optional<AccessFiles> access = Optional.of(new AccessFiles(rules, Optional.of(tokens)));
-        LockerServer server = LockerServer.start(
-                ServerConfig.alone(folder.resolve("data"), address),
-                new SecurityConfig(access, Optional.empty(), Optional.empty(), Optional.empty(), false));
+        LockerServer server = TestNodes.start(
+                TestNodes.alone(folder.resolve("data"), address),
+                new SecurityConfig(access, Optional.empty(), Optional.empty(), Optional.empty(), TestNodes.exposure(false)));
         Await.until("the node serves", () -> server.status().serves());
         return server;
     }

@@ -9,6 +9,7 @@ import io.locker.remote.ClusterAdminClient.Health;
 import io.locker.remote.ClusterAdminClient.Node;
 import io.locker.remote.ClusterAdminClient.Role;
 import io.locker.server.SecurityConfig;
+import io.locker.server.TestNodes;
 import io.locker.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ final class ClusterAdministrationTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.of(root.resolve("audit-" + node)),
-                        false));
+                        TestNodes.exposure(false)));
     }
 
     @Test

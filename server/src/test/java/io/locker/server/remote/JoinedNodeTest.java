@@ -8,6 +8,7 @@ import io.locker.api.Hold;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.ServerConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.engine.ServerLimits;
 import io.locker.server.raft.LeaderPin;
 import io.locker.testkit.Await;
@@ -43,9 +44,9 @@ final class JoinedNodeTest {
                 new ServerConfig.Cluster(List.of(first, joined), false, Duration.ofMillis(500), "");
         ServerConfig joining =
                 new ServerConfig(root.resolve("joined"), joined, joined.host(), cluster, ServerLimits.defaults());
-        try (LockerServer old = LockerServer.start(ServerConfig.alone(root.resolve("first"), first))) {
+        try (LockerServer old = TestNodes.start(TestNodes.alone(root.resolve("first"), first))) {
             Await.get(old.ready(), SOON);
-            try (LockerServer fresh = LockerServer.start(joining);
+            try (LockerServer fresh = TestNodes.start(joining);
                     Locker locker = Locker.open("locker://" + first.grpc(), patient)) {
                 Hold hold = locker.lock("a").acquire();
                 LeaderPin pin = new LeaderPin();

@@ -3,6 +3,7 @@ package io.locker.server.remote;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.ServerConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.engine.ServerLimits;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.FaultProxy;
@@ -30,7 +31,7 @@ public final class MisroutedCluster implements AutoCloseable {
             proxies.add(new FaultProxy(new InetSocketAddress(NAME, node.peerPort()), node.peerPort()));
             proxies.add(new FaultProxy(new InetSocketAddress(NAME, node.grpcPort()), other.grpcPort()));
             proxies.add(new FaultProxy(new InetSocketAddress(NAME, node.httpPort()), other.httpPort()));
-            servers.add(LockerServer.start(new ServerConfig(
+            servers.add(TestNodes.start(new ServerConfig(
                     root.resolve("node-" + servers.size()), node, "127.0.0.1", cluster, ServerLimits.defaults())));
         }
     }

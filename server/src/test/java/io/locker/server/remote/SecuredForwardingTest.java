@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.internal.tls.TlsContexts;
 import io.locker.server.SecurityConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.access.AccessFiles;
 import io.locker.server.access.Principal;
 import io.locker.server.access.TestTokens;
@@ -60,7 +61,7 @@ final class SecuredForwardingTest {
                 Optional.of(clients.files("front", ClientAuth.WANT)),
                 peers,
                 Optional.empty(),
-                false);
+                TestNodes.exposure(false));
     }
 
     @Test

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.SecurityConfig;
-import io.locker.server.ServerConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.access.AccessFiles;
 import io.locker.server.access.Principal;
 import io.locker.server.access.TestTokens;
@@ -75,8 +75,8 @@ final class SecuredHttpTest {
                 Optional.of(authority.files("node", ClientAuth.WANT)),
                 Optional.empty(),
                 Optional.empty(),
-                false);
-        server = LockerServer.start(ServerConfig.alone(folder.resolve("data"), address), security);
+                TestNodes.exposure(false));
+        server = TestNodes.start(TestNodes.alone(folder.resolve("data"), address), security);
         Await.until("the node serves", () -> server.status().serves());
         trusting = HttpClient.newBuilder().sslContext(trust(authority.ca())).build();
     }

@@ -3,7 +3,7 @@ package io.locker.server.remote;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.SecurityConfig;
-import io.locker.server.ServerConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.access.AccessFiles;
 import io.locker.server.access.Principal;
 import io.locker.server.access.TestTokens;
@@ -36,8 +36,8 @@ public final class SecuredNode implements AutoCloseable {
                 Optional.of(authority.files("node", ClientAuth.WANT)),
                 Optional.empty(),
                 Optional.of(folder.resolve("audit.log")),
-                false);
-        server = LockerServer.start(ServerConfig.alone(folder.resolve("data"), address), security);
+                TestNodes.exposure(false));
+        server = TestNodes.start(TestNodes.alone(folder.resolve("data"), address), security);
         Await.until("the node serves", () -> server.status().serves());
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.SecurityConfig;
-import io.locker.server.ServerConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.tls.ClientAuth;
 import io.locker.server.tls.TlsFiles;
 import io.locker.testkit.Await;
@@ -37,9 +37,9 @@ class SecuredPeersTest {
 
     private LockerServer start(int node, Optional<TlsFiles> peers) {
         SecurityConfig security =
-                new SecurityConfig(Optional.empty(), Optional.empty(), peers, Optional.empty(), false);
-        LockerServer server = LockerServer.start(
-                ServerConfig.member(folder.resolve("data-" + node), addresses.get(node), addresses), security);
+                new SecurityConfig(Optional.empty(), Optional.empty(), peers, Optional.empty(), TestNodes.exposure(false));
+        LockerServer server = TestNodes.start(
+                TestNodes.member(folder.resolve("data-" + node), addresses.get(node), addresses), security);
         running.add(server);
         return server;
     }

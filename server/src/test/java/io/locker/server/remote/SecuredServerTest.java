@@ -14,6 +14,7 @@ import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.SecurityConfig;
 import io.locker.server.ServerConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.access.AccessFiles;
 import io.locker.server.access.Principal;
 import io.locker.server.access.TestTokens;
@@ -69,8 +70,8 @@ class SecuredServerTest {
                 Optional.of(files),
                 Optional.empty(),
                 Optional.of(folder.resolve("audit.log")),
-                false);
-        LockerServer started = LockerServer.start(ServerConfig.alone(folder.resolve("data"), address), security);
+                TestNodes.exposure(false));
+        LockerServer started = TestNodes.start(TestNodes.alone(folder.resolve("data"), address), security);
         Await.until("the node serves", () -> started.status().serves());
         return started;
     }
@@ -262,11 +263,11 @@ class SecuredServerTest {
 
     @Test
     void aNodeDoesNotListenBeyondThisMachineWithoutProtection() {
-        ServerConfig config = ServerConfig.alone(folder.resolve("wide"), TestCluster.freeAddress());
+        ServerConfig config = TestNodes.alone(folder.resolve("wide"), TestCluster.freeAddress());
         ServerConfig wide =
                 new ServerConfig(config.data(), config.self(), "0.0.0.0", config.cluster(), config.limits());
 
-        assertThatThrownBy(() -> LockerServer.start(wide))
+        assertThatThrownBy(() -> TestNodes.start(wide))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("--insecure");
         assertThat(folder.resolve("wide")).doesNotExist();
@@ -280,10 +281,10 @@ class SecuredServerTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                false);
-        ServerConfig config = ServerConfig.alone(folder.resolve("data"), address);
+                TestNodes.exposure(false));
+        ServerConfig config = TestNodes.alone(folder.resolve("data"), address);
 
-        assertThatThrownBy(() -> LockerServer.start(config, security))
+        assertThatThrownBy(() -> TestNodes.start(config, security))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("nowhere");
         server = start(authority.files("node", ClientAuth.NONE));

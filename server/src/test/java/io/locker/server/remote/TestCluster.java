@@ -3,7 +3,7 @@ package io.locker.server.remote;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.SecurityConfig;
-import io.locker.server.ServerConfig;
+import io.locker.server.TestNodes;
 import io.locker.server.engine.ServerStatus;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.TestServers;
@@ -35,7 +35,7 @@ public final class TestCluster implements AutoCloseable {
 
     /** Starts a new cluster, and waits until one of its nodes serves. */
     public static TestCluster start(Path root, int nodes) {
-        return start(root, nodes, node -> SecurityConfig.none());
+        return start(root, nodes, node -> TestNodes.unprotected());
     }
 
     /** Starts a new cluster whose nodes are protected, and waits until one of them serves. */
@@ -59,8 +59,8 @@ public final class TestCluster implements AutoCloseable {
     public void start(int node) {
         running.put(
                 node,
-                LockerServer.start(
-                        ServerConfig.member(root.resolve("node-" + node), addresses.get(node), addresses),
+                TestNodes.start(
+                        TestNodes.member(root.resolve("node-" + node), addresses.get(node), addresses),
                         security.apply(node)));
     }
 

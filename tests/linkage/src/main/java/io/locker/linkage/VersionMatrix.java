@@ -2,7 +2,11 @@ package io.locker.linkage;
 
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
+import io.locker.server.SecurityConfig;
 import io.locker.server.ServerConfig;
+import io.locker.server.engine.ServerLimits;
+import io.locker.server.http.HttpLimits;
+import io.locker.server.http.UiSettings;
 import io.locker.testsupport.server.EtcdLaunchConfig;
 import io.locker.testsupport.server.KafkaLaunchConfig;
 import io.locker.testsupport.server.MongoLaunchConfig;
@@ -13,8 +17,11 @@ import io.locker.testsupport.server.ServerLaunchConfig;
 import io.locker.testsupport.server.TestServers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.opentest4j.TestAbortedException;
 
@@ -48,7 +55,7 @@ final class VersionMatrix {
                 new NodeAddress("127.0.0.1", TestServers.freePort(), TestServers.freePort(), TestServers.freePort());
         addresses.add("locker://" + node.grpc());
         boolean passed = true;
-        try (LockerServer server = LockerServer.start(ServerConfig.alone(work.resolve("server"), node))) {
+        try (LockerServer server = startUnprotected(alone(work.resolve("server"), node))) {
             server.ready().get(PATIENCE_MINUTES, TimeUnit.MINUTES);
             for (String column : columns) {
                 System.out.println("== The libraries of Spring Boot " + column);
@@ -80,5 +87,17 @@ final class VersionMatrix {
             process.destroyForcibly();
         }
         return process.waitFor() == 0;
+    }
+
+    private static ServerConfig alone(Path data, NodeAddress self) {
+        ServerConfig.Cluster cluster = new ServerConfig.Cluster(List.of(self), true, Duration.ofMillis(500), "");
+        return new ServerConfig(data, self, self.host(), cluster, ServerLimits.defaults());
+    }
+
+    private static LockerServer startUnprotected(ServerConfig config) {
+        SecurityConfig.Exposure local = new SecurityConfig.Exposure(false, Set.of(), UiSettings.Mode.OFF, false);
+        SecurityConfig none =
+                new SecurityConfig(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), local);
+        return LockerServer.start(config, none, HttpLimits.defaults());
     }
 }

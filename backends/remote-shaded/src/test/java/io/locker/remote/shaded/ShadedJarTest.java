@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
+import io.locker.server.SecurityConfig;
 import io.locker.server.ServerConfig;
+import io.locker.server.engine.ServerLimits;
+import io.locker.server.http.HttpLimits;
+import io.locker.server.http.UiSettings;
 import io.locker.testkit.Await;
 import io.locker.testkit.ChildJvm;
 import io.locker.testkit.TestProcess;
@@ -12,7 +16,10 @@ import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,7 +71,7 @@ final class ShadedJarTest {
     private String run(List<String> entries) throws IOException {
         NodeAddress self =
                 new NodeAddress("127.0.0.1", TestServers.freePort(), TestServers.freePort(), TestServers.freePort());
-        try (LockerServer server = LockerServer.start(ServerConfig.alone(root, self))) {
+        try (LockerServer server = startUnprotected(alone(root, self))) {
             Await.until("the node serves", () -> server.status().serves());
             return TestProcess.command(
                             ChildJvm.java(),
@@ -112,5 +119,17 @@ final class ShadedJarTest {
                 .singleElement()
                 .asString()
                 .contains("<artifactId>locker-core</artifactId>");
+    }
+
+    private static ServerConfig alone(Path data, NodeAddress self) {
+        ServerConfig.Cluster cluster = new ServerConfig.Cluster(List.of(self), true, Duration.ofMillis(500), "");
+        return new ServerConfig(data, self, self.host(), cluster, ServerLimits.defaults());
+    }
+
+    private static LockerServer startUnprotected(ServerConfig config) {
+        SecurityConfig.Exposure local = new SecurityConfig.Exposure(false, Set.of(), UiSettings.Mode.OFF, false);
+        SecurityConfig none =
+                new SecurityConfig(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), local);
+        return LockerServer.start(config, none, HttpLimits.defaults());
     }
 }

@@ -21,7 +21,7 @@ final class ClusterIds {
     public static void main(String[] args) throws Exception {
         Path out = Path.of(args[0]);
         Path data = Path.of(args[1]);
-        run(ServerConfig.alone(data.resolve("founder"), node(17_432)), out.resolve("founder"));
+        run(ServerScenario.alone(data.resolve("founder"), node(17_432)), out.resolve("founder"));
 
         NodeAddress self = node(17_442);
         ServerConfig.Cluster cluster = new ServerConfig.Cluster(List.of(self), true, Duration.ofMillis(500), "second");
@@ -37,7 +37,7 @@ final class ClusterIds {
     }
 
     private static void run(ServerConfig config, Path out) throws Exception {
-        try (LockerServer server = LockerServer.start(config)) {
+        try (LockerServer server = ServerScenario.startUnprotected(config)) {
             server.ready().get();
             Await.until(
                     "the node has an id", () -> !server.log().clusterId().id().isEmpty());
