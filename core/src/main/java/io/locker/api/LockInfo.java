@@ -12,6 +12,9 @@ import java.util.Optional;
  * they can pass the lock on without telling the backend. The purpose, time and token of an exclusive holder are those
  * of the first hold of such a series. Once the time shown is over half a second, the next hold gets a grant of its own.
  *
+ * <p>On the lock server, the lists have at most the first 1,000 waiters, and only the holders and waiters that fit into
+ * one response. A response has about 1 MB on a node of 64 MB, and 8 MB from a heap of 350 MB.
+ *
  * @param name the name of the lock
  * @param limit the total number of permits if the lock is in use as a semaphore; 0 for a lock with modes
  * @param holders the holders; empty if the lock is free

@@ -1,6 +1,11 @@
 /**
  * Merging: the operations that callers submit under one name are collected, sent with claims, and applied by the
  * current holder of the lock.
+ *
+ * <p>{@code MergeQueue} gathers what a process submits under one name, and {@code ClaimLoop} sends one claim at a time
+ * with that work as its payload. The process that gets the lock runs a {@code MergeTurn} of up to 32 <i>rounds</i>.
+ * Each round applies the operations of that process and of all waiting claims. The results reach the claims' owners as
+ * notes in the lock.
  */
 @NullMarked
 @org.jetbrains.annotations.ApiStatus.Internal

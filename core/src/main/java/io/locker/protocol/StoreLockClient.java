@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * if one is lost, the poll at {@link #due} finds the same change.
  *
  * <p>Times are nanoseconds of one monotonic clock. This class is not thread-safe.
+ *
+ * <p>A swap that adds a claim lists the posted operations that the client has seen, and the store refuses the swap if
+ * the inbox contains any others. So no claim overtakes one that was posted earlier. After three refused swaps, the
+ * client posts its claim instead.
  */
 public final class StoreLockClient {
     /*

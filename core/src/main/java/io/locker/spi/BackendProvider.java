@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
  * has to add a dependency.
  *
  * <p>A provider may be loaded only to query its schemes, so it must not load a driver before {@link #open} is called.
+ *
+ * <p>If a backend has its own {@code module-info.java}, {@code Locker.open} finds it on the module path without a
+ * {@code requires}. But if the backend needs a module of the JDK that the program does not require, start Java with
+ * {@code --add-modules} and the name of the backend's module.
  */
 public interface BackendProvider {
 

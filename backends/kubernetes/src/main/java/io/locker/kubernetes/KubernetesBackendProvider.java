@@ -16,6 +16,9 @@ import java.util.Set;
  * <p>Parameters: {@code prefix}, which separates sets of locks in one namespace; {@code kubeconfig} and
  * {@code context}; {@code tokenFile}; {@code ca}, {@code cert} and {@code key}, which name PEM files. A password
  * supplier supplies the bearer token.
+ *
+ * <p>With a pod's service account, the client connects directly. With a kubeconfig that has a {@code proxy-url}, it
+ * always uses that proxy. Otherwise it tries the proxies of the process, and then a direct connection.
  */
 public final class KubernetesBackendProvider implements BackendProvider {
 

@@ -17,6 +17,8 @@ import java.util.Set;
  * {@code ca}, a PEM file of the certificates to trust; {@code cert} and {@code key}, the client's PEM files; and those
  * of MongoDB's connection strings that say how to connect, such as {@code replicaSet}, {@code authSource} and
  * {@code tls}.
+ *
+ * <p>On a sharded cluster, each poll is also a write. A holder's {@code onContended} callback can come late there.
  */
 @org.jetbrains.annotations.ApiStatus.Internal
 public final class MongoBackendProvider implements BackendProvider {

@@ -12,6 +12,13 @@ import java.util.Set;
  * directs the client to the leader. {@code lockers:} uses TLS. Parameters: {@code token} or {@code tokenFile}, the
  * client's access token; {@code ca}, a PEM file of the certificates to trust; {@code cert} and {@code key}, PEM files
  * of the client's own certificate.
+ *
+ * <p>If you redeploy an application without restarting the JVM, the old application's classes can stay in memory. To
+ * free that memory, configure your application server to renew its worker threads after each redeploy, or restart the
+ * JVM.
+ *
+ * <p>A client moves to another node if its node has been silent for half of the request timeout or half of the client's
+ * shortest lease, whichever is less. Each further node that does not respond adds 0.4 s.
  */
 public final class RemoteBackendProvider implements BackendProvider {
 

@@ -17,6 +17,12 @@ import java.util.Set;
  * log in with; {@code acl}, {@code creator} or {@code open}; {@code sessionTimeout}, a duration or a number of
  * milliseconds; {@code ca}, a PEM file of the certificates to trust; {@code cert} and {@code key}, PEM files with the
  * client's certificate and key, or {@code keyStore}, a single file with both.
+ *
+ * <p>A connecting client tries the servers in turn, and can lose 2 s or more on each that does not answer. The default
+ * request timeout of 5 s is long enough if one server out of three is silent, or two out of five. With seven servers,
+ * set the request timeout to 8 s, so that a client can connect while three are silent.
+ *
+ * <p>The names of all locks that are in use at one time must together fit into 64 MiB.
  */
 @org.jetbrains.annotations.ApiStatus.Internal
 public final class ZooKeeperBackendProvider implements BackendProvider {

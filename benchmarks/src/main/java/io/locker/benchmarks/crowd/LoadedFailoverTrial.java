@@ -15,7 +15,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.logging.LogManager;
 
-/** Kills the leader of three nodes that have many held locks and the heap of a pod, and counts the lost holds. */
+/**
+ * Kills the leader of three nodes that have many held locks and the heap of a pod, and counts the lost holds.
+ *
+ * <p>By default, it kills and restarts the leader three times, while 100 Java clients hold 100,000 locks in 3,000
+ * sessions. It observes each failover for a lease. The nodes have the heap and the collector of a pod of
+ * {@code deploy/kubernetes/locker.yaml}. Nothing enforces the pod's limit, so compare the peak memory with
+ * {@code --memory}. {@code --collector=Serial} is what Java would choose in such a pod.
+ */
 public final class LoadedFailoverTrial implements Trial {
     private final List<String> javaOptions = new ArrayList<>();
     private final HoldingClients.Size size;

@@ -24,7 +24,67 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opentest4j.TestAbortedException;
 
-/** Measures the fault matrix. Faults mostly wait, so set-ups run side by side. */
+/**
+ * Measures the fault matrix. Faults mostly wait, so set-ups run side by side.
+ *
+ * <p>A run appends each outcome to {@code faults.tsv}, and the tables to {@code faults.md}. A set-up without its server
+ * is skipped.
+ *
+ * <p>The settings:
+ *
+ * <ul>
+ *   <li>{@code --backends}: {@code single}, {@code replicated}, or set-ups such as
+ *       {@code redis,redisson,kafka-cluster}.
+ *   <li>{@code --faults}: only some faults, such as {@code pause,leader-killed}.
+ *   <li>{@code --repeats}: the victims of each network fault on a single server.
+ *   <li>{@code --lanes}: how many victims use a single server at a time.
+ *   <li>{@code --failovers}: the injections of each fault into a replicated set-up, which take one to two minutes each.
+ *   <li>{@code --minutes}: the time budget. Each fault is injected at least once, but repeated only while over two
+ *       minutes remain.
+ *   <li>{@code --parallel}: how many set-ups run at a time.
+ *   <li>{@code --results}: the directory for both files and the clients' logs; each run overwrites them.
+ * </ul>
+ *
+ * <p>The page {@code docs/evidence/fault-matrix.md} defines the outcomes. A fault begins 2 to 12 s after its victim has
+ * started. Each network fault has its own proxy and moment, whereas a signal hits all victims of a server together.
+ *
+ * <ul>
+ *   <li>The next grant on a single server is that of a free lock to the victim, or after a kill, that of the victim's
+ *       lock to the rival. Every second victim stays idle instead, because requests can reveal a dead connection.
+ *   <li>The check for violations misses an overlap that is shorter than a message between the processes.
+ *       {@code FaultMatrixTest} shows that it finds a planted second holder. The peers' locks have no tokens.
+ *       Redisson's {@code isHeldByCurrentThread()} asks the server, so a holder that is cut off gets no answer, which
+ *       is no violation.
+ *   <li>Servers keep their default timeouts. Redis has {@code appendonly yes}, MariaDB flushes each commit, and a
+ *       single Kafka has {@code replication=1}. A single MongoDB is a replica set of one. On Kubernetes, the faults hit
+ *       the API server, and not its etcd. Curator has a session of 40 s, and retries with
+ *       {@code ExponentialBackoffRetry(1000, 3)}.
+ * </ul>
+ *
+ * <p>A replicated set-up has three nodes, except for these. A client's address names all servers.
+ *
+ * <ul>
+ *   <li>Redis with Sentinel: a primary, a replica, and three Sentinels with a quorum of two.
+ *   <li>Redis Cluster: three primaries, each with a replica.
+ *   <li>PostgreSQL: a primary and a streaming standby, which the benchmark promotes 10 s after the fault began. A new
+ *       standby replaces the old primary after 40 s.
+ * </ul>
+ *
+ * <p>On replicated set-ups:
+ *
+ * <ul>
+ *   <li>The leader is the server that writes Locker's data. On Kafka, each node is a broker and a controller, and the
+ *       topic has one partition.
+ *   <li>In a partition, proxies hold back all data between nodes, while clients still reach them all. The proxies
+ *       deliver at once when it ends, whereas a real network waits for TCP's next retransmission.
+ *   <li>In a rolling restart, each server shuts down cleanly and starts again, the leader last. PostgreSQL and Redis
+ *       promote no replica.
+ *   <li>A failover hits the rival too. Holds are judged a lease plus 5 s after all servers are healthy again, so that a
+ *       returning leader has time to do harm. Until then, one victim stays idle. The other keeps taking new locks, and
+ *       hands each to the rival after half a second. Each such hand-over is checked for a violation, and the longest
+ *       wait for a free lock is the next grant.
+ * </ul>
+ */
 public final class FaultMatrixTrial implements Trial {
     /** Set-ups start one at a time, so that their JVMs do not starve each other. One that hangs is passed. */
     private static final Duration TURN_TO_START = Duration.ofMinutes(1);

@@ -30,7 +30,37 @@ import java.util.Objects;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Times each feature through Java on each backend, and through the other interfaces on the last backend. */
+/**
+ * Times each feature through Java on each backend, and through the other interfaces on the last backend.
+ *
+ * <p>The method:
+ *
+ * <ul>
+ *   <li>Calls follow each other at once, and do no work. Ticks are therefore offered ahead of their time. Free locks
+ *       and merge points have new names. The warm-up is short, so the times include code that is not yet compiled.
+ *   <li>Another client has the other holds, holds the listed locks, and runs each tick that is then skipped. The
+ *       callers and candidates of one row are threads of one client.
+ *   <li>A guarded write locks its rows, checks their tokens and updates them, in a PostgreSQL of its own.
+ *   <li>Spring and Quarkus use their annotations, and Spring lists locks with the actuator's endpoint.
+ *       {@code @WhileLeader} is not timed, because it pauses between two leads.
+ *   <li>The command starts a JVM for each call, and its job has {@code --once-per}. A listing by HTTP returns only the
+ *       names.
+ *   <li>On MongoDB, Locker deletes free locks later, so one row can include the requests of another. To avoid that,
+ *       select the row with {@code --features}.
+ * </ul>
+ *
+ * <p>The settings:
+ *
+ * <ul>
+ *   <li>{@code --backends}: where Java runs. The other interfaces run on the last of these backends, if they can use
+ *       it.
+ *   <li>{@code --interfaces}, {@code --features}: the further columns, and the rows, such as {@code spring,http} and
+ *       {@code tick,skip}.
+ *   <li>{@code --rounds}, {@code --millis}: the number of alternating rounds, and each cell's time in a round. An
+ *       earlier round does not count.
+ *   <li>{@code --warmup-millis}: how long each column takes plain locks before the rounds.
+ * </ul>
+ */
 public final class FeatureTrial implements Trial {
     private static final String USUAL_BACKENDS = "redis,postgresql,mongodb,etcd,zookeeper,locker";
 

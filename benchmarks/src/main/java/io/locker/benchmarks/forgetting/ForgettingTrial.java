@@ -21,6 +21,18 @@ import java.util.stream.Stream;
 /**
  * Counts second holders while Redis fails over or restarts again and again. All libraries use the same servers at the
  * same time, and so meet the same faults.
+ *
+ * <p>The method:
+ *
+ * <ul>
+ *   <li>Servers have Redis's defaults. Three Sentinels replace a killed primary after 2 s. A killed server starts again
+ *       a second after its kill or its replacement.
+ *   <li>Each library has four clients in one process. They compete for six lasting locks, which they hold for 0.1 to 4
+ *       s, and for about seven new names a second. A holder works in steps of 0.1 s, and asks its library after each
+ *       step whether the hold is still valid. Redisson's watchdog timeout is the lease.
+ *   <li>Two loops of {@code locker run} share one lock. A job works until a lease after the next fault, and needs up to
+ *       2 s to stop after TERM. A fault begins only when one job runs and the other waits.
+ * </ul>
  */
 public final class ForgettingTrial implements Trial {
     private static final List<String> HEAD = List.of(

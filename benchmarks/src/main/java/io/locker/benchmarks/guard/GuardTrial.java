@@ -24,6 +24,18 @@ import java.util.Optional;
 /**
  * Times an uncontended check and its commit, in this version and in a baseline. The two take short turns on one
  * connection, so that other load on the machine affects both alike. No commit waits for a disk.
+ *
+ * <p>The method:
+ *
+ * <ul>
+ *   <li>The two versions take turns of five transactions on one connection, and the fastest of each turn counts.
+ *       Without {@code --baseline}, this version is compared with itself, which shows the noise.
+ *   <li>No commit waits for a disk, and all checks use one hold, so the guard's own cost shows as clearly as possible.
+ *   <li>The optimizing compiler is turned off with {@code -XX:TieredStopAtLevel=1}, because it needs several seconds
+ *       for each case. To include it, omit the JVM's option and add {@code --warmup-millis=5000}.
+ *   <li>{@code --databases=h2,sqlite} selects databases. {@code --wait-millis=500} gives the hold a wait time below the
+ *       lock timeouts of H2 and SQLite, so that each check has to shorten them.
+ * </ul>
  */
 public final class GuardTrial implements Trial {
     private static final List<String> DATABASES = List.of("postgresql", "mariadb", "h2", "sqlite", "hsqldb", "derby");

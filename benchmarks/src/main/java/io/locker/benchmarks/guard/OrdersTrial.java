@@ -27,6 +27,12 @@ import java.util.concurrent.ThreadLocalRandom;
 /**
  * Times large orders on PostgreSQL under a multi-lock, beside row locks. The ways take turns on one server, which has
  * both the items and the locks. The run fails if an update was lost.
+ *
+ * <p>The server forces each commit to its disk. Run the benchmark with {@code -XX:TieredStopAtLevel=1}, because on two
+ * processors the optimizing compiler takes one of them for more than half a minute.
+ *
+ * <p>{@code --size}, {@code --items} and {@code --threads} change the shape. With the defaults, most pairs of orders
+ * share an item.
  */
 public final class OrdersTrial implements Trial {
     private final int items;

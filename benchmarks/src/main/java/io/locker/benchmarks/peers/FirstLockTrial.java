@@ -22,7 +22,20 @@ import java.util.Optional;
 import java.util.UUID;
 import org.opentest4j.TestAbortedException;
 
-/** Measures the processor time from the start of a JVM to its first lock, for Locker and its peers in turn. */
+/**
+ * Measures the processor time from the start of a JVM to its first lock, for Locker and its peers in turn.
+ *
+ * <p>The method:
+ *
+ * <ul>
+ *   <li>Each of the {@code --rounds} starts one JVM for each competitor, with Java's defaults or with
+ *       {@code --client-options}. An earlier round, which does not count, creates the tables and fills the file cache.
+ *   <li>The class path has only the competitor's own jars, because libraries search it for drivers and optional
+ *       features. SLF4J discards its log. No connection uses TLS.
+ *   <li>The time is that of all threads, with the compilers and the garbage collector. Linux reports it in steps of 10
+ *       ms.
+ * </ul>
+ */
 public final class FirstLockTrial implements Trial {
     private static final String ALL = "redis,postgresql,mysql,etcd,zookeeper,locker,h2,kubernetes,mongodb,dynamodb";
 

@@ -24,6 +24,28 @@ import java.util.stream.Stream;
  *
  * <p>The part {@code everyday} is an {@link EverydayTrial}. In the part {@code contests}, each competitor gets new
  * processes for each round, because those of all would not fit into a small machine at once.
+ *
+ * <p>After each round, the benchmark rewrites the plot, a data file with the figures of every round, and the tables for
+ * which the page has a marker, such as {@code <!-- generated: costs -->}. If a competitor fails, the others go on, and
+ * a final error says how to repeat its rows.
+ *
+ * <p>The settings:
+ *
+ * <ul>
+ *   <li>{@code --page}: the page to write; without it, the tables are only printed.
+ *   <li>{@code --peers}: backends or competitors, such as {@code redis,locker-etcd,jetcd}. The other rows keep their
+ *       figures.
+ *   <li>{@code --warmup}: the warm-up of each competitor, in seconds.
+ *   <li>{@code --rounds}, {@code --millis}: the number and length of the rounds.
+ *   <li>{@code --lease}: the lease or session timeout in seconds, instead of each library's default. jetcd has none,
+ *       and gets 30.
+ *   <li>{@code --delay}: the milliseconds that a proxy adds to each round trip. Such a run fills the tables whose
+ *       markers end in {@code -network}.
+ *   <li>{@code --patience}: by how many seconds a client process may be late before its competitor has failed.
+ *   <li>{@code --fsync=both}: makes Redis force each write to its disk too.
+ *   <li>{@code --redis}, {@code --postgresql}, {@code --mysql}: the address of a running server, without TLS. Its
+ *       processor time is not measured.
+ * </ul>
  */
 public final class LibrariesTrial implements Trial {
     static final List<Competitor> OFFERED = Stream.of(Competitor.values())

@@ -20,7 +20,28 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Times multi-locks beside Redisson's and Curator's: on new names, and among clients whose sets overlap. */
+/**
+ * Times multi-locks beside Redisson's and Curator's: on new names, and among clients whose sets overlap.
+ *
+ * <p>The method:
+ *
+ * <ul>
+ *   <li>Free locks have new names in each cycle. The first column is one plain lock.
+ *   <li>Overlapping sets are drawn at random from ten times as many names. Each client has its own connections and one
+ *       thread, and does no work under the locks. All clients are in the benchmark's own JVM.
+ * </ul>
+ *
+ * <p>The settings:
+ *
+ * <ul>
+ *   <li>{@code --peers}: backends or competitors, such as {@code redis,locker-zookeeper}.
+ *   <li>{@code --names}, {@code --overlapping}: the sizes of the free and of the overlapping sets.
+ *   <li>{@code --clients}: the number of clients whose sets overlap.
+ *   <li>{@code --millis}: the length of each case. A case lasts longer if one cycle does.
+ *   <li>{@code --warmup}: the warm-up of each competitor, in seconds.
+ *   <li>{@code --delay}: the milliseconds that the proxy adds.
+ * </ul>
+ */
 public final class MultiLockTrial implements Trial {
     private static final String ALL = "redis,postgresql,mysql,etcd,zookeeper,locker,mongodb";
     private static final List<Competitor> OFFERED = List.of(

@@ -4,7 +4,12 @@ import io.locker.Locker;
 import java.util.concurrent.locks.Lock;
 import org.springframework.integration.support.locks.ExpirableLockRegistry;
 
-/** The {@link LockerLockRegistry} for Spring Integration 6.5, which has no time to live for a single lock. */
+/**
+ * The {@link LockerLockRegistry} for Spring Integration 6.5, which has no time to live for a single lock.
+ *
+ * <p>Spring Integration 6.5 and 7 have separate registry classes, because {@code LockRegistry} has a type parameter
+ * only in 7.
+ */
 @SuppressWarnings("rawtypes") // the interface has no type parameter in 6.5, and reflection fails on one too many
 public final class LockerLockRegistry6 implements ExpirableLockRegistry {
     private final ThreadOwnedLocks locks;

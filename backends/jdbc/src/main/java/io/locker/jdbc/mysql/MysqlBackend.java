@@ -36,6 +36,9 @@ import java.util.Set;
  * <p>A compare-and-set is a stored procedure. No single statement can both advance the stripe and write the lock, and a
  * {@code DataSource} rarely allows several statements in one request. With a transaction that spans several round
  * trips, a frozen client would keep its stripes locked.
+ *
+ * <p>On MySQL and MariaDB, tables stand in for notifications, sequences and advisory locks. These servers have no
+ * notifications, no common form of sequences, and no advisory locks that end with a transaction.
  */
 final class MysqlBackend implements StoreBackend, BatchingStore, UpgradableSchema {
     private static final Set<Capability> CAN = Set.of(

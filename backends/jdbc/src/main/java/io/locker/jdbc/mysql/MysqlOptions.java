@@ -29,6 +29,13 @@ import javax.sql.DataSource;
  * <p>If the data source has Druid's SQL firewall, the client cannot create the procedures, so let an administrator
  * install them.
  *
+ * <p>After Liquibase's {@code drop-first} or Flyway's {@code clean}, the next client installs the tables again, and
+ * tokens go on rising.
+ *
+ * <p>If you connect through a proxy that assigns its own connection ids, limit the connections of Locker's user in the
+ * proxy. Behind such a proxy, the client cannot see that a timed-out request still hangs at the server. While commits
+ * hang, as when no semi-synchronous replica answers, the client therefore opens ever more connections.
+ *
  * @param prefix the prefix of table and procedure names; each prefix has a separate set of locks
  * @param lookAgain how often a waiter reads its lock, in case a wake-up was lost
  * @param connections the maximum number of Locker's own connections for requests

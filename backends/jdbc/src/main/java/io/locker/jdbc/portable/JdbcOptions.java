@@ -34,6 +34,9 @@ import javax.sql.DataSource;
  *
  * <p>If the {@code DataSource} connects to an H2 server, set {@code NETWORK_TIMEOUT} in its URL. Otherwise a connection
  * that the network drops silently is never freed.
+ *
+ * <p>After Liquibase's {@code drop-first} or Flyway's {@code clean}, the next client installs the table again, and
+ * tokens go on rising.
  */
 public final class JdbcOptions {
     private static final JdbcOptions DEFAULTS = new JdbcOptions("locker", ConnectionSource.DEFAULT_CONNECTIONS);

@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * {@code transactional.id.expiration.ms} (seven days). A holder that pauses for longer must initialize again, and the
  * guard then detects that it is stale. This class is not thread-safe.
  *
+ * <p>A consumer group is no substitute for this guard. A consumer that has lost its partition cannot commit offsets,
+ * but can still write to topics.
+ *
  * @param <K> the type of the records' keys
  * @param <V> the type of the records' values
  */

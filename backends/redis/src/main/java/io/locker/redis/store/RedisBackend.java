@@ -33,7 +33,17 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Locks in Redis. */
+/**
+ * Locks in Redis.
+ *
+ * <p>The client reads the eviction policy and the server's identity from the fields {@code maxmemory_policy} and
+ * {@code run_id} of {@code INFO}. If scripts may not call {@code INFO}, as on Redis Cloud, a failover behind the
+ * service's proxy is noticed only at the next heartbeat.
+ *
+ * <p>A held lock takes about 500 bytes, and a waiter or a session about 150.
+ *
+ * <p>While a cluster moves the slot of Locker's keys, holders keep their locks, but no client can acquire a free lock.
+ */
 public final class RedisBackend implements StoreBackend, BatchingStore {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 

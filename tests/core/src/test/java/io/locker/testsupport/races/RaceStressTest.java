@@ -5,7 +5,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the matrix of races on an ordinary JVM. */
+/**
+ * Runs the matrix of races on an ordinary JVM.
+ *
+ * <p>The test pauses threads at random. CI runs each scenario twice, and {@code -Pfull} 20 times. A failure names its
+ * scenario and seed. The seed fixes the variant but not the order of the threads, so explore that scenario with
+ * {@code tests/schedules/explore}.
+ */
 @Tag("ci")
 @Tag("scales")
 final class RaceStressTest {
