@@ -202,10 +202,10 @@ public record LockerOptions(
      * <ul>
      *   <li>On a store, a client that wants a kept lock waits longer than for another lock, because it must recall it
      *       first. Polling, {@code locker wait} and HTTP requests without a wait recall it too. If the lock is in use,
-     *       a try or a wait of under 100 ms can take half a second to fail, and may run the holder's {@code
-     *       onContended} callback.
-     *   <li>On {@code locker:}, {@code tryAcquire} can recall a kept lock only if its user has the right {@code
-     *       inspect}. Otherwise it reports the lock as busy.
+     *       a try or a wait of under 100 ms can take half a second to fail, and may run the holder's
+     *       {@code onContended} callback.
+     *   <li>On {@code locker:}, {@code tryAcquire} can recall a kept lock only if its user has the right
+     *       {@code inspect}. Otherwise it reports the lock as busy.
      *   <li>{@code breakHolds} and {@code locker unlock --force} recall a kept lock first. After a break through the
      *       server's HTTP or gRPC API, the keeping client may begin new holds until it learns of the break.
      *   <li>A lock that has been kept has gaps in its ticket numbers. While the lock is kept, nobody can use its name

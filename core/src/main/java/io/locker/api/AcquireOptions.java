@@ -85,8 +85,8 @@ public final class AcquireOptions {
      *
      * <p>The client sends twelve heartbeats per lease. With a lease under 3 s, it sends one every 250 ms, and at least
      * three per lease. On RabbitMQ, NIS and versioned stores without a clock, other clients judge by the heartbeats
-     * whether a holder is alive, so a client that holds or awaits a lock sends one at least every 4 s. On {@code
-     * kafka:}, a client has a session for each lease and partition.
+     * whether a holder is alive, so a client that holds or awaits a lock sends one at least every 4 s. On
+     * {@code kafka:}, a client has a session for each lease and partition.
      *
      * <p>If a heartbeat gets no answer, the client reconnects and tries the next host of its address. It does so after
      * the request timeout, or after half of the remaining lease if that is shorter. A pause that outlasts the lease

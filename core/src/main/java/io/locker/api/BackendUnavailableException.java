@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * <p>During an outage, a waiting acquire keeps waiting instead of throwing this exception. But if the outage outlasts
  * the lease, a waiting ticket or upgrade loses its place in the queue, and fails.
  *
- * <p>If a backend's own code has a bug, a call fails instead of waiting. It throws this exception, for which {@link
- * #mayPass()} is then false, or an {@link OutcomeUnknownException}. The logger {@code io.locker.client.Backend} has the
- * stack trace.
+ * <p>If a backend's own code has a bug, a call fails instead of waiting. It throws this exception, for which
+ * {@link #mayPass()} is then false, or an {@link OutcomeUnknownException}. The logger {@code io.locker.client.Backend}
+ * has the stack trace.
  */
 public final class BackendUnavailableException extends LockException {
     private static final long serialVersionUID = 1L;

@@ -39,10 +39,10 @@ import java.time.Instant;
  *
  * <h2>Records</h2>
  *
- * <p>The records of a job are the attached values of four further locks, which {@code locker ls} does not list: {@code
- * NAME~runs}, {@code NAME~ticks}, {@code NAME~interval} and {@code NAME~schedule}. On the lock server, the job's user
- * needs the same rights for them as for the job's own lock. Without those rights, {@code locker run --once-per} adds no
- * run to the history, and warns of that only with {@code --history} or {@code --overdue-after}.
+ * <p>The records of a job are the attached values of four further locks, which {@code locker ls} does not list:
+ * {@code NAME~runs}, {@code NAME~ticks}, {@code NAME~interval} and {@code NAME~schedule}. On the lock server, the job's
+ * user needs the same rights for them as for the job's own lock. Without those rights, {@code locker run --once-per}
+ * adds no run to the history, and warns of that only with {@code --history} or {@code --overdue-after}.
  *
  * <p>The history has the last 10 runs and the last successful run. The last run that died also stays until it is an
  * hour old, so that monitoring has time to notice it. Skipped runs are not recorded. If a run throws, the history has
@@ -187,8 +187,8 @@ public interface DistributedJob {
      * or has started goes on, and {@link #runNow} still runs.
      *
      * <p>A paused job shows the state of its last run. A pause does not clear an earlier missed tick: after the pause,
-     * the job is overdue again until its next run. On the lock server, a client that may not inspect the lock {@code
-     * NAME~schedule} runs the job in spite of the pause.
+     * the job is overdue again until its next run. On the lock server, a client that may not inspect the lock
+     * {@code NAME~schedule} runs the job in spite of the pause.
      *
      * @return false if the job was already paused
      * @throws InterruptedException if interrupted while another client updates the records

@@ -12,9 +12,9 @@ import java.util.Optional;
  * <p>A tick is missed if it was announced, and has not started after an hour or by the following tick. Ticks that fall
  * into a run or a pause are not missed, and a tick that starts after all no longer counts.
  *
- * <p>Nor is a tick missed if an instance ran it through Locker's provider for ShedLock, if a job of ShedLock or {@code
- * holdAtLeast} kept the lock taken at its time, or if it belonged to a schedule that a deploy has replaced. A job with
- * a fixed rate or delay has no ticks, and so no misses. It can still become overdue.
+ * <p>Nor is a tick missed if an instance ran it through Locker's provider for ShedLock, if a job of ShedLock or
+ * {@code holdAtLeast} kept the lock taken at its time, or if it belonged to a schedule that a deploy has replaced. A
+ * job with a fixed rate or delay has no ticks, and so no misses. It can still become overdue.
  *
  * <p>The count can be too low. While all instances are down, it includes at most 32 of the ticks that they miss. When
  * an instance starts again with the same schedule, it adds the others, up to 100,000. A caller of {@code runOnceFor}

@@ -78,18 +78,18 @@ public abstract sealed class LockException extends RuntimeException
      * <p>The backends throw these types:
      *
      * <ul>
-     *   <li>{@code postgresql:}, {@code mysql:}, {@code jdbc:}, {@code nis:} and {@code kubernetes:} throw a {@link
-     *       NotPermittedException}, for a refused login and for a missing permission.
-     *   <li>{@code mongodb:}, {@code dynamodb:}, {@code rabbitmq:} and {@code locker:} throw a {@link
-     *       BackendUnavailableException} for a refused login, and a {@code NotPermittedException} for a missing
+     *   <li>{@code postgresql:}, {@code mysql:}, {@code jdbc:}, {@code nis:} and {@code kubernetes:} throw a
+     *       {@link NotPermittedException}, for a refused login and for a missing permission.
+     *   <li>{@code mongodb:}, {@code dynamodb:}, {@code rabbitmq:} and {@code locker:} throw a
+     *       {@link BackendUnavailableException} for a refused login, and a {@code NotPermittedException} for a missing
      *       permission.
      *   <li>The others throw a {@code BackendUnavailableException} for both.
      * </ul>
      *
-     * <p>On {@code mongodb:}, {@code dynamodb:}, {@code zookeeper:} and {@code etcd:}, that {@code
-     * BackendUnavailableException} has a {@code NotPermittedException} as its cause. If the client has no password at
-     * all, {@code postgresql:} throws a {@code BackendUnavailableException}, and {@code mongodb:} a {@code
-     * NotPermittedException}.
+     * <p>On {@code mongodb:}, {@code dynamodb:}, {@code zookeeper:} and {@code etcd:}, that
+     * {@code BackendUnavailableException} has a {@code NotPermittedException} as its cause. If the client has no
+     * password at all, {@code postgresql:} throws a {@code BackendUnavailableException}, and {@code mongodb:} a
+     * {@code NotPermittedException}.
      *
      * @return true if this exception or one of its causes reports a refused login
      */

@@ -3,7 +3,6 @@ package io.locker.client;
 import io.locker.api.AcquireOptions;
 import io.locker.api.LockName;
 import io.locker.api.MultiHold;
-import io.locker.api.MultiLock;
 import io.locker.driver.ClientContext;
 import io.locker.driver.ClientThreads;
 import io.locker.hold.AcquireOptionValidation;

@@ -74,7 +74,8 @@ class StoreLockClientTest {
     private static LockRecord record(long revision, ClaimId... claims) {
         LockState state = new LockState(NAME);
         for (ClaimId id : claims) {
-            state.acquire(Claim.of(id, Demand.exclusive(), ClaimOrigin.NONE), OperationContext.atStore(0, LIMITS, false));
+            state.acquire(
+                    Claim.of(id, Demand.exclusive(), ClaimOrigin.NONE), OperationContext.atStore(0, LIMITS, false));
         }
         return new LockRecord(revision, 0, LockDocumentCodec.encode(state), List.of(), 0);
     }

@@ -205,8 +205,7 @@ class HoldEndingTest {
 
         @Test
         void cutsAReasonThatIsTooLong() {
-            StoredLockFixture small = new StoredLockFixture(
-                    TestLimits.ofSizes(3, 2, 1));
+            StoredLockFixture small = new StoredLockFixture(TestLimits.ofSizes(3, 2, 1));
             small.acquire(exclusive("a1"));
             small.breakHolds("ann", "stuck");
 

@@ -220,8 +220,8 @@ class LockGrantingTest {
 
         @Test
         void aWaiterBeyondTheLimitIsRefused() {
-            StoredLockFixture small =
-                    new StoredLockFixture(StateMachineLimits.defaults().with(new StateMachineLimits.LockLimits(1, 10, Integer.MAX_VALUE)));
+            StoredLockFixture small = new StoredLockFixture(
+                    StateMachineLimits.defaults().with(new StateMachineLimits.LockLimits(1, 10, Integer.MAX_VALUE)));
             small.acquire(exclusive("a1"));
             small.acquire(exclusive("b1"));
 
@@ -231,8 +231,8 @@ class LockGrantingTest {
 
         @Test
         void aClaimBeyondTheLimitIsRefused() {
-            StoredLockFixture small =
-                    new StoredLockFixture(StateMachineLimits.defaults().with(new StateMachineLimits.LockLimits(10, 2, Integer.MAX_VALUE)));
+            StoredLockFixture small = new StoredLockFixture(
+                    StateMachineLimits.defaults().with(new StateMachineLimits.LockLimits(10, 2, Integer.MAX_VALUE)));
             small.acquire(shared("a1"));
             small.acquire(shared("b1"));
 
@@ -243,8 +243,7 @@ class LockGrantingTest {
 
         @Test
         void anOverlongTextIsRefused() {
-            StoredLockFixture small = new StoredLockFixture(
-                    TestLimits.ofSizes(3, 2, 1));
+            StoredLockFixture small = new StoredLockFixture(TestLimits.ofSizes(3, 2, 1));
 
             assertThat(small.acquire(ClaimFixtures.withPayload("a1", "1234")))
                     .isEqualTo(

@@ -286,8 +286,7 @@ class LockTableTest {
 
         @Test
         void aClaimBeyondTheLimitIsRefused() {
-            LockTableFixture small = new LockTableFixture(
-                    TestLimits.ofSession(1, 10));
+            LockTableFixture small = new LockTableFixture(TestLimits.ofSession(1, 10));
             small.open("a");
             small.acquire("x", exclusive("a1"));
 
@@ -300,8 +299,7 @@ class LockTableTest {
 
         @Test
         void aClaimWithTooManyNamesIsRefused() {
-            LockTableFixture small = new LockTableFixture(
-                    TestLimits.ofSizes(9, 9, 2));
+            LockTableFixture small = new LockTableFixture(TestLimits.ofSizes(9, 9, 2));
             small.open("a");
 
             assertThat(small.acquireAll(exclusive("a1"), "x", "y")).isInstanceOf(Reply.Granted.class);

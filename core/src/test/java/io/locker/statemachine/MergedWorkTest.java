@@ -77,8 +77,7 @@ class MergedWorkTest {
 
         @Test
         void refusesAResultThatIsTooLong() {
-            StoredLockFixture small = new StoredLockFixture(
-                    TestLimits.ofSizes(3, 2, 1));
+            StoredLockFixture small = new StoredLockFixture(TestLimits.ofSizes(3, 2, 1));
             small.acquire(withPayload("a1", "1"));
             small.acquire(withPayload("b1", "2"));
 

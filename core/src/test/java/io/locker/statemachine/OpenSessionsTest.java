@@ -179,8 +179,7 @@ class OpenSessionsTest {
 
         @Test
         void areBounded() {
-            LockTableFixture small = new LockTableFixture(
-                    TestLimits.ofSession(10, 2));
+            LockTableFixture small = new LockTableFixture(TestLimits.ofSession(10, 2));
             small.open("a");
             small.apply(new Command.Withdraw(new RequestId("a", 1, 0), id("a1")));
             small.apply(new Command.Withdraw(new RequestId("a", 2, 0), id("a1")));

@@ -1,6 +1,5 @@
 package io.locker.examples;
 
-
 import io.locker.Locker;
 import io.locker.api.DistributedLock;
 import io.locker.api.DistributedLock.LockedAction;

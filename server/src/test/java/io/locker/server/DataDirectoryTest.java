@@ -93,8 +93,8 @@ final class DataDirectoryTest {
         Files.writeString(file, "the operator's");
         Map<String, String> before = FileTree.describe(folder);
 
-        assertThatThrownBy(() -> TestNodes.start(TestNodes.alone(folder, freeAddress()))
-                        .close())
+        assertThatThrownBy(() ->
+                        TestNodes.start(TestNodes.alone(folder, freeAddress())).close())
                 .isInstanceOf(LogException.class)
                 .hasMessageContaining("give the node an empty directory");
         assertThat(FileTree.describe(folder)).isEqualTo(before);

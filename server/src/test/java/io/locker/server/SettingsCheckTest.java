@@ -59,7 +59,12 @@ final class SettingsCheckTest {
     private void checkPeer(TlsFiles peers) {
         LockerServer.check(
                 TestNodes.alone(root.resolve("data"), TestCluster.freeAddress()),
-                new SecurityConfig(Optional.empty(), Optional.empty(), Optional.of(peers), Optional.empty(), TestNodes.exposure(false)));
+                new SecurityConfig(
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(peers),
+                        Optional.empty(),
+                        TestNodes.exposure(false)));
     }
 
     @Test

@@ -25,8 +25,8 @@ import org.apache.kafka.common.config.ConfigResource;
 /**
  * Examines the two topics of an address for {@code locker doctor}. It creates no topic, and appends nothing.
  *
- * <p>It does not check the version, the clock or the controllers. It checks the disks only if the user has {@code
- * Describe} on the cluster.
+ * <p>It does not check the version, the clock or the controllers. It checks the disks only if the user has
+ * {@code Describe} on the cluster.
  */
 final class KafkaExaminer {
     private static final int PORT = 9092;

@@ -16,9 +16,11 @@ final class CommandDecoder {
         return switch (call.getKindCase()) {
             case OPEN_SESSION -> openSession(call.getOpenSession());
             // These two commands do not validate the session id themselves.
-            case BEAT -> new Command.Heartbeat(ClaimId.checkSession(call.getBeat().getSession()));
+            case BEAT ->
+                new Command.Heartbeat(ClaimId.checkSession(call.getBeat().getSession()));
             case CLOSE_SESSION ->
-                new Command.CloseSession(ClaimId.checkSession(call.getCloseSession().getSession()));
+                new Command.CloseSession(
+                        ClaimId.checkSession(call.getCloseSession().getSession()));
             case ACQUIRE -> acquire(call.getAcquire());
             case WITHDRAW -> withdraw(call.getWithdraw());
             case RELEASE -> release(call.getRelease());

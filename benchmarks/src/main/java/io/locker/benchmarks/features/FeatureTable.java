@@ -41,7 +41,8 @@ final class FeatureTable {
                 Map.of("nanos", figures.nanos.percentiles(), "requests", figures.requests.median())));
         List<String> head = line("", Column::label);
         report.print("\nMedian requests of a call, with those to the guard's database:");
-        report.table(head, lines(cell -> Report.rate((double) figures(cell).requests.median())));
+        report.table(
+                head, lines(cell -> Report.rate((double) figures(cell).requests.median())));
         List<List<String>> times = lines(this::multiple);
         times.add(0, line("**the unit, in ms**", column -> Report.format("%.1f", unit(column) / 1e6)));
         report.print("Median time of a call, as a multiple of a plain lock in Java on the same backend:");

@@ -1,14 +1,14 @@
 package io.locker.benchmarks.features;
 
-import java.util.EnumMap;
-import java.util.Map;
 import io.locker.api.Hold;
 import io.locker.api.MultiHold;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 

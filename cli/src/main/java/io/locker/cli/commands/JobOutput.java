@@ -29,8 +29,8 @@ import java.util.Optional;
  * <ul>
  *   <li>{@code nextTick} is a time, and {@code missedTicks} lists the times of the latest missed ticks.
  *   <li>{@code paused} is null, or has the fields {@code by} and {@code at}.
- *   <li>{@code sinceLastSuccessMillis} counts from the end of the last successful run. It may be null, as may {@code
- *       periodMillis} and {@code overdueAfterMillis}.
+ *   <li>{@code sinceLastSuccessMillis} counts from the end of the last successful run. It may be null, as may
+ *       {@code periodMillis} and {@code overdueAfterMillis}.
  *   <li>{@code running} lists the recorded runs that are in progress, and {@code runs} the finished ones. A run's
  *       {@code ageMillis} counts from its start. {@code startedAt} comes from the clock of the host that ran the job.
  * </ul>

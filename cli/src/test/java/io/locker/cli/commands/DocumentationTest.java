@@ -49,7 +49,8 @@ final class DocumentationTest {
         @Test
         void areThoseOfTheProgram() {
             assertThat(COMMAND_ROW.matcher(section("Commands")).results().map(row -> row.group(1)))
-                    .containsExactlyInAnyOrderElementsOf(CommandHelpOptions.all().keySet());
+                    .containsExactlyInAnyOrderElementsOf(
+                            CommandHelpOptions.all().keySet());
         }
     }
 

@@ -19,15 +19,16 @@ final class ElementsTest {
     interface Ids extends Page<String, UUID> {}
 
     interface Signatures {
-        <T extends UUID> void ofIds(
-List<UUID> list, Set<? extends UUID> wildcard, Ids ids);
+        <T extends UUID> void ofIds(List<UUID> list, Set<? extends UUID> wildcard, Ids ids);
 
         <T extends UUID> void ofArraysAndPages(UUID[] array, T[] generic, Page<Long, T> page);
     }
 
     @Test
     void theTypeOfTheElementsIsFoundThroughGenerics() {
-        Type[] types = Stream.of(Signatures.class.getMethods()).flatMap(method -> Stream.of(method.getGenericParameterTypes())).toArray(Type[]::new);
+        Type[] types = Stream.of(Signatures.class.getMethods())
+                .flatMap(method -> Stream.of(method.getGenericParameterTypes()))
+                .toArray(Type[]::new);
 
         assertThat(Stream.of(types).map(type -> Elements.typeIn(type).orElseThrow()))
                 .allMatch(element -> Elements.classOf(element) == UUID.class);

@@ -11,9 +11,9 @@ import java.sql.SQLTimeoutException;
  * <p>The message names the other database session if the database tells it, and gives the statement that ends it. The
  * SQLSTATE and the error code are those of the cause, which is the database's own error.
  *
- * <p>Only PostgreSQL tells which session has the row. MariaDB and MySQL show other sessions to a user with the {@code
- * PROCESS} privilege, and H2 and HSQLDB to an administrator. On those databases, the message lists {@code candidates}
- * if several transactions are open. The other databases name no session.
+ * <p>Only PostgreSQL tells which session has the row. MariaDB and MySQL show other sessions to a user with the
+ * {@code PROCESS} privilege, and H2 and HSQLDB to an administrator. On those databases, the message lists
+ * {@code candidates} if several transactions are open. The other databases name no session.
  */
 public final class GuardTimeoutException extends SQLTimeoutException {
     private static final long serialVersionUID = 1L;

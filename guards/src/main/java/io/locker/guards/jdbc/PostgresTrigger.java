@@ -44,8 +44,8 @@ import java.util.regex.Pattern;
  * <p>The trigger rejects every {@code TRUNCATE} of the table or of one of its partitions, even with a valid token.
  * After you add a partition, run the script again, so that this also holds for the new partition. If a superuser ran
  * the script, it protects new partitions automatically. The trigger does not check the detaching or dropping of a
- * partition, or the truncating of a partition that is a foreign table. Nor does it check writes to child tables ({@code
- * INHERITS}), unless you run the script for each of them.
+ * partition, or the truncating of a partition that is a foreign table. Nor does it check writes to child tables
+ * ({@code INHERITS}), unless you run the script for each of them.
  */
 public final class PostgresTrigger {
     /** The setting that carries the token of a transaction. */

@@ -64,12 +64,12 @@ package io.locker.spring;
  * <ul>
  *   <li>Locker computes the lock's name twice, before and after binding, so keep its expressions free of side effects.
  *       If the two names differ, the binding has run without the right lock, so the request fails with an
- *       {@code IllegalStateException}. Load the protected data inside the method, and set
- *       {@code timing = AFTER_BINDING}.
+ *       {@code IllegalStateException}. Load the protected data inside the method, and set {@code timing =
+ *       AFTER_BINDING}.
  *   <li>If the lock's name uses an argument that your own resolver supplies, Locker calls that resolver early, possibly
  *       before the resolvers of earlier arguments. So if your resolver reads a thread-local value, such as the current
- *       tenant, set that value in a filter or an interceptor. If only another resolver can set it, choose
- *       {@code timing = AFTER_BINDING}.
+ *       tenant, set that value in a filter or an interceptor. If only another resolver can set it, choose {@code timing
+ *       = AFTER_BINDING}.
  *   <li>If the name uses an optional request parameter, and your own resolver supplies an earlier argument of the
  *       handler, send the request parameter in the query string. If it is in a submitted form, Locker does not see it
  *       before binding, and so the request fails.

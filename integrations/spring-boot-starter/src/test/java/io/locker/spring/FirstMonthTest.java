@@ -146,7 +146,8 @@ class FirstMonthTest {
                 .isEqualTo(added);
         assertThat(log.warnings()).allMatch(warning -> warning.contains(ANNOUNCED));
         assertThat(Files.readString(MANUAL.resolve("guide/testing.md"))).contains(ANNOUNCED);
-        assertThat(Files.readString(MANUAL.resolve("guide/leases-and-guards.md"))).contains(RESET);
+        assertThat(Files.readString(MANUAL.resolve("guide/leases-and-guards.md")))
+                .contains(RESET);
     }
 
     /** The properties of a test are a source of their own, above those of the application. */

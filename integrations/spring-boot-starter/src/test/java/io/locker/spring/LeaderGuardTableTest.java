@@ -31,8 +31,9 @@ class LeaderGuardTableTest {
 
     @Test
     void anApplicationThatInjectsTheGuardStartsWithItsTable() {
-        application.withBean(Relay.class).run(context -> assertThat(hasTable(context))
-                .isTrue());
+        application
+                .withBean(Relay.class)
+                .run(context -> assertThat(hasTable(context)).isTrue());
     }
 
     @Test

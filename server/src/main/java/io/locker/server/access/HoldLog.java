@@ -30,9 +30,9 @@ import java.util.function.LongSupplier;
  * An observer that logs one line of JSON on the leader whenever a hold begins or ends. A dedicated thread writes the
  * lines. If that thread falls behind, lines are dropped and counted, so that no client waits for the log.
  *
- * <p>A line has the lock, user, holder, purpose, mode, fencing token and an {@code event}: {@code granted}, {@code
- * converted}, {@code released}, {@code broken}, {@code expired} or {@code closed}. The observer needs some extra heap
- * for each hold.
+ * <p>A line has the lock, user, holder, purpose, mode, fencing token and an {@code event}: {@code granted},
+ * {@code converted}, {@code released}, {@code broken}, {@code expired} or {@code closed}. The observer needs some extra
+ * heap for each hold.
  */
 public final class HoldLog implements TableObserver, AutoCloseable {
     private static final int QUEUE = 10_000;

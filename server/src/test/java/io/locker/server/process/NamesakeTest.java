@@ -69,8 +69,7 @@ final class NamesakeTest {
     private static List<LockerServer> start(Path root, List<NodeAddress> names) {
         List<LockerServer> nodes = new ArrayList<>();
         for (NodeAddress self : names) {
-            nodes.add(
-                    TestNodes.start(TestNodes.member(root.resolve(Integer.toString(nodes.size())), self, names)));
+            nodes.add(TestNodes.start(TestNodes.member(root.resolve(Integer.toString(nodes.size())), self, names)));
         }
         Await.until(
                 Await.EVENTUALLY,

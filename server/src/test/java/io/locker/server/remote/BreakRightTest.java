@@ -52,7 +52,8 @@ final class BreakRightTest {
         Optional<AccessFiles> access = Optional.of(new AccessFiles(rules, Optional.of(tokens)));
         LockerServer server = TestNodes.start(
                 TestNodes.alone(folder.resolve("data"), address),
-                new SecurityConfig(access, Optional.empty(), Optional.empty(), Optional.empty(), TestNodes.exposure(false)));
+                new SecurityConfig(
+                        access, Optional.empty(), Optional.empty(), Optional.empty(), TestNodes.exposure(false)));
         Await.until("the node serves", () -> server.status().serves());
         return server;
     }

@@ -36,8 +36,8 @@ class SecuredPeersTest {
     private final List<LockerServer> running = new ArrayList<>();
 
     private LockerServer start(int node, Optional<TlsFiles> peers) {
-        SecurityConfig security =
-                new SecurityConfig(Optional.empty(), Optional.empty(), peers, Optional.empty(), TestNodes.exposure(false));
+        SecurityConfig security = new SecurityConfig(
+                Optional.empty(), Optional.empty(), peers, Optional.empty(), TestNodes.exposure(false));
         LockerServer server = TestNodes.start(
                 TestNodes.member(folder.resolve("data-" + node), addresses.get(node), addresses), security);
         running.add(server);

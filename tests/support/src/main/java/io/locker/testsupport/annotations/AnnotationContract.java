@@ -156,7 +156,8 @@ public abstract class AnnotationContract {
         one.bank().pay(1, () -> {});
         recordLaterHolder(1);
 
-        assertThatThrownBy(() -> one.bank().pay(1, AnnotationContract::never)).hasStackTraceContaining("StaleTokenException");
+        assertThatThrownBy(() -> one.bank().pay(1, AnnotationContract::never))
+                .hasStackTraceContaining("StaleTokenException");
         assertThat(isLocked(1)).isFalse();
     }
 
@@ -187,7 +188,8 @@ public abstract class AnnotationContract {
         one.bank().pay(1, () -> {});
         administer("alter table locker_guard drop column token");
 
-        assertThatThrownBy(() -> one.bank().pay(1, AnnotationContract::never)).hasMessageContainingAll("in a migration", "script=\"create");
+        assertThatThrownBy(() -> one.bank().pay(1, AnnotationContract::never))
+                .hasMessageContainingAll("in a migration", "script=\"create");
     }
 
     @Test
@@ -310,7 +312,8 @@ public abstract class AnnotationContract {
         });
 
         assertThat(ran).isTrue();
-        assertThatThrownBy(() -> bank.audit(List.of(new Payment(null)), AnnotationContract::never)).hasMessageContaining("is null");
+        assertThatThrownBy(() -> bank.audit(List.of(new Payment(null)), AnnotationContract::never))
+                .hasMessageContaining("is null");
     }
 
     @Test
@@ -361,7 +364,8 @@ public abstract class AnnotationContract {
         one.bank().pay(2, () -> {});
         recordLaterHolder(2);
 
-        assertThatThrownBy(() -> one.bank().transfer(1, 2, AnnotationContract::never)).hasStackTraceContaining("StaleTokenException");
+        assertThatThrownBy(() -> one.bank().transfer(1, 2, AnnotationContract::never))
+                .hasStackTraceContaining("StaleTokenException");
     }
 
     @Test
