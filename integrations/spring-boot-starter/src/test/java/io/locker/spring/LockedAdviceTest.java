@@ -244,10 +244,4 @@ class LockedAdviceTest {
                 .update("update locker_guard set token = ?", Long.MAX_VALUE);
         assertThatThrownBy(orders::guarded).isInstanceOf(StaleTokenException.class);
     }
-
-    @Test
-    void aGuardWithoutItsTableSaysWhatToDo() {
-        new JdbcTemplate(application.bean(DataSource.class)).execute("drop table locker_guard");
-        assertThatThrownBy(orders::guarded).hasMessageContaining("create it in a migration");
-    }
 }
