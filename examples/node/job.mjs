@@ -5,7 +5,6 @@ const nodes = (process.argv[2] ?? "localhost:7420").split(",");
 const work = ["first", "second", "third"];
 const write = async (token, text) => console.log(`${text} with token ${token}`);
 
-// region use
 const client = await new LockerClient(nodes, "locker.proto").open();
 try {
   const hold = await client.acquire("orders/42", { waitMillis: 10_000, purpose: "nightly" });
@@ -19,4 +18,3 @@ try {
 } finally {
   await client.close(); // also releases the lock after an exception
 }
-// endregion

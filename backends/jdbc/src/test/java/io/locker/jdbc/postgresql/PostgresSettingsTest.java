@@ -83,7 +83,10 @@ final class PostgresSettingsTest {
             use(store);
             use(store);
             assertThat(store.read(NAME).document()).isEqualTo("mine");
-            testSchema.run("drop function SCHEMA.locker_tell cascade");
+            testSchema.run("create function SCHEMA.refuse() returns trigger language plpgsql"
+                    + " as 'begin raise exception ''refused''; end'");
+            testSchema.run("create trigger refuse after insert on SCHEMA.locker_inbox"
+                    + " for each row execute function SCHEMA.refuse()");
             assertThatThrownBy(() -> store.post(NAME, List.of("claim"), Set.of("somebody")))
                     .isInstanceOf(BackendUnavailableException.class);
             assertThat(store.read(NAME).inbox()).isEmpty();
