@@ -60,7 +60,19 @@ final class PostgresInstallation {
               had_sequence boolean := to_regclass('@schema@.locker_revision') is not null;
               had_locks boolean := to_regclass('@schema@.locker_lock') is not null;
               keyless record;
+              other text;
             begin
+            -- An application's table that has one of Locker's names must not be altered or emptied.
+            select name into other from (values ('locker_schema', 'one'), ('locker_epoch', 'timeline'),
+                ('locker_lock', 'document'), ('locker_inbox', 'request'), ('locker_session', 'time_to_live'))
+                t (name, own_column)
+              where to_regclass('@schema@.' || name) is not null and not exists (select from pg_catalog.pg_attribute
+                where attrelid = to_regclass('@schema@.' || name) and attname = own_column);
+            if other is not null then
+              raise duplicate_table using
+                message = format('Another table named %s already exists; give Locker a schema of its own.', other);
+            end if;
+
             if not had_schema then
               create schema @schema@;
             elsif to_regclass('@schema@.locker_schema') is not null then

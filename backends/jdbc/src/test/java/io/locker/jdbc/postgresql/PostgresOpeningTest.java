@@ -215,6 +215,18 @@ final class PostgresOpeningTest {
         }
 
         @Test
+        void anApplicationsTableOfTheSameNameKeepsItsRows() {
+            testSchema.run("create schema SCHEMA");
+            testSchema.run("create table SCHEMA.locker_session as select 'gym' as id");
+
+            assertThatThrownBy(() -> PostgresTestSchema.open(testSchema.address(), TIMEOUT))
+                    .hasMessageContaining("locker_session already exists");
+
+            assertThat(testSchema.queryColumn("select id from SCHEMA.locker_session"))
+                    .containsExactly("gym");
+        }
+
+        @Test
         void tablesAreNotCreatedWithoutThePrivilege() {
             try (User user = new User("")) {
                 assertThatThrownBy(() -> PostgresTestSchema.open(user.address(), TIMEOUT))
