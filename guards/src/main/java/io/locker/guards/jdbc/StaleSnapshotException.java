@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 public final class StaleSnapshotException extends SQLTransactionRollbackException {
     private static final long serialVersionUID = 1L;
 
-    StaleSnapshotException(Batch offers, @Nullable SQLException cause) {
+    StaleSnapshotException(String fields, @Nullable SQLException cause) {
         super(
                 "The transaction's snapshot is older than the last guarded commit; retry the transaction. "
-                        + offers.fields(),
+                        + fields,
                 "40001",
                 cause == null ? 0 : cause.getErrorCode(),
                 cause);

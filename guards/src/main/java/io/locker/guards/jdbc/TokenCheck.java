@@ -87,7 +87,7 @@ final class TokenCheck {
     /** Returns the exception for a statement that has failed while it checked some offers. */
     SQLException explain(SQLException e, Batch offers, boolean checksSnapshot) throws SQLException {
         if (checksSnapshot && showsStaleSnapshot(e)) {
-            return new StaleSnapshotException(offers, e);
+            return new StaleSnapshotException(offers.fields(), e);
         }
         return SqlFailure.isSnapshotConflict(e)
                 ? new SQLTransactionRollbackException(e.getMessage(), "40001", e.getErrorCode(), e)
@@ -182,7 +182,7 @@ final class TokenCheck {
             throw new StaleTokenException(offer, new FencingToken(greatest));
         }
         if (!row.equals(rows(rowOf(offer), false).resource())) {
-            throw new StaleSnapshotException(new Batch(List.of(offer)), null);
+            throw new StaleSnapshotException(new Batch(List.of(offer)).fields(), null);
         }
         limited.update(dialect.advance(table), token, token, rowOf(offer));
     }
