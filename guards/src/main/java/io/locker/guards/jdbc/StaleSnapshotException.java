@@ -13,8 +13,7 @@ public final class StaleSnapshotException extends SQLTransactionRollbackExceptio
 
     StaleSnapshotException(String fields, @Nullable SQLException cause) {
         super(
-                "The transaction's snapshot is older than the last guarded commit; retry the transaction. "
-                        + fields,
+                "The transaction's snapshot is older than the last guarded commit; retry the transaction. " + fields,
                 "40001",
                 cause == null ? 0 : cause.getErrorCode(),
                 cause);
