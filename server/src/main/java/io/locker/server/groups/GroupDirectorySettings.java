@@ -9,7 +9,7 @@ import java.util.Set;
 /**
  * The groups to read from a directory: one {@code directory} line of the access rules.
  *
- * <p>If several {@code directory} and {@code group} lines define one group, it has the members of all of them. A
+ * <p>If several {@code directory} and <i>group</i> lines define one group, it has the members of all of them. A
  * directory that has no group of a given name adds no members. One that does not answer can delay the node's start, or
  * a reload of its rules, by ten seconds.
  *

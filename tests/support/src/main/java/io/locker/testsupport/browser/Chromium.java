@@ -84,8 +84,8 @@ public final class Chromium implements AutoCloseable {
         run("openssl", "pkcs12", "-export", "-in", pem, "-inkey", own.key(), "-out", bundle, "-passout", "pass:t");
         run("pk12util", "-d", store, "-i", bundle, "-W", "t");
         Map<String, Object> anyCertificate = Map.of("setting", Map.of("filters", List.of(Map.of())));
-        Map<String, Object> preferences = Map.of(
-                "profile.content_settings.exceptions.auto_select_certificate", Map.of("*,*", anyCertificate));
+        Map<String, Object> preferences =
+                Map.of("profile.content_settings.exceptions.auto_select_certificate", Map.of("*,*", anyCertificate));
         return start(
                 options(program(), "127.0.0.1").setExperimentalOption("prefs", preferences),
                 Map.of("HOME", home.toString()));
