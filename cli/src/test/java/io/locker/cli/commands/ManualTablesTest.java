@@ -121,7 +121,7 @@ final class ManualTablesTest {
 
     /** A backend lists its parameters when it refuses an unknown one, which it does before it connects. */
     private static Set<String> knownParameters(String scheme, Path folder) throws IOException {
-        try (ServerSocket unused = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket unused = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String host = "127.0.0.1:" + unused.getLocalPort();
             String address = switch (scheme) {
                 case "file" -> "file:" + folder + "?unknown=1";
