@@ -145,9 +145,6 @@ public final class LockerCommand implements Callable<Integer> {
 
     /** The version and the commit from the jar's manifest. */
     static final class Version implements IVersionProvider {
-        /** The number that the list of changes gives this code, whatever the number of its artifacts. */
-        private static final int IN_CHANGES = 11;
-
         @Override
         public String[] getVersion() {
             String version = LockerCommand.class.getPackage().getImplementationVersion();
@@ -158,8 +155,7 @@ public final class LockerCommand implements Callable<Integer> {
                     .orElse("");
             // Scripts read the second and the last word of this one line.
             return new String[] {
-                "locker " + (version == null ? "development" : version) + " (Java " + Runtime.version()
-                        + ", Locker version " + IN_CHANGES + ")" + commit
+                "locker " + (version == null ? "development" : version) + " (Java " + Runtime.version() + ")" + commit
             };
         }
     }

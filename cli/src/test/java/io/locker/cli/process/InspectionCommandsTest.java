@@ -7,7 +7,6 @@ import io.locker.testkit.TestProcess;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Nested;
@@ -239,15 +238,10 @@ final class InspectionCommandsTest extends CommandTest {
     class Helping {
 
         @Test
-        void printsTheVersion() throws IOException {
-            String current = Files.readString(Path.of("../CHANGELOG.md"))
-                    .replaceFirst("(?s).*?changed in version (\\d+) .*", "$1");
+        void printsTheVersion() {
             TestProcess version = locker("--version");
             assertThat(version.exitCode()).isZero();
-            assertThat(version.out())
-                    .startsWith("locker ")
-                    .contains("(Java ", "Locker version " + current + ")")
-                    .hasLineCount(1);
+            assertThat(version.out()).matches("locker \\S+ \\(Java \\S+\\)( commit \\S+)?\\R");
         }
 
         @Test
