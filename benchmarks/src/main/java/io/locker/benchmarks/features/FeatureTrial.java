@@ -112,8 +112,9 @@ public final class FeatureTrial implements Trial {
     @Override
     public void run(Report report) throws Exception {
         if (apis.contains(Api.QUARKUS) && !Files.exists(checkout.resolve(Api.QUARKUS_JAR))) {
-            throw new IllegalStateException("The Quarkus application is missing; build it as benchmarks/README.md says,"
-                    + " or leave it out of --interfaces. path=" + checkout.resolve(Api.QUARKUS_JAR));
+            throw new IllegalStateException("The Quarkus application is missing; build it as"
+                    + " docs/evidence/performance.md says, or leave it out of --interfaces. path="
+                    + checkout.resolve(Api.QUARKUS_JAR));
         }
         report.note("A proxy adds " + Report.millis(AddedRoundTrip.measure(delay)) + " ms to each round trip.");
         Backend last = backends.get(backends.size() - 1);
