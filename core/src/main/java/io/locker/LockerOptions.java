@@ -197,6 +197,9 @@ public record LockerOptions(
      *   <li>on {@code nis:}, on {@code postgresql:} without {@code LISTEN}, or on a test clock.
      * </ul>
      *
+     * <p>{@code inspect().isFree()} is false for a kept lock that nobody uses. To learn whether you can have the lock,
+     * try it.
+     *
      * <p>Keeping has these <b>further effects</b>:
      *
      * <ul>

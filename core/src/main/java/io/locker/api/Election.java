@@ -30,6 +30,8 @@ import java.util.function.Consumer;
  * ignores the interrupt continues indefinitely. The next leader starts regardless. Only a resource that checks the
  * token rejects the earlier leader.
  *
+ * <p>Candidates log their failures to {@code io.locker.elections}.
+ *
  * <p>Creating an election is cheap and does no I/O. All methods may be called from any thread, virtual or not.
  */
 public interface Election {

@@ -10,6 +10,10 @@ import java.util.Map;
  * and an owner that dies or freezes is replaced when its lease ends. Once the group has settled, the members' numbers
  * of shards differ by at most one. A change of members moves only as many shards as that requires.
  *
+ * <p>Shards have no weights and no preferred owners. When a member joins, the others give up only their surplus, and a
+ * moving shard has no owner for up to about four seconds. Each member of the group {@code feed} holds the lock
+ * {@code feed/members} in shared mode, and the owner of shard {@code 7} holds {@code feed/shards/7}.
+ *
  * <p>A member of a settled group polls one lock, as often as an {@linkplain Election#observe observer}. A member that
  * lacks shards reads the locks of all others. On {@code kafka:}, {@code rabbitmq:} and {@code locker:}, that takes one
  * request per shard, so large groups settle more slowly. If the shards do not divide evenly, the oldest members take

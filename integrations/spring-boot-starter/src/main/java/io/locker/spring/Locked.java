@@ -183,6 +183,9 @@ public @interface Locked {
      * {@code locker.use=data-source}. The guard still refuses stale tokens. To provoke that, call the method once, and
      * then run {@code update locker_guard set token = 9223372036854775807}, in a database that only tests use.
      *
+     * <p>If a guard that you call yourself must also see the tokens that this attribute has stored in such a test, let
+     * it use the same table, and pass it a {@code Hold}, not an {@code Offer}.
+     *
      * <p>A mock of the {@code JdbcGuard} bean turns the guard off. With JDBC or JPA, it gets the calls of
      * {@code checkWithSnapshot}. In a test without a transaction manager, this attribute has no effect.
      *

@@ -134,6 +134,8 @@ public final class TestLocker implements AutoCloseable {
     /**
      * Expires all holds of the code under test by advancing the clock eight days, as if its process had paused. The
      * holds are invalid when this method returns.
+     *
+     * <p>For a moment, a {@code tryAcquire} of the code under test may still find those locks busy.
      */
     public void expireHolds() {
         advance(LEASE.plusDays(1));
