@@ -158,6 +158,9 @@ public record LockerOptions(
      * for its releases. The release of a multi-lock, and closing a client of a store, go on for as long as they make
      * progress. An {@code acquireAsync} may have to wait behind the client's other acquires.
      *
+     * <p>A login that a driver performs itself must finish within this timeout. Examples are Kerberos, Kafka's OAuth
+     * and the login of a {@code DataSource}. Raise the timeout if such a login is slow.
+     *
      * @param requestTimeout the request timeout, from 10 ms to ten minutes
      * @return a modified copy
      */

@@ -5,6 +5,9 @@ package io.locker.protocol;
  *
  * <p>Invariant: the client polls while it has a claim, and for a while after an unknown outcome (rule 3). So it finds
  * every change without a wake-up.
+ *
+ * <p>Polls are less frequent if the waiter is far back in the queue, or if its client uses many locks. On a versioned
+ * store, they also slow down while the lock keeps the same holder.
  */
 final class PollSchedule {
     private final StoreLockSettings settings;

@@ -39,6 +39,9 @@
  *       lock, so that the other client's write can succeed
  *   <dt>swap
  *   <dd>a write that replaces a record only if nobody has changed it since it was read; a compare-and-set
+ *   <dt>sweep
+ *   <dd>a client's periodic clean-up, which removes the claims and sessions of dead clients, even from locks that
+ *       nobody asks for again
  *   <dt>time entry
  *   <dd>an entry of a log that changes no lock, and only advances the time of the lock table
  *   <dt>tombstone

@@ -26,7 +26,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** One running node of the lock server. */
+/**
+ * One running node of the lock server.
+ *
+ * <p>The server's time, by which it measures how long a lock has been held, never goes back.
+ */
 public final class LockerServer implements AutoCloseable {
     private static final Duration HAND_OVER = Duration.ofSeconds(2);
 

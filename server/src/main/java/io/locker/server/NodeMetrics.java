@@ -18,7 +18,11 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
-/** The metrics of queues, disk and memory. A scrape only reads what was measured before, so it never blocks. */
+/**
+ * The metrics of queues, disk and memory. A scrape only reads what was measured before, so it never blocks.
+ *
+ * <p>No metric contains a lock's name, because anybody can read {@code /metrics} without a login.
+ */
 final class NodeMetrics implements FsyncListener, TableObserver {
     private static final String EXPIRY = "locker_certificate_expiry_timestamp_seconds";
     private static final String VERSION =

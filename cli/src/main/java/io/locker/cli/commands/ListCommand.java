@@ -12,7 +12,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code locker ls}: all locks that are held, awaited or have a value. */
+/**
+ * {@code locker ls}: all locks that are held, awaited or have a value.
+ *
+ * <p>On {@code etcd:}, an address with a mistyped prefix shows no locks, and causes no error.
+ */
 @Command(name = "ls", description = "Lists the locks that are held, awaited or have a value.", sortOptions = false)
 final class ListCommand implements Callable<Integer> {
     private static final int LINES_PER_WRITE = 250;

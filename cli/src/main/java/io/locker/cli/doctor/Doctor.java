@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The run leaves no lock or session behind. It cannot see replicas that are disconnected, that a hosted service
  * hides, or that a tool such as MirrorMaker fills as an ordinary client.
+ *
+ * <p>With {@code jdbc:}, the run can tell only on H2 and HSQLDB whether the connection is encrypted.
  */
 public final class Doctor {
     private static final Duration LEASE = Duration.ofSeconds(30);

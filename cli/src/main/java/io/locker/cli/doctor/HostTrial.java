@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If two hosts both grant it, they are separate servers, which is a finding. A host that grants no locks, such as a
  * standby, is not checked. On MongoDB, each secondary takes one request timeout.
+ *
+ * <p>An application does not notice every such case. On {@code etcd:}, it merely logs a warning about separate
+ * clusters, and does not look for them at all if it logs in with a user.
  */
 final class HostTrial implements AutoCloseable {
     /** The parameter with which an address of PostgreSQL can replace its hosts. */

@@ -17,6 +17,9 @@ import java.util.Set;
  *
  * <p>The launcher hides those options from this JVM, because their collector, heap and agents are meant for another
  * program. It cannot pass the properties on as arguments, where every user could read a password.
+ *
+ * <p>The options come from {@code JAVA_TOOL_OPTIONS}, {@code JDK_JAVA_OPTIONS} and {@code _JAVA_OPTIONS}. {@code locker
+ * server} uses all their options, and {@code locker run} passes the variables on to its command.
  */
 public final class CallerProperties {
     private static final String OPTIONS_FILE = "-XX:VMOptionsFile=";

@@ -14,6 +14,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The policy for how long a command waits for a lock or for the backend. The backend may be restarting, electing a
  * leader, or overloaded by jobs that all start on the hour.
+ *
+ * <p>A command can exceed {@code --wait} while it fetches credentials, on a slow start, and on some backends if the
+ * holder is dead.
+ *
+ * <p>With neither {@code --wait} nor {@code --no-wait}, a command retries a refused connection for 5 s, and a
+ * connection that times out for 9 s.
  */
 public final class WaitAndRetryPolicy {
     /** Without a limit, a command waits indefinitely for a lock, but not for a backend that may not exist. */

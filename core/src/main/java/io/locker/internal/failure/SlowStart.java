@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The limit on the extra time is a setting of the JVM, and not of a client, because all clients share the loaded
  * code. The price is that a slow JVM also takes longer to report a server that really does not answer.
+ *
+ * <p>The variable {@code LOCKER_SLOW_START_LIMIT} sets the limit, to a time such as {@code 20s}, or to {@code 0} for no
+ * retries. At the first retry, the logger {@code io.locker.start} warns, and names the extra time.
  */
 public final class SlowStart {
     /** The system property with the user's limit, which overrides the variable. */

@@ -22,6 +22,9 @@ import java.util.stream.Stream;
  *
  * <p>For an {@code http://} endpoint, {@code HTTP_PROXY} and {@code http.proxyHost} apply instead, and a SOCKS proxy is
  * ignored.
+ *
+ * <p>A proxy that does not respond delays a client's first request, by half of the request timeout if there is one
+ * proxy. To avoid that delay, let the server's host bypass the proxy.
  */
 public final class ProcessProxy {
     private static final String LOOPBACK = "(?i)(.*\\.)?localhost|127\\.[0-9.]+|::1";

@@ -28,6 +28,9 @@ import java.util.concurrent.locks.ReentrantLock;
  * reads itself. On PostgreSQL, that includes the certificates of the parameter {@code ca} if the address has no
  * {@code key}, and the client runs on Windows, {@code ~/.postgresql} exists, or the address has {@code sslkey} or
  * {@code sslcert}.
+ *
+ * <p>A file is UTF-8 text. One that a driver reads itself, such as PostgreSQL's {@code sslrootcert}, should be plain
+ * ASCII.
  */
 public final class UserFile {
     /** The maximum size of a file. */

@@ -33,6 +33,8 @@ import java.util.function.LongSupplier;
  * <p>A line has the lock, user, holder, purpose, mode, fencing token and an {@code event}: {@code granted},
  * {@code converted}, {@code released}, {@code broken}, {@code expired} or {@code closed}. The observer needs some extra
  * heap for each hold.
+ *
+ * <p>While a client keeps a lock between its holds, the observer sees only one long hold.
  */
 public final class HoldLog implements TableObserver, AutoCloseable {
     private static final int QUEUE = 10_000;

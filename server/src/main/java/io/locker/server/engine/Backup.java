@@ -25,6 +25,11 @@ import java.nio.file.Path;
  * ...
  * sha256 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
  * </pre>
+ *
+ * <p>After a restore, a holder that still runs, and reaches the new cluster at the old address, keeps the locks that it
+ * held at the time of the back-up and has not released. These holds have their old tokens, so a guard that has seen a
+ * later token refuses them. Requests from after the back-up are forgotten. If a client repeats one, the cluster carries
+ * it out again, and grants the lock with a new token.
  */
 public record Backup(Position position, String node, LogStateMachine.Image image) {
     /**

@@ -20,6 +20,9 @@ import java.util.function.LongSupplier;
  *
  * <p>Replies come and go with each request. Only their excess over an allowance counts, so that a full node stays full
  * until a claim ends.
+ *
+ * <p>A node whose table is full can restart with the same heap. A follower that has less heap than the leader can run
+ * out of it.
  */
 final class TableMemoryLimit {
     /** The reserve is this part of the limit. */

@@ -25,6 +25,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * A stream of server-sent events to one client, used on its connection's thread. A client that stops reading is
  * disconnected.
+ *
+ * <p>Even without events, the stream sends a comment line every 10 seconds.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write shows as a failed connection
 final class EventStream {

@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A request id that is reused within 5 seconds after the release of its hold gets 409 {@code stale-request}. If it
  * is reused later, the request counts as a new acquire, but its grant may come up to a second late.
+ *
+ * <p>If a session sends more than 5000 requests while an acquire waits, the acquire stays in the queue when its wait
+ * ends, and gets 202 instead of 409.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the exchange receives every outcome
 final class PendingClaimRequest implements ClaimRequests.Request {

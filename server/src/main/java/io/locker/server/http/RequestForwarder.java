@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Follows the redirects of one client's connection in the client's place, on that connection's thread.
  *
  * <p>A follower forwards because most clients drop {@code Authorization} on a redirect.
+ *
+ * <p>Forwarded requests also count against the leader's limits.
  */
 final class RequestForwarder {
     private static final int REDIRECT = 307;

@@ -40,6 +40,8 @@ import java.util.function.Supplier;
  * so that the page can show the outage.
  *
  * <p>If the node's heap is below 1 GB, the monitor tracks one lock for each 8 KiB of heap.
+ *
+ * <p>When the leader changes, the page's timeline and waiting times start anew.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the exchange receives every outcome
 final class UiController implements AutoCloseable {

@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A monitor of the nodes of a lock server, shared by any number of viewers. It is independent of the {@link Monitor},
  * because a dead node must not delay the locks, and the nodes matter most when the locks cannot be read. Thread-safe.
+ *
+ * <p>Every viewer sees how many nodes are unhealthy. For that alarm, the user of {@code locker ui} needs the right
+ * {@code administer}. Without it, the link to the nodes says "unknown", and the server audits a refusal every 20 s
+ * while the page is open.
  */
 public final class ClusterMonitor {
     private static final long INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();

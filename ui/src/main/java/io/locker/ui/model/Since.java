@@ -5,6 +5,9 @@ import java.time.Duration;
 /**
  * The start of a hold or a wait.
  *
+ * <p>The page shows a start that may be earlier with a greater-or-equal sign: the waiter was already there at the first
+ * poll.
+ *
  * @param nanos the start, or the first observation, on the monitor's clock
  * @param atLeast whether the real start may be much earlier
  */

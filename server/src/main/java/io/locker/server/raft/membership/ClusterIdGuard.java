@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Refusing all such calls would cut off members that have no id yet. Accepting them all would leave the cluster open
  * to another one without an id.
+ *
+ * <p>The id is no secret, and does not replace TLS and access rules.
  */
 public final class ClusterIdGuard implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ClusterIdGuard.class.getName());

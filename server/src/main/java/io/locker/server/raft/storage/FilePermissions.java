@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 /**
  * Denies other local users access to a node's files, if the file system supports permissions, because the names of
  * locks and holders are confidential.
+ *
+ * <p>The data directory gets mode 700 at each start. If it also contains unrelated files, its mode is left alone, and
+ * the operator must protect the data.
  */
 final class FilePermissions {
     private static final System.Logger LOG = System.getLogger(FilePermissions.class.getName());
