@@ -8,6 +8,7 @@ import io.locker.testsupport.progress.RollingJobContract;
 import io.locker.testsupport.server.PostgresLaunchConfig;
 import io.locker.testsupport.server.RedisLaunchConfig;
 import io.locker.testsupport.server.ServerLaunchConfig;
+import io.locker.testsupport.server.TestServer;
 import java.time.Duration;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.parallel.Execution;
@@ -68,6 +69,12 @@ class RollingJobTest {
         @Override
         protected ServerLaunchConfig server() {
             return RedisLaunchConfig.PLAIN.with("--appendonly", "yes", "--appendfsync", "always");
+        }
+
+        /** This server loses no write, and the pause after its restart would outlast a tick. */
+        @Override
+        protected String address(TestServer store) {
+            return store.url() + "?maxGrantPause=0";
         }
     }
 }

@@ -51,6 +51,16 @@ public abstract class RollingJobContract {
     protected abstract ServerLaunchConfig server();
 
     /**
+     * Returns the address for all clients.
+     *
+     * @param store the running server
+     * @return the server's URL by default
+     */
+    protected String address(TestServer store) {
+        return store.url();
+    }
+
+    /**
      * Describes an instance.
      *
      * @param at the value for {@code locker.at}
@@ -67,7 +77,7 @@ public abstract class RollingJobContract {
     @Timeout(900)
     final void everyTickRunsOnceAndOnlyTheTicksWithoutAnInstanceAreMissed() {
         try (TestServer store = TestServers.own(server())) {
-            address = store.url();
+            address = address(store);
             for (int i = 0; i < 3; i++) {
                 startInstance();
             }
