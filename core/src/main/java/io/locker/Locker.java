@@ -113,16 +113,23 @@ public final class Locker implements AutoCloseable {
     }
 
     /**
-     * Opens a client with the given options. Makes one attempt, and more only in a JVM that has needed over a second to
-     * load Locker's own code; {@link BackendUnavailableException#mayPass()} indicates whether a retry may succeed.
+     * Opens a client with the given options. Normally makes one attempt; after a failure,
+     * {@link BackendUnavailableException#mayPass()} indicates whether a retry may succeed.
      *
-     * <p>In such a slow JVM, the first {@code open} for each kind of backend is retried if it times out, for 30 s for
-     * each second of loading beyond the first. The first acquires and inspections then get the same time again, until
-     * the backend has answered one of them. Meanwhile even a {@code tryAcquire} may wait for a busy lock for up to the
-     * request timeout. With a request timeout under 5 s, the first calls of a quick JVM may be retried too, while the
-     * driver loads. A permanent error, such as a wrong password, is never retried, and a refused connection only if an
-     * earlier attempt has just timed out. The variable {@code LOCKER_SLOW_START_LIMIT} limits the extra time, and the
-     * system property {@code io.locker.slowStartLimit} overrides it.
+     * <p>A JVM that has needed over a second to load Locker's own code counts as slow, and gets extra time: 30 s for
+     * each second of loading beyond the first.
+     *
+     * <ul>
+     *   <li>The first {@code open} for each kind of backend is retried during that time if it times out.
+     *   <li>The first acquires and inspections then get the same time again, until the backend has answered one of
+     *       them. Meanwhile even a {@code tryAcquire} may wait for a busy lock for up to the request timeout.
+     *   <li>A permanent error, such as a wrong password, is never retried. A refused connection is retried only if an
+     *       earlier attempt has just timed out.
+     * </ul>
+     *
+     * <p>With a request timeout under 5 s, the first calls of a quick JVM may be retried too, while the driver loads.
+     * The environment variable {@code LOCKER_SLOW_START_LIMIT} limits the extra time, and the system property
+     * {@code io.locker.slowStartLimit} overrides that variable.
      *
      * @param uri the address of the backend
      * @param options the options of the client
@@ -584,15 +591,17 @@ public final class Locker implements AutoCloseable {
     }
 
     /**
-     * Ends the sessions of an idle client, and {@linkplain Backend#suspend closes its connections}. The client of a
-     * store also does this by itself after a few idle minutes. The client remains usable, and its next call connects
-     * again. Holds and waiters are not affected. Blocks for up to half a second, and for ending each session.
+     * Ends the sessions of an idle client, and {@linkplain Backend#suspend closes its connections}. The client remains
+     * usable, and its next call connects again. Holds and waiters are not affected. Blocks for up to half a second,
+     * plus the time that it takes to end each session.
      *
-     * <p>A client that suspends itself closes its session within two minutes, and its connections within another 90 s.
-     * A client of {@code kafka:}, {@code rabbitmq:} or {@code locker:} does so only in this method. A client is not
-     * idle while it takes part in an election or a shard group, observes an election, or keeps inspecting locks.
-     * Connections that it has reserved in a program's pool stay reserved, and the pool may still send queries to
-     * validate them.
+     * <p>An idle client of a store also suspends itself: it closes its session within two minutes, and its connections
+     * within another 90 s. A client of {@code kafka:}, {@code rabbitmq:} or {@code locker:} is suspended only by this
+     * method. A client is not idle while it takes part in an election or a shard group, observes an election, or keeps
+     * inspecting locks.
+     *
+     * <p>Connections that the client has reserved in a program's pool stay reserved, and the pool may still send
+     * queries to validate them.
      *
      * @return false if the client still holds, awaits or reads a lock
      */

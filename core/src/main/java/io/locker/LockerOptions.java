@@ -143,20 +143,28 @@ public record LockerOptions(
      * Sets how long one request to the backend may take.
      *
      * <p>The timeout also bounds a call that does not wait for a lock, with all its requests and retries together. A
-     * call can exceed it by a tenth. A free lock is granted even with a wait of 1 ms, because the client always waits
-     * for the response to its first request. For a busy lock, a call may return up to 0.5 s after its wait has ended,
-     * and on a store it may still get the lock in that time.
+     * call can exceed it by a tenth.
+     *
+     * <p>A free lock is granted even with a wait of 1 ms, because the client always waits for the response to its first
+     * request. For a busy lock, a call may return up to 0.5 s after its wait has ended, and on a store it may still get
+     * the lock in that time.
      *
      * <p>An interrupt does not cut a request short. The interrupted call ends at most 0.5 s after its request has been
      * answered or has timed out. After a timeout, it may throw {@code OutcomeUnknownException} instead of
      * {@code InterruptedException}, and leave the thread's interrupt status set.
      *
-     * <p>A call takes one more request if it has to open a session, and several if it first connects to the log of
-     * {@code kafka:} or {@code rabbitmq:}. Asking another client to give back a kept lock adds up to 0.5 s to a
-     * {@code tryAcquire}. After a wait on {@code locker:} has timed out, the client takes up to 1 s to find out who
-     * holds the lock. Each step of a multi-lock can take the whole timeout, and after a timeout it waits up to 0.5 s
-     * for its releases. The release of a multi-lock, and closing a client of a store, go on for as long as they make
-     * progress. An {@code acquireAsync} may have to wait behind the client's other acquires.
+     * <p>A call can take longer in these cases:
+     *
+     * <ul>
+     *   <li>It takes one more request if it has to open a session, and several if it first connects to the log of
+     *       {@code kafka:} or {@code rabbitmq:}.
+     *   <li>Asking another client to give back a kept lock adds up to 0.5 s to a {@code tryAcquire}.
+     *   <li>After a wait on {@code locker:} has timed out, the client takes up to 1 s to find out who holds the lock.
+     *   <li>Each step of a multi-lock can take the whole timeout. After a timeout, the call waits up to 0.5 s for its
+     *       releases.
+     *   <li>The release of a multi-lock, and closing a client of a store, go on for as long as they make progress.
+     *   <li>An {@code acquireAsync} may have to wait behind the client's other acquires.
+     * </ul>
      *
      * <p>A login that a driver performs itself must finish within this timeout. Examples are Kerberos, Kafka's OAuth
      * and the login of a {@code DataSource}. Raise the timeout if such a login is slow.

@@ -106,15 +106,14 @@ public interface Election {
     /**
      * Notifies a listener of the current leader, and then of each change of the leader or its value.
      *
-     * <p>The observer polls the backend (every 250 ms on {@code file:}, every half second on {@code postgresql:},
-     * {@code mysql:} and {@code etcd:}, otherwise every second), together with the other observers of its client. On
-     * {@code kafka:} and {@code rabbitmq:} each poll appends an entry that all clients read. A change is therefore
-     * reported within one interval plus one request. Changes that occur more frequently may be skipped, but the last
-     * one is always reported, and never out of order. Nothing is reported while the backend does not respond;
-     * {@link Observation#seenAgo()} returns the age of the last result.
+     * <p>The observer polls the backend: every 250 ms on {@code file:}, every half second on {@code postgresql:},
+     * {@code mysql:} and {@code etcd:}, and otherwise every second. A change is therefore reported within one interval
+     * plus one request. Changes that occur more frequently may be skipped, but the last one is always reported, and
+     * never out of order. Nothing is reported while the backend does not respond; {@link Observation#seenAgo()} returns
+     * the age of the last result.
      *
-     * <p>On {@code kafka:}, {@code rabbitmq:} and {@code locker:}, the observers of a client do not share their
-     * requests.
+     * <p>The observers of a client share their requests, except on {@code kafka:}, {@code rabbitmq:} and
+     * {@code locker:}. On {@code kafka:} and {@code rabbitmq:}, each poll appends an entry that all clients read.
      *
      * <p>An observer occupies a pooled daemon thread only while its listener runs. A listener that blocks does not stop
      * other listeners, and receives the latest state when it returns. Its exceptions are logged.

@@ -72,6 +72,8 @@ import java.util.concurrent.CompletableFuture;
  * <p>A hold is <i>held</i>, then <i>released</i> or <i>lost</i>, and is never held again. {@link #lost()} completes on
  * the change from held to lost, and only then. {@link #upgrade()} releases this hold and returns another.
  *
+ * <h2>Warnings</h2>
+ *
  * <p>A loss is also written to the logger {@code io.locker.holds}, as a warning. So is a hold that the program has
  * dropped without releasing it; such a hold lasts until the client is closed, because the work may still be running.
  *

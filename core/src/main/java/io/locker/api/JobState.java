@@ -3,7 +3,8 @@ package io.locker.api;
 import java.util.Locale;
 
 /**
- * The state of a job. If several apply, the job has the first one, so a new run does not hide the last failure.
+ * The state of a job. If several apply, the job has the one that is declared first, so a new run does not hide the last
+ * failure.
  *
  * <h2>When a job is overdue</h2>
  *

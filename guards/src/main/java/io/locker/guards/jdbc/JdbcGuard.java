@@ -48,10 +48,10 @@ import javax.sql.DataSource;
  * <h2>Databases and isolation</h2>
  *
  * <p>PostgreSQL, MariaDB, MySQL, SQLite, H2, HSQLDB and Derby are supported, and detected from the connection. So are
- * SQL Server, Oracle and Db2, whose SQL has not been run on those servers.
+ * SQL Server, Oracle and Db2. Other databases are refused, including TiDB, which has no shared row locks.
  *
- * <p>The SQL is written for SQL Server 2016, Oracle 12.2, Db2 11.1 (Linux, UNIX and Windows) and later versions. On SQL
- * Server, {@code NOCOUNT} must be off. Other databases are refused, including TiDB, which has no shared row locks.
+ * <p>The SQL for SQL Server 2016, Oracle 12.2, Db2 11.1 (Linux, UNIX and Windows) and their later versions has not been
+ * run on those servers. On SQL Server, {@code NOCOUNT} must be off.
  *
  * <p>Any isolation level works. With {@code READ COMMITTED} a check waits for the previous one and then continues. With
  * {@code REPEATABLE READ} or {@code SERIALIZABLE} the check, like any update, may instead fail with SQLSTATE 40001 once

@@ -25,21 +25,29 @@ import java.util.regex.Pattern;
  * set local locker.token = '1838548192777216000';
  * }</pre>
  *
+ * <h2>Which token applies to a row</h2>
+ *
  * <p>The trigger compares each row with the token that the transaction has presented for that row's resource. A check
  * presents a token for the resource that it checks, and a hold for the resource that has the name of its lock. For any
  * other resource, the trigger uses the token that was presented last. So a transaction under several locks must check
  * each resource under the name that the trigger uses. Otherwise that resource gets the token of another lock, and
  * rejects its rightful holder.
  *
+ * <h2>The limit on the wait</h2>
+ *
+ * <p>The trigger waits at most five seconds for another transaction that has the resource. The change then fails with
+ * SQLSTATE 55P03, and with the message of a {@link GuardTimeoutException}. A transaction can choose another limit with
+ * {@link #show(Connection, Hold)}, or with {@code set local locker.wait_millis = 2000}; a shorter {@code lock_timeout}
+ * stays in force. PostgreSQL applies the limit to each transaction that the trigger has to wait for.
+ *
+ * <h2>What the trigger cannot do</h2>
+ *
  * <p>The trigger compares and raises the same rows as {@link JdbcGuard}. It does not replace the check at the beginning
  * of a transaction: it fires only with the first change, so what was read before may be out of date. Only the owner of
  * the table and a superuser can bypass it, by disabling it. The trigger cannot verify that a number really is the token
  * of the writer's hold.
  *
- * <p>The trigger waits at most five seconds for another transaction that has the resource. A transaction can choose
- * another limit with {@link #show(Connection, Hold)}, or with {@code set local locker.wait_millis = 2000}; a shorter
- * {@code lock_timeout} stays in force. The change then fails with SQLSTATE 55P03, and with the message of a
- * {@link GuardTimeoutException}. PostgreSQL applies the limit to each transaction that the trigger has to wait for.
+ * <h2>Truncation and partitions</h2>
  *
  * <p>The trigger rejects every {@code TRUNCATE} of the table or of one of its partitions, even with a valid token.
  * After you add a partition, run the script again, so that this also holds for the new partition. If a superuser ran

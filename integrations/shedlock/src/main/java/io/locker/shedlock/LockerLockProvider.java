@@ -28,8 +28,8 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * skip those that it has.
  *
  * <p>Without the capability {@code STORE_TIME}, expiry depends on the instances' wall clocks once the client is closed
- * or the first {@code lockAtMostFor} has elapsed. If the backend also lacks {@code FIFO}, closing the client releases
- * the lock, and an extension does not lengthen the pause that a job survives.
+ * or the first {@code lockAtMostFor} has elapsed. If the backend also lacks {@code FIFO}, as {@code nis:} does, closing
+ * the client releases the lock, and an extension does not lengthen the pause that a job survives.
  */
 public final class LockerLockProvider implements ExtensibleLockProvider {
 
