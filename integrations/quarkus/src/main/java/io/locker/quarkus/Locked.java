@@ -14,12 +14,13 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Runs a method of a CDI bean under a lock. On a class, it applies to each method that has no such annotation.
+ * Runs a method of a CDI bean under a lock. On a class, it applies to each method that has no {@code @Locked} of its
+ * own.
  *
  * <ul>
  *   <li>The lock is taken before the method's transaction begins, and is released after that has ended.
- *   <li>Fault tolerance and validation enclose the lock, so they see a busy one. Each attempt of {@code @Retry} takes
- *       the lock anew. With {@link OnBusy#SKIP} or {@link #holdAtLeast()}, the attempts share the first hold.
+ *   <li>The interceptors for fault tolerance and validation run outside the lock, so they see the failure of a call
+ *       that finds it busy.
  *   <li>If the hold is lost, the method is {@linkplain #interruptOnLoss() interrupted}, the call ends with a
  *       {@link LockLostException}, and no transaction of the call begins to commit. Long work that does not respond to
  *       an interrupt should call {@link Hold#check()}.
@@ -29,7 +30,9 @@ import java.lang.annotation.Target;
  *   <li>An interrupt ends the wait with a {@link java.util.concurrent.CancellationException}, and stays pending.
  * </ul>
  *
- * <p>Each attempt of {@code @Retry} has its own transaction, and a fallback method runs outside that transaction.
+ * <p>Each attempt of {@code @Retry} takes the lock anew. But with {@link OnBusy#SKIP} or {@link #holdAtLeast()}, the
+ * attempts share the first hold. Each attempt has its own transaction, and a fallback method runs outside that
+ * transaction.
  *
  * <p>If the hold is lost after the commit has begun, for example during Hibernate's final flush, the transaction
  * commits although the call throws. Only {@link #guard()} keeps that write and the next holder apart.
@@ -47,8 +50,8 @@ import java.lang.annotation.Target;
  *   <li>names an unknown argument or property, or has an invalid duration.
  * </ul>
  *
- * <p>{@code @Locked} on a class applies to all methods of the class, but the build does not check them. If one of them
- * returns a {@code Uni}, for example, the build passes, and each call of that method fails.
+ * <p>If {@code @Locked} is on a class, the build does not check the methods of that class. If one of them returns a
+ * {@code Uni}, for example, the build passes, and each call of that method fails.
  *
  * <p>A call fails if it runs on an event loop. Add {@code @Blocking} to the caller.
  */
@@ -65,9 +68,9 @@ public @interface Locked {
      * {@linkplain LockName#encode encoded} if necessary.
      *
      * <p>A property is read from a public getter or field. A call fails if a value in the name is null, or prints an
-     * identity hash such as {@code Customer@7e92e9a2}. An array or an object without {@code toString()} does that, also
-     * behind a lazy proxy or inside a list, an {@code Optional} or a record. Name the lock by an id instead. A
-     * {@code String} is always accepted.
+     * identity hash such as {@code Customer@7e92e9a2}. An array, or an object without its own {@code toString()},
+     * prints such a hash, even behind a lazy proxy or inside a list, an {@code Optional} or a record. Name the lock by
+     * an id instead. A {@code String} is always accepted.
      *
      * @return the template of the name; at most 200 characters
      */

@@ -24,7 +24,13 @@ import java.lang.annotation.Target;
  *
  * <p>Transactions and a lost lock are treated as with {@link Locked}, and {@link CurrentHolds} returns the hold.
  *
- * <p>The rules of the Spring Boot starter's {@code LockedJob} for late runs and changed schedules apply here too.
+ * <h2>Schedules</h2>
+ *
+ * <p>If the previous run still holds the lock when a tick comes, the call waits about 0.75 s for that run to end, and
+ * then skips the tick. But if it finds within a minute that the previous run has died, it runs the tick late.
+ *
+ * <p>If a rolling deploy changes the schedule, the job runs at the ticks of both schedules until the old instances have
+ * stopped.
  *
  * <p>The build fails if the method has both {@code every} and another schedule. With Quartz, the call after a misfire
  * stands for the latest tick, and runs only if that tick has not started.
@@ -79,9 +85,8 @@ public @interface LockedJob {
      * {@return how long after a tick without a run the job is overdue} The default is half the time until the following
      * tick, or a whole interval of {@code every}, but at least a minute and at most an hour.
      *
-     * <p>Once a run has succeeded, this value also limits the duration of a run. The job is overdue if a run lasts
-     * longer than all of these: this value, a minute, and twice the longest recorded success. If the value is not set,
-     * twice the time between two runs takes its place, but at least that time plus a minute, and at most an hour.
+     * <p>Once a run has succeeded, this value also limits the duration of a run. {@link io.locker.api.JobState} says
+     * when a run that takes too long makes the job overdue.
      */
     @Nonbinding
     String overdueAfter() default "";

@@ -1,6 +1,7 @@
 /**
  * Locker for Quarkus: a {@link io.locker.Locker} bean from the application's configuration, a health check, and
- * {@link io.locker.quarkus.Locked}.
+ * annotations. Begin with {@link io.locker.quarkus.Locked}. Use {@link io.locker.quarkus.LockedJob} for a scheduled
+ * method, and {@link io.locker.quarkus.WhileLeader} for one that runs on the leader.
  *
  * <p>A {@code Locker} bean of your own replaces the default one. Produce it as a {@code @Singleton}, because the class
  * is final, and close it yourself.
@@ -31,12 +32,12 @@
  * {@code quarkus.shutdown.timeout} is set. After them, it waits for its worker threads for up to
  * {@code quarkus.thread-pool.shutdown-timeout}, 60 s by default, and interrupts them after 10 s.
  *
+ * <p>These cases are special:
+ *
  * <ul>
  *   <li>A call that only waits for its lock does not delay the shutdown. It fails when the client closes.
- *   <li>A call that begins after the first wait keeps its lock too, but the framework may destroy the beans that it
- *       uses.
- *   <li>With {@code locker.use}, Locker can neither renew nor release a lock once the framework has closed that
- *       connection.
+ *   <li>A call that begins after the first wait keeps its lock too, but Quarkus may destroy the beans that it uses.
+ *   <li>With {@code locker.use}, Locker can neither renew nor release a lock once Quarkus has closed that connection.
  *   <li>If a locked method itself calls {@code System.exit}, Locker does not wait for that method, and releases its
  *       lock.
  * </ul>

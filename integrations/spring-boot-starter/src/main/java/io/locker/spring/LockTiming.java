@@ -100,8 +100,8 @@ package io.locker.spring;
  */
 public enum LockTiming {
     /**
-     * Before binding, unless that plainly cannot load data. Where a step that might load has to precede the lock,
-     * Locker warns once.
+     * Before binding, unless the binding is harmless. Where a step that might load has to precede the lock, Locker
+     * warns once.
      */
     AUTO,
 

@@ -18,16 +18,14 @@ import org.springframework.aot.hint.annotation.Reflective;
  *
  * <ul>
  *   <li>The lock is taken before the method's transaction begins. It is released after that transaction, or the
- *       caller's, has ended. If the hold is lost before the commit, the transaction is rolled back. The transaction of
- *       a thread does not keep the lock of a chain that ends in {@code subscribe()} and runs on another thread.
+ *       caller's, has ended. If the hold is lost before the commit, the transaction is rolled back.
  *   <li>A Spring MVC handler takes the lock before {@code @ModelAttribute} methods and argument binding run, if the
  *       name needs only the path, request parameters or headers; see {@link #timing()}.
  *   <li>With {@code @Async}, the task's thread takes the lock. If the method returns a {@code CompletionStage}, the
  *       lock is held until that completes.
  *   <li>A {@code Mono}, a {@code Flux} or a Kotlin {@code Flow} takes the lock for each subscription, and a suspending
- *       function for each call. Only a suspending handler of Spring MVC blocks while the lock is busy. After a
- *       cancellation, the lock is held until their transactions, threads and coroutines have ended. It also covers the
- *       body of a functional {@code ServerResponse}.
+ *       function for each call. The {@linkplain io.locker.spring package} has the exact rules for such methods,
+ *       including when a caller's transaction does not keep their lock.
  *   <li>If the hold is lost, the call ends with a {@link LockLostException}. A blocking method is
  *       {@linkplain #interruptOnLoss() interrupted}, and a future, a subscription or a coroutine is cancelled. Long
  *       work that does not respond to an interrupt should call {@link Hold#check()}.
@@ -42,8 +40,7 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p>Durations are written like {@code 500ms}, {@code 5s} or {@code PT5S}. A bare number means milliseconds, and one
  * from 1 to 999 is refused. Durations and the name may contain <code>${...}</code>.
  *
- * <p>The {@linkplain io.locker.spring package} has the exact rules for reactive and suspending methods, and for the
- * shutdown.
+ * <p>The {@linkplain io.locker.spring package} also says what happens to a running call at a shutdown.
  *
  * <h2>How long the lock is held</h2>
  *
@@ -65,6 +62,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  *       <td>for each subscription or call
  *       <td>Locker cancels the work, and the subscriber gets an error
  * </table>
+ *
+ * <p>These cases are special:
  *
  * <ul>
  *   <li>A lease that expires after the method's work has ended, while Locker is releasing the lock, does not fail the
@@ -127,9 +126,9 @@ public @interface Locked {
      * {@code #p0}. The result is {@linkplain LockName#encode encoded} if necessary.
      *
      * <p>An expression can also use a bean, as {@code @name}. A call fails if a value in the name is null, or prints an
-     * identity hash such as {@code Customer@7e92e9a2}. An array or an object without {@code toString()} does that, also
-     * behind a lazy proxy or inside a list, an {@code Optional} or a record. Name the lock by an id instead. A
-     * {@code String} is always accepted.
+     * identity hash such as {@code Customer@7e92e9a2}. An array, or an object without its own {@code toString()},
+     * prints such a hash, even behind a lazy proxy or inside a list, an {@code Optional} or a record. Name the lock by
+     * an id instead. A {@code String} is always accepted.
      *
      * @return the template of the name; at most 200 characters
      */
@@ -141,8 +140,8 @@ public @interface Locked {
      * within one {@link #waitTime()}. Those that the caller holds are re-entered.
      *
      * <p>Write <code>stock/#{#ids}</code> for a list of ids, and <code>stock/#{#lines.sku}</code> for a property of
-     * each element. Several lists in one template yield each combination. If they are empty, the method runs without a
-     * lock.
+     * each element. Several lists in one template yield each combination. If the lists are empty, the method runs
+     * without a lock.
      *
      * <p>An expression that is only a path reads the property from each element, unless the collection itself has that
      * property. A {@code Path} or a JSON node counts as a single name, although it is iterable.
@@ -172,11 +171,15 @@ public @interface Locked {
      * committed, and would then read outdated rows. In that case the method does not run, and the call throws
      * {@code OptimisticLockingFailureException}. Retry the whole transaction.
      *
+     * <h4>The guard's table</h4>
+     *
      * <p>The guard needs the table {@code locker_guard}, on which the application's user needs {@code select},
      * {@code insert} and {@code update}. The starter creates the table in the primary database, and in the database of
      * each guarded method's transaction manager. If the user may not create tables, the starter logs the SQL for you to
      * run. With a routing {@code DataSource}, create the table yourself in the router's other databases. To use another
      * table, declare a {@code JdbcGuard} bean.
+     *
+     * <h4>In tests</h4>
      *
      * <p>In a test with {@code locker.at=memory:}, the guard keeps the tokens in separate rows of its table, and
      * creates a dropped table again. So a test that looks up such a row by the lock's name needs real locks, as with

@@ -23,9 +23,9 @@ import org.springframework.scheduling.annotation.Scheduled;
  *       job is paused.
  * </ul>
  *
- * <p>Transactions and a lost lock are treated as with {@link Locked}, and {@link CurrentHolds} returns the hold. The
- * method must not be {@code @Async} or return a future. If it returns a {@code Mono}, a {@code Flux} or a {@code Flow},
- * or is a suspending function, each subscription counts as a call, and the run lasts until its work has ended.
+ * <p>Transactions and a lost lock are treated as with {@link Locked}, and {@link CurrentHolds} returns the hold. If the
+ * method returns a {@code Mono}, a {@code Flux} or a {@code Flow}, or is a suspending function, each subscription
+ * counts as a call, and the run lasts until its work has ended.
  *
  * <h2>Schedules</h2>
  *
@@ -45,13 +45,14 @@ import org.springframework.scheduling.annotation.Scheduled;
  *
  * <h2>Methods that are refused</h2>
  *
- * <p>The application also does not start if the method:
+ * <p>The application does not start if the method:
  *
  * <ul>
  *   <li>has no {@code @Scheduled}, has a schedule with only an {@code initialDelay}, or has more than one fixed rate or
  *       delay;
  *   <li>has a random placeholder in its cron, zone, rate or delay, directly or through a property, because each
  *       instance would have its own schedule. An initial delay may be random;
+ *   <li>is {@code @Async}, or returns a future;
  *   <li>is also {@code @Locked}; or
  *   <li>has the same job name as another method.
  * </ul>
@@ -66,9 +67,9 @@ public @interface LockedJob {
      * {@return the name of the job and of its lock, which may contain placeholders, and properties of the bean as in
      * {@code report/#{tenant}}}
      *
-     * <p>That name gives each bean its own job, named after its {@code getTenant()}. From the moment that the bean is
-     * initialized, the getter must always return the same value, on all instances. That also applies to a bean in
-     * {@code @RefreshScope}.
+     * <p>The name in that example gives each bean its own job, named after its {@code getTenant()}. From the moment
+     * that the bean is initialized, the getter must always return the same value, on all instances. That also applies
+     * to a bean in {@code @RefreshScope}.
      */
     @AliasFor(annotation = Locked.class)
     String value();
@@ -103,9 +104,8 @@ public @interface LockedJob {
      * {@return how long after a tick without a run the job is overdue} The default is half the time until the following
      * tick, but at least a minute and at most an hour.
      *
-     * <p>Once a run has succeeded, this value also limits the duration of a run. The job is overdue if a run lasts
-     * longer than all of these: this value, a minute, and twice the longest recorded success. If the value is not set,
-     * twice the time between two runs takes its place, but at least that time plus a minute, and at most an hour.
+     * <p>Once a run has succeeded, this value also limits the duration of a run. {@link io.locker.api.JobState} says
+     * when a run that takes too long makes the job overdue.
      */
     String overdueAfter() default "";
 }

@@ -1,5 +1,7 @@
 /**
- * Methods of Spring beans that run under a lock. Begin with {@link io.locker.spring.Locked}.
+ * Methods of Spring beans that run under a lock. Begin with {@link io.locker.spring.Locked}. Use
+ * {@link io.locker.spring.LockedJob} for a scheduled method, and {@link io.locker.spring.WhileLeader} for one that runs
+ * on the leader.
  *
  * <p>The sections below have the exact rules for reactive methods, for the connections of {@code locker.use} and for
  * the shutdown. The last one lists what the starter changes in an application.
@@ -261,12 +263,12 @@
  * by default. That wait overlaps with Locker's. But Spring waits separately for web requests, so a request that hangs
  * can add that time again. After Locker's first wait, Spring interrupts the threads of its schedulers and executors.
  *
+ * <p>These cases are special:
+ *
  * <ul>
  *   <li>A call that only waits for its lock does not delay the shutdown. It fails when the client closes.
- *   <li>A call that begins after the first wait keeps its lock too, but the framework may destroy the beans that it
- *       uses.
- *   <li>With {@code locker.use}, Locker can neither renew nor release a lock once the framework has closed that
- *       connection.
+ *   <li>A call that begins after the first wait keeps its lock too, but Spring may destroy the beans that it uses.
+ *   <li>With {@code locker.use}, Locker can neither renew nor release a lock once Spring has closed that connection.
  *   <li>If a locked method itself closes the context or calls {@code System.exit}, Locker does not wait for that
  *       method, and releases its lock.
  *   <li>If you declare your own {@code Locker} bean, Locker closes it after the last call, unless it has
