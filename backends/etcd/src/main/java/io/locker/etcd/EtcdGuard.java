@@ -40,7 +40,7 @@ public final class EtcdGuard implements AutoCloseable {
     /**
      * Connects to etcd.
      *
-     * @param address an address as described in {@link EtcdBackendProvider}
+     * @param address an address of the backend {@code etcd:}, such as {@code etcd://one,two,three:2379}
      * @param requestTimeout the timeout of each call; must be positive
      * @return the guard, which the caller closes
      * @throws IllegalArgumentException if the address or the timeout is invalid

@@ -106,7 +106,7 @@ public final class RedisOptions {
      * Connects to Redis. Before that, it waits for each credentials provider for up to a minute, or the request timeout
      * if that is longer.
      *
-     * @param address an address as described in {@link RedisBackendProvider}
+     * @param address the address of the backend, such as {@code redis://host:6379}
      * @param requestTimeout the maximum time for connecting and for each later request
      * @return a backend for {@code Locker.using}
      * @throws IllegalArgumentException if the address is invalid

@@ -23,7 +23,8 @@
  * <p>If a service forbids {@code CLIENT SETNAME}, Locker's connections lack their name, {@code locker}. Without
  * {@code WAIT}, the address cannot have the parameter {@code wait}, and without {@code SELECT}, it cannot have a
  * database number. If scripts may not call {@code INFO}, the client notices that its server is a replica only when the
- * server refuses a write, and each heartbeat takes two further requests to check the server's identity.
+ * server refuses a write, and each heartbeat takes two further requests to check the server's identity. A failover
+ * behind the proxy of such a service, as on Redis Cloud, is then noticed only at the next heartbeat.
  *
  * <h2>Failovers</h2>
  *

@@ -110,6 +110,7 @@ public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
     /**
      * Opens a backend in the data source's current database. With HikariCP, or a data source without a pool, it opens
      * connections of its own. From any other pool it reserves two connections until it is closed.
+     * {@link io.locker.jdbc.portable.JdbcOptions} has further rules for pools.
      *
      * @param dataSource a source of MariaDB Connector/J or MySQL Connector/J connections; not closed with the backend
      * @param requestTimeout the timeout of each request

@@ -1,6 +1,8 @@
 /**
  * Locks kept in a MySQL or MariaDB database.
  *
+ * <h2>The address and the server</h2>
+ *
  * <p>Each of the parameters {@code ca}, {@code cert} and {@code key} implies {@code sslMode=VERIFY_IDENTITY}. Unlike in
  * Connector/J, {@code useSSL=true} demands TLS.
  *
@@ -10,6 +12,11 @@
  * <p>MySQL lets an administrator write in spite of {@code read_only}, but Locker checks {@code read_only} and
  * {@code innodb_read_only} itself, and grants no lock there with any login. It checks at the start of each request, so
  * a request that is running when you turn {@code read_only} on can still commit.
+ *
+ * <h2>Errors</h2>
+ *
+ * <p>A client reacts to broken connections, failed logins and timeouts {@linkplain io.locker.jdbc.postgresql as on
+ * PostgreSQL}.
  *
  * <h2>Stored data</h2>
  *

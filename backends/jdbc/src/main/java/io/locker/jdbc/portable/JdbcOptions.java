@@ -37,6 +37,23 @@ import javax.sql.DataSource;
  *
  * <p>After Liquibase's {@code drop-first} or Flyway's {@code clean}, the next client installs the table again, and
  * tokens go on rising.
+ *
+ * <h2>Connection pools</h2>
+ *
+ * <p>These rules also apply to {@code PostgresOptions} and {@code MysqlOptions}.
+ *
+ * <p>With HikariCP, also behind a wrapper that implements {@code unwrap}, Locker opens its own connections outside the
+ * pool. It uses the pool's driver, current credentials and {@code connectionInitSql}. If Locker cannot connect outside
+ * the pool at its start, it reserves connections of the pool instead.
+ *
+ * <p>If the pool has too few free connections when Locker starts, Locker logs a warning, and reserves fewer than it
+ * needs, because it never takes the pool's last free one. Heartbeats may then have to wait for a connection, and a
+ * holder whose heartbeats are late can lose its locks.
+ *
+ * <p>While the pool is exhausted, Locker cannot replace a reserved connection that breaks.
+ *
+ * <p>The pool may use any autocommit mode and isolation level, but Locker refuses a connection with an open
+ * transaction. Locker never joins your JTA transaction.
  */
 public final class JdbcOptions {
     private static final JdbcOptions DEFAULTS = new JdbcOptions("locker", ConnectionSource.DEFAULT_CONNECTIONS);

@@ -92,6 +92,7 @@ public record PostgresOptions(String schema, @Nullable Duration lookAgain, boole
      * Opens a backend that does not compete with the application for connections. With HikariCP, or a data source
      * without a pool, it opens connections of its own: up to four for requests, one for heartbeats and one to listen.
      * From any other pool it reserves three connections until it is closed, or two if it does not listen.
+     * {@link io.locker.jdbc.portable.JdbcOptions} has further rules for pools.
      *
      * @param dataSource a source of pgjdbc connections, or of wrappers of them; not closed with the backend
      * @param requestTimeout the timeout of each request

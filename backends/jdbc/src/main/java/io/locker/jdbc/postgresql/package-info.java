@@ -32,6 +32,30 @@
  * {@code pg_logical_emit_message} executable for Locker's user. To skip the messages in wal2json, set
  * {@code filter-msg-prefixes} to {@code locker}. With {@code pgoutput}, leave the option {@code messages} off.
  *
+ * <h2>Errors</h2>
+ *
+ * <table>
+ * <caption>Failures on PostgreSQL and MySQL</caption>
+ * <tr><th>Failure <th>What the client does
+ * <tr><td>A connection breaks <td>If the request is safe to repeat, such as a read, the client repeats it once.
+ *     Otherwise the request's outcome is unknown
+ * <tr><td>The server cancels a request before its commit, as for {@code statement_timeout} <td>The request fails, and
+ *     has changed nothing
+ * <tr><td>The server denies a request on an old connection, as after a change of credentials <td>The client retries
+ *     once on a new connection, with the current credentials
+ * <tr><td>Logins fail <td>The client tries to log in once a second. A call waits for the next attempt, and fails if
+ *     that attempt does
+ * <tr><td>A request times out <td>The client closes the connection, and later ends it at the server too, where the
+ *     request may still be running
+ * </table>
+ *
+ * <p>A connection whose request has timed out counts against the parameter {@code connections} until the server has
+ * ended it. So if the server hangs, further requests fail until it recovers. To end such connections, the client
+ * briefly opens up to two beyond its usual maximum.
+ *
+ * <p>If Locker's tables are missing, and a running client sees no sign of a restore for 10 s, it installs the tables
+ * itself, provided that its user may create them.
+ *
  * <h2>What the server must allow</h2>
  *
  * <p>Locker uses PL/pgSQL, a sequence, transaction-level advisory locks, {@code set_config}, {@code pg_is_in_recovery}

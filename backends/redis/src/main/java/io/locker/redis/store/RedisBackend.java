@@ -37,8 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Locks in Redis.
  *
  * <p>The client reads the eviction policy and the server's identity from the fields {@code maxmemory_policy} and
- * {@code run_id} of {@code INFO}. If scripts may not call {@code INFO}, as on Redis Cloud, a failover behind the
- * service's proxy is noticed only at the next heartbeat.
+ * {@code run_id} of {@code INFO}.
  *
  * <p>A held lock takes about 500 bytes, and a waiter or a session about 150.
  *
