@@ -38,7 +38,7 @@ import java.util.Objects;
  *
  * <h2>Slow and failing servers</h2>
  *
- * <table>
+ * <table class="striped">
  * <caption>How a client reacts</caption>
  * <tr><th>If the server <th>The client
  * <tr><td>does not respond <td>ends the call at its time limit. Hanging calls do not block heartbeats
@@ -59,7 +59,7 @@ import java.util.Objects;
  * <p>A client rounds the server's time so that nothing ends early. The reported age of a hold may therefore be too
  * small. The error is at most the time that reading the clock takes, plus a margin.
  *
- * <table>
+ * <table class="striped">
  * <caption>The margin</caption>
  * <tr><th>The clock is <th>The margin is
  * <tr><td>coarse, as on DynamoDB and Kubernetes <td>twice the clock's resolution, plus 0.4 s

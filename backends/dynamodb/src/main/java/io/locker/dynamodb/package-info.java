@@ -1,6 +1,11 @@
 /**
  * Locks in Amazon DynamoDB.
  *
+ * <p>The manual's page {@code docs/backends/dynamodb.md} says how to set the backend up, and under which conditions it
+ * is safe. The rules below are for rare cases.
+ *
+ * <h2>Requests</h2>
+ *
  * <p>A client sends up to 16 concurrent requests, each with a connection and a thread. Four of them are reserved for
  * heartbeats. It sends one {@code DescribeTable} when it opens.
  *

@@ -1,5 +1,8 @@
 /**
- * The Kafka backend: each log is a partition of a topic, and a second topic holds the snapshots.
+ * Locks kept in Kafka. Each partition of one topic is a log of requests, and a second topic holds the snapshots.
+ *
+ * <p>The manual's page {@code docs/backends/kafka.md} says how to set the backend up, and under which conditions it is
+ * safe. The rules below are for rare cases.
  *
  * <h2>Settings</h2>
  *
@@ -10,7 +13,7 @@
  * <p>A client has one producer and one admin client. You cannot override {@code acks=all},
  * {@code enable.idempotence=true} and {@code linger.ms=0}. Kafka's timeouts follow Locker's request timeout.
  *
- * <table>
+ * <table class="striped">
  * <caption>The settings that both topics need</caption>
  * <tr><th>Setting <th>Required value <th>What would happen otherwise
  * <tr><td>{@code cleanup.policy} <td>{@code delete} <td>Compaction would remove records

@@ -1,6 +1,9 @@
 /**
  * Locks in MongoDB.
  *
+ * <p>The manual's page {@code docs/backends/mongodb.md} says how to set the backend up, and under which conditions it
+ * is safe. The rules below are for rare cases.
+ *
  * <h2>The address and the collection</h2>
  *
  * <p>If the address names the database {@code admin}, that is the database of the user, and the locks are in the
@@ -27,7 +30,7 @@
  * <p>A client has up to six connections to the primary for requests, two for heartbeats, and two for change streams.
  * Unless you pass your own client, the driver has two more to each member, for monitoring.
  *
- * <table>
+ * <table class="striped">
  * <caption>The requests that differ from those of other versioned stores</caption>
  * <tr><th>Action <th>Requests
  * <tr><td>acquiring and releasing a lock with a new name <td>only 2 writes, except on a sharded cluster

@@ -1,6 +1,9 @@
 /**
  * Locks kept in Redis or Valkey.
  *
+ * <p>The manual's page {@code docs/backends/redis.md} says how to set the backend up, and under which conditions it is
+ * safe. The rules below are for rare cases.
+ *
  * <h2>Addresses</h2>
  *
  * <p>In <code>redis://WORD&#64;host</code>, Locker takes {@code WORD} as the password. If you also give a
@@ -39,7 +42,7 @@
  * failover the pause counts from the first request of any client. The same goes for a primary that has had replicas,
  * and restarts with its data.
  *
- * <table>
+ * <table class="striped">
  * <caption>The pause of grants</caption>
  * <tr><th>During the pause <th>What happens
  * <tr><td>A hold that Redis still has <td>is renewed and released as usual

@@ -1,9 +1,16 @@
 /**
  * Locks in ZooKeeper, and a guard for data that is kept there.
  *
+ * <p>The manual's page {@code docs/backends/zookeeper.md} says how to set the backend up, and under which conditions it
+ * is safe. The rules below are for rare cases.
+ *
+ * <h2>The address</h2>
+ *
  * <p>The parameter {@code sessionTimeout} is the timeout of ZooKeeper's own session. It does not decide when locks
- * expire; Locker's lease does. Raise it if you raise the request timeout. With the parameters {@code cert} and
- * {@code key}, the client needs a writable temporary directory.
+ * expire; Locker's lease does. Raise {@code sessionTimeout} if you raise the request timeout. With the parameters
+ * {@code cert} and {@code key}, the client needs a writable temporary directory.
+ *
+ * <h2>Failures</h2>
  *
  * <p>If somebody deletes Locker's znodes, clients lose their holds, and create the root again. Fencing tokens keep
  * rising, because they come from ZooKeeper's transaction id, the zxid.
@@ -12,8 +19,10 @@
  * {@code maxClientCnxns} is not used up, and that the certificates are valid. ZooKeeper's client logs the reason
  * through SLF4J.
  *
- * <table>
- * <caption>Limits</caption>
+ * <h2>Limits</h2>
+ *
+ * <table class="striped">
+ * <caption>The limits that ZooKeeper sets</caption>
  * <tr><th>What <th>Limit
  * <tr><td>Waiters of one lock <td>fewer than usual if the lock has a very long name
  * <tr><td>One write <td>1,000,000 bytes, which fits the default {@code jute.maxbuffer}

@@ -1,6 +1,9 @@
 /**
  * Locks kept in a MySQL or MariaDB database.
  *
+ * <p>The manual's page {@code docs/backends/mysql.md} says how to set the backend up, and under which conditions it is
+ * safe. The rules below are for rare cases.
+ *
  * <h2>The address and the server</h2>
  *
  * <p>Each of the parameters {@code ca}, {@code cert} and {@code key} implies {@code sslMode=VERIFY_IDENTITY}. Unlike in

@@ -1,6 +1,9 @@
 /**
  * The backend for any SQL database: one table, portable statements, and the application's JDBC driver.
  *
+ * <p>The manual's page {@code docs/backends/jdbc.md} says how to set the backend up, and under which conditions it is
+ * safe. The rules below are for rare cases.
+ *
  * <h2>Drivers</h2>
  *
  * <p>For PostgreSQL, MySQL, MariaDB and SQLite, use a {@code postgresql:}, {@code mysql:} or {@code file:} address.
@@ -34,7 +37,7 @@
  * {@code postgresql:} and {@code mysql:}, and the <i>portable store</i> is the table of this backend. So that a
  * database has one set of locks for each prefix, a client uses the store that is already there, or refuses to open.
  *
- * <table>
+ * <table class="striped">
  * <caption>The store that a client uses</caption>
  * <tr><th>The database has <th>Client with {@code locker.use=data-source}, or another driver's {@code jdbc:} address
  *     <th>Client with {@code postgresql:}, {@code mysql:}, {@code PostgresOptions} or {@code MysqlOptions} <th>Client
@@ -52,7 +55,7 @@
  *
  * <h3>Stores in different schemas</h3>
  *
- * <table>
+ * <table class="striped">
  * <caption>Naming a schema</caption>
  * <tr><th>Store <th>How to name the schema {@code app}
  * <tr><td>portable <td>{@code locker.prefix=app.locker}, or the driver's {@code currentSchema=app}, or H2's

@@ -1,6 +1,9 @@
 /**
  * Locks kept in a PostgreSQL database.
  *
+ * <p>The manual's page {@code docs/backends/postgresql.md} says how to set the backend up, and under which conditions
+ * it is safe. The rules below are for rare cases.
+ *
  * <h2>The address</h2>
  *
  * <p>The host defaults to {@code localhost}, and the user to the login name. The client uses only a primary, whatever
@@ -14,8 +17,9 @@
  * {@code ssl=1} means {@code require}.
  *
  * <p>Behind a transaction pooler, the client finds out with a test at its start that it gets no notifications. The
- * parameter {@code listen=false} saves the time of that test. A client that uses several lease durations may open one
- * more connection for each further duration.
+ * parameter {@code listen=false} saves the time of that test.
+ *
+ * <p>A client that uses several lease durations may open one more connection for each further duration.
  *
  * <h2>Synchronous standbys</h2>
  *
@@ -23,10 +27,10 @@
  * somebody cancels a waiting write, as with {@code pg_cancel_backend}, Locker's call throws
  * {@code OutcomeUnknownException}.
  *
- * <p>While a synchronous standby is down, commits hang at the server, and the client normally ends them too. It does
- * not if any of Locker's clients in the database works without notifications, because of {@code listen=false} or a
- * transaction pooler. Each hanging commit then occupies one of the client's {@code connections} until you bring the
- * standby back.
+ * <p>While a synchronous standby is down, commits hang at the server. When such a request times out, the client
+ * normally ends it at the server too. It does not if any of Locker's clients in the database works without
+ * notifications, because of {@code listen=false} or a transaction pooler. Each hanging commit then occupies one of the
+ * client's {@code connections} until you bring the standby back.
  *
  * <p>With synchronous standbys, Locker's reads emit empty logical messages with the prefix {@code locker}, so leave
  * {@code pg_logical_emit_message} executable for Locker's user. To skip the messages in wal2json, set
@@ -34,7 +38,7 @@
  *
  * <h2>Errors</h2>
  *
- * <table>
+ * <table class="striped">
  * <caption>Failures on PostgreSQL and MySQL</caption>
  * <tr><th>Failure <th>What the client does
  * <tr><td>A connection breaks <td>If the request is safe to repeat, such as a read, the client repeats it once.
@@ -84,7 +88,7 @@
  * <p>When a client finds Locker's tables missing or empty, as after a move of the database, it must choose a first
  * epoch.
  *
- * <table>
+ * <table class="striped">
  * <caption>The first epoch</caption>
  * <tr><th>The client finds <th>First epoch <th>Can tokens fall below the old ones?
  * <tr><td>no schema of that name <td>1 <td>Yes. Raise the epoch by hand
