@@ -24,8 +24,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  *   <li>With {@code @Async}, the task's thread takes the lock. If the method returns a {@code CompletionStage}, the
  *       lock is held until that completes.
  *   <li>A {@code Mono}, a {@code Flux} or a Kotlin {@code Flow} takes the lock for each subscription, and a suspending
- *       function for each call. The {@linkplain io.locker.spring package} has the exact rules for such methods,
- *       including when a caller's transaction does not keep their lock.
+ *       function for each call. Only a suspending handler of Spring MVC blocks while the lock is busy. The
+ *       {@linkplain io.locker.spring package} has the exact rules for such methods, including when a caller's
+ *       transaction does not keep their lock.
  *   <li>If the hold is lost, the call ends with a {@link LockLostException}. A blocking method is
  *       {@linkplain #interruptOnLoss() interrupted}, and a future, a subscription or a coroutine is cancelled. Long
  *       work that does not respond to an interrupt should call {@link Hold#check()}.
