@@ -322,6 +322,9 @@ public interface DistributedLock {
      * <p>In Kotlin, <code>lock.run { }</code> is the scope function, which takes no lock. A type argument selects this
      * method: <code>lock.run&lt;Exception&gt; { hold -&gt; }</code>.
      *
+     * <p>Without Kotlin's annotation {@code LowPriorityInOverloadResolution}, this method would hide the scope
+     * function. Java programs do not need Kotlin's library for the annotation.
+     *
      * @param body the work, which runs on the calling thread, and is interrupted if the hold is lost
      * @param <X> the checked exception of the body, if any
      * @throws X if the body throws it; the lock is released

@@ -14,6 +14,9 @@ import java.util.Optional;
  * revision to the write that grants the lock, and revisions never decrease. Hand-overs are counted by a process that
  * passes a lock it holds from one of its threads to the next without contacting the backend.
  *
+ * <p>Because each hand-over raises the token, a guard refuses a former holder that is a thread of the same process,
+ * just as it refuses another process.
+ *
  * <p>Tokens may exceed 2<sup>53</sup>. Transmit them as decimal strings wherever numbers are floating point, as in JSON
  * and JavaScript.
  *

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * is then released, and one in use becomes the ordinary hold of its borrower.
  *
  * <p>Drivers call {@link #end} under their mutexes, so nothing here calls a driver under its own.
+ *
+ * <p>Kept locks are off by default. The backend cannot tell whether a client is using a lock, or only keeping it. So
+ * another client's {@code tryAcquire} must either wait for the keeping client, or report an unused lock as busy.
  */
 final class KeptLock {
 

@@ -16,6 +16,11 @@ package io.locker.protocol;
  *
  * <p>This class is not thread-safe.
  *
+ * <p>A multi-lock follows this rule on every backend. To grant all its locks in one step, a store would need a
+ * transaction over several records, and a protocol to finish a dead client's work. A lock table can do it, but the
+ * claim would have to queue at its free locks too, or callers of single locks could starve it. It would then deadlock
+ * with callers that nest those locks.
+ *
  * @see <a href="https://doi.org/10.1145/356586.356588">Coffman, Elphick and Shoshani, System Deadlocks, 1971</a>
  */
 public final class MultiLockProgress {

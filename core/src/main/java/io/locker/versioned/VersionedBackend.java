@@ -36,6 +36,9 @@ import java.util.Objects;
  * <p>A call that would exceed the size of a lock throws {@code LimitReachedException}. A full lock can always be
  * released.
  *
+ * <p>Before it writes any lock, a client tests single writes, and refuses a server that ignores their conditions.
+ * {@code locker doctor} also tests concurrent writes.
+ *
  * <h2>Slow and failing servers</h2>
  *
  * <table class="striped">

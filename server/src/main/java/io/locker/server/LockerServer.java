@@ -30,6 +30,10 @@ import java.util.function.Consumer;
  * One running node of the lock server.
  *
  * <p>The server's time, by which it measures how long a lock has been held, never goes back.
+ *
+ * <p>A node does not warm its JVM up. Practice requests through the real log would use up tokens, and would fail on a
+ * follower. Practice on a second, private lock table would exercise neither Raft nor TLS. A class-data sharing archive
+ * would need a training run for each JDK.
  */
 public final class LockerServer implements AutoCloseable {
     private static final Duration HAND_OVER = Duration.ofSeconds(2);

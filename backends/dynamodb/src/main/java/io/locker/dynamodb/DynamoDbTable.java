@@ -24,6 +24,10 @@ import software.amazon.awssdk.services.dynamodb.model.TableDescription;
  * <p>Locker does not create the table. With a wrong region, account or name, it would create a second table, and each
  * lock could have two holders. The address needs the region for the same reason. Billing, encryption and back-ups are
  * also the operator's decisions.
+ *
+ * <p>If the table has a stream of the type {@code NEW_AND_OLD_IMAGES}, Locker calls {@code DescribeGlobalTable} to
+ * check that it is not a global table of version 2017.11.29. On such a table, a lock could have a holder in each
+ * region.
  */
 record DynamoDbTable(TableDescription description) {
     /** Reads the settings of a table, and refuses one that is missing or unsuitable. */

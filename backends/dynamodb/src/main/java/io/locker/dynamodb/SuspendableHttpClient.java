@@ -37,6 +37,17 @@ import software.amazon.awssdk.http.apache.ProxyConfiguration;
 /**
  * The SDK's Apache client for one route, with idle connections that can be closed. The SDK closes connections only with
  * their client, so each connection has a client of its own. This class is thread-safe.
+ *
+ * <p>The SDK has deprecated {@code apache-client} in favour of {@code apache5-client}, which Locker could use only by
+ * shading it. An application's BOM can select an SDK before 2.41, which lacks it. Spring would also prefer HttpClient 5
+ * to the JDK's client, and then repeat a POST after a 503, and share cookies between users.
+ *
+ * <p>Locker's POM therefore excludes {@code apache5-client}, and that exclusion can also affect the application's own
+ * use of the SDK. So Locker makes sure that the SDK still has one synchronous and one asynchronous HTTP client.
+ *
+ * <p>Locker cannot use whichever client the SDK finds, because there may be none, or {@code url-connection-client}. The
+ * connections of that client belong to the JVM, so {@code suspend} could not close them. Netty and the AWS Common
+ * Runtime are several times as large as {@code apache-client}.
  */
 @SuppressWarnings("deprecation") // an application's version of the SDK may lack the successor, apache5-client
 final class SuspendableHttpClient implements SdkHttpClient {

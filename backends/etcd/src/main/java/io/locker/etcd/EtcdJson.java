@@ -10,7 +10,12 @@ import com.google.protobuf.Message;
 import java.util.Base64;
 import java.util.List;
 
-/** Converts the messages of {@code etcd.proto} to and from the JSON of etcd's gateway. */
+/**
+ * Converts the messages of {@code etcd.proto} to and from the JSON of etcd's gateway.
+ *
+ * <p>This class uses the Gson and Netty that come with gRPC. Protobuf's {@code JsonFormat} would be another jar whose
+ * version must match.
+ */
 final class EtcdJson {
     private EtcdJson() {}
 

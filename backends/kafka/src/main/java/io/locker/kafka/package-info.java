@@ -32,6 +32,11 @@
  *     command could not read the topic, because it lacks the other codecs
  * </table>
  *
+ * <p>If either topic has an unsafe setting, the client refuses to open, and its error shows the command that corrects
+ * the setting.
+ *
+ * <p>The {@code locker} command leaves out the compression libraries zstd, lz4 and snappy, which saves 9.6 MB.
+ *
  * <h2>Outages</h2>
  *
  * <p>If the client uses TLS and the broker does not, or the reverse, the client reports that Kafka cannot be reached.
@@ -46,6 +51,10 @@
  *
  * <p>If the only broker freezes, clients can lose their holds even if it resumes before their leases end, because it
  * then needs more time to regain its partitions.
+ *
+ * <p>A client loses its locks if a broker fails and its lease is shorter than {@code broker.session.timeout.ms}. To use
+ * such short leases, lower {@code broker.session.timeout.ms} on the controllers. Keep it at least twice as long as the
+ * brokers' {@code broker.heartbeat.interval.ms}, which is 2 s by default.
  *
  * <h2>A loss of data</h2>
  *

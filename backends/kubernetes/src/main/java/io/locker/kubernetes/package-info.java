@@ -5,6 +5,9 @@
  * downloads all locks of the {@code prefix}, even if you ask only for some names. Further pages of the same listing can
  * be up to 30 s old.
  *
+ * <p>A client that polls 32 locks or more makes the server examine all Leases of the namespace. If other programs have
+ * many Leases, give Locker a namespace of its own.
+ *
  * <h2>Credentials</h2>
  *
  * <p>Credentials in the address replace those of the pod or the kubeconfig.
@@ -21,6 +24,14 @@
  * <p>Locker runs a kubeconfig's credential plugin again in the last minute before its credential expires. If the
  * credential has expired and the plugin fails, calls fail as in an outage of the cluster, and the exception shows the
  * plugin's output. While the plugin is merely slow, calls wait for it.
+ *
+ * <p>Where no plugin can run, get a token with {@code kubectl}, and put it into a file. The token expires after an hour
+ * unless you pass {@code --duration}, so replace the file before then:
+ *
+ * <pre>{@code
+ * (umask 077; kubectl create token -n shop locker-client > ~/locker-token)
+ * LOCKER_AT='kubernetes:shop?tokenFile=~/locker-token' locker doctor
+ * }</pre>
  *
  * <h2>Errors</h2>
  *

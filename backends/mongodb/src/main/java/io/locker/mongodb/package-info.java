@@ -25,6 +25,8 @@
  * <p>A failover can undo a release, so that the lock looks held again. The former holder then releases it again by
  * itself. If that client has died or closed, the lock stays taken for up to one lease.
  *
+ * <p>For 30 s after a primary has frozen or was cut off, each request can take 2 s.
+ *
  * <h2>Costs</h2>
  *
  * <p>A client has up to six connections to the primary for requests, two for heartbeats, and two for change streams.

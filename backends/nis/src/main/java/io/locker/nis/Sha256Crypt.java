@@ -4,7 +4,11 @@ import io.locker.internal.text.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
-/** The password hash {@code $5$} of crypt(3), with the fewest rounds allowed: our passwords are random and long. */
+/**
+ * The password hash {@code $5$} of crypt(3), with the fewest rounds allowed: our passwords are random and long.
+ *
+ * <p>This is our own code, because the JVM would not resolve Commons Codec for a program on the module path.
+ */
 final class Sha256Crypt {
     private static final int ROUNDS = 1000;
     private static final String ALPHABET = "./0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";

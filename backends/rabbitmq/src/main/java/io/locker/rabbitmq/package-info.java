@@ -43,6 +43,10 @@
  *
  * <p>If a later version of Locker has written to the stream in a new format, clients that cannot read it fail. Upgrade
  * those clients. To go back instead, stop all clients and delete the stream.
+ *
+ * <p>A new client must first read the newest snapshot and the later messages. If that takes longer than the request
+ * timeout, its first {@code tryAcquire} or {@code inspect()} fails. Call it again: the client continues reading where
+ * it stopped.
  */
 @NullMarked
 @org.jetbrains.annotations.ApiStatus.Internal

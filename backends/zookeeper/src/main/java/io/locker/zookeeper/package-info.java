@@ -10,6 +10,10 @@
  * expire; Locker's lease does. Raise {@code sessionTimeout} if you raise the request timeout. With the parameters
  * {@code cert} and {@code key}, the client needs a writable temporary directory.
  *
+ * <p>If the address has a login, and the client creates the parents of Locker's root, only that identity may use them.
+ * So if two identities use {@code /apps/a} and {@code /apps/b}, create {@code /apps} yourself, with an ACL that admits
+ * both.
+ *
  * <h2>Failures</h2>
  *
  * <p>If somebody deletes Locker's znodes, clients lose their holds, and create the root again. Fencing tokens keep
@@ -18,6 +22,8 @@
  * <p>If the client reports that ZooKeeper cannot be reached, check that the ensemble has a quorum, that
  * {@code maxClientCnxns} is not used up, and that the certificates are valid. ZooKeeper's client logs the reason
  * through SLF4J.
+ *
+ * <p>With seven servers, set the request timeout to 8 s, so that a client can connect while three are silent.
  *
  * <h2>Limits</h2>
  *

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The controlling terminal. Java can neither query it nor set its mode, so a helper shell runs {@code stty}.
  *
+ * <p>A terminal library would add native code to every installation only to read one keystroke.
+ *
  * <p>Ctrl-Z and Ctrl-C reach the whole job, and must neither stop nor kill an {@code stty} that this process waits for.
  * The helper ignores them, so that this process need not, and misses none. It does not outlive this process.
  *

@@ -16,7 +16,11 @@ import java.util.TreeSet;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
-/** The application's configuration, with the source and the profile of each property. */
+/**
+ * The application's configuration, with the source and the profile of each property.
+ *
+ * <p>This class asks SmallRye Config for the source and the profile, which MicroProfile Config does not show.
+ */
 record ConfigProperties(Config config) implements PropertyLookup {
 
     @Override

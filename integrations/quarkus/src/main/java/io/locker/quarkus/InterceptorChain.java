@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <p>No priority gives that order: the lock must precede {@code @Transactional}, and Quarkus runs those two inside the
  * transaction. Changing their priorities would affect methods without a lock. So this class reads the chain from
  * private fields of ArC, the container of Quarkus, and calls its members itself.
+ *
+ * <p>If the fields are missing, Locker warns, and the lock encloses the transaction, fault tolerance and validation.
  */
 final class InterceptorChain {
     private static final Set<String> AHEAD_OF_LOCK = Set.of(

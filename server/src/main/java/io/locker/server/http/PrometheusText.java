@@ -4,6 +4,8 @@ package io.locker.server.http;
  * A builder of metrics in the Prometheus text format. Names, labels and help texts are not escaped.
  *
  * <p>No metric has a label for each lock, which would be unbounded and would reveal names.
+ *
+ * <p>The node writes Prometheus's format itself, because a few metrics need no library.
  */
 public final class PrometheusText {
     private final StringBuilder out = new StringBuilder();

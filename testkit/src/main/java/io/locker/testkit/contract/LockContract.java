@@ -19,6 +19,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * have died of an exception, and the backend must be empty.
  *
  * <p>When a randomized test fails, it prints {@code -Dcontract.seed=...}; pass this option to replay it.
+ *
+ * <p>A test states what it needs, such as {@code fixture().requires(Capability.FIFO)}. The subject of a slow store
+ * returns false from {@code supportsManyWrites()}. None of Locker's backends excludes a test by name.
  */
 @Timeout(180)
 @ExtendWith({SkippedTestCleanupInterceptor.class, TestThreadGroup.Each.class})

@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * new connection, so it can briefly exceed the limit by one for requests and one for heartbeats.
  *
  * <p>An idle connection is validated because a write on a closed one would have an unknown outcome.
+ *
+ * <p>HikariCP would not fit. Its validation of connections would double the cost of each heartbeat, and it cannot
+ * reserve a connection for one purpose.
  */
 public final class ConnectionPool implements ConnectionSource {
     /** After this time an idle connection is closed, unless it is the last one. */

@@ -16,6 +16,9 @@
  * {@code innodb_read_only} itself, and grants no lock there with any login. It checks at the start of each request, so
  * a request that is running when you turn {@code read_only} on can still commit.
  *
+ * <p>A waiting client may call the procedure {@code locker_wait}, which deliberately lasts up to about 50 ms. To keep
+ * those calls out of the slow query log, set {@code long_query_time} well above 50 ms.
+ *
  * <h2>Errors</h2>
  *
  * <p>A client reacts to broken connections, failed logins and timeouts {@linkplain io.locker.jdbc.postgresql as on

@@ -101,6 +101,9 @@
  *
  * <p>On an H2 server, if another transaction blocks the row of one lock, calls for that lock fail. If the server is
  * also very slow, concurrent calls for other locks can fail too, because they share a statement.
+ *
+ * <p>Each request is one statement in autocommit mode. A client opens up to four connections for requests by default,
+ * and three more for heartbeats.
  */
 @NullMarked
 package io.locker.jdbc.portable;

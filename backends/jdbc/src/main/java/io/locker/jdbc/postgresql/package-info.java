@@ -66,6 +66,11 @@
  * and {@code pg_postmaster_start_time}. By default, PostgreSQL lets every user use all of these. On a service that
  * refuses {@code LISTEN}, waiters poll.
  *
+ * <p>When a request times out, the client looks it up in {@code pg_stat_activity}, and ends it at the server. So leave
+ * {@code track_activities} on, or such requests keep running.
+ *
+ * <p>If PostgreSQL's notification queue is full, waiters poll.
+ *
  * <h2>Stored data</h2>
  *
  * <p>The tables are {@code locker_lock}, {@code locker_inbox}, {@code locker_session}, {@code locker_epoch} and

@@ -10,7 +10,12 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.WALRecoveryMode;
 
-/** The RocksDB settings for storing log entries. */
+/**
+ * The RocksDB settings for storing log entries.
+ *
+ * <p>RocksDB's log file grows with each entry, so each flush must also write the file's new size. RocksDB could reuse
+ * old files instead, but only in recovery modes that would hide damaged data.
+ */
 public final class RocksSettings {
     private static final long WAL_BYTES = 256L << 20;
     private static final long BUFFER_BYTES = 32L << 20;
