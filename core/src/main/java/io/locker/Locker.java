@@ -128,8 +128,9 @@ public final class Locker implements AutoCloseable {
      * </ul>
      *
      * <p>With a request timeout under 5 s, the first calls of a quick JVM may be retried too, while the driver loads.
-     * The environment variable {@code LOCKER_SLOW_START_LIMIT} limits the extra time, and the system property
-     * {@code io.locker.slowStartLimit} overrides that variable.
+     * The environment variable {@code LOCKER_SLOW_START_LIMIT} limits the extra time. Set it to a time such as
+     * {@code 20s}, or to {@code 0} for no retries. The system property {@code io.locker.slowStartLimit} overrides that
+     * variable.
      *
      * @param uri the address of the backend
      * @param options the options of the client

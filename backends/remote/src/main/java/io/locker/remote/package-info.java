@@ -5,9 +5,6 @@
  * leader, it has up to two connections to each node. Netty, which the client uses, leaves a thread-local value on each
  * thread that has called Locker, which can keep the classes of a redeployed application in memory.
  *
- * <p>During an election, a node delays calls until it knows the new leader. A read such as {@code inspect()} can fail
- * when the leader changes; call it again.
- *
  * <p>A client has one connection and one thread, and gRPC adds two threads to the process.
  *
  * <h2>A release just before the leader fails</h2>

@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the words after {@code locker run} by hand: {@code [options] NAME -- command arguments...}. A parser that is
  * fed by annotations would take longer than the rest of the start.
- *
- * <p>A lock's name that begins with {@code -} needs {@code --} before it.
  */
 final class RunParser {
     /** Options that are followed by a value. */

@@ -11,9 +11,6 @@ import java.util.Map;
 /**
  * The command {@code locker server restore FILE}, which creates the data of a new cluster's node from a back-up.
  *
- * <p>Adding {@code --domain} to an existing cluster does not rename its nodes. To rename them, back the cluster up, and
- * restore it with {@code --domain}.
- *
  * <p>Instead of restoring on each machine, an operator can restore on one, and then add the others as new nodes, each
  * with the same {@code --cluster}.
  */

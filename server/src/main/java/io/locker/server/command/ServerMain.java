@@ -23,9 +23,6 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>{@code locker server check} makes the same checks as a start, and exits at the first mistake, with the same codes.
  * It also fails if other nodes would refuse this node's {@code peer-cert}.
- *
- * <p>The check does not replay the node's log or contact LDAP or NIS, so it cannot find a damaged log or an unreachable
- * directory server.
  */
 public final class ServerMain {
     static final int UNAVAILABLE = 69;
