@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One connection: its requests are answered one after the other, in the order in which they came.
  *
- * <p>Each response, except a stream, shows the longest wait and the idle timeout in seconds, as in {@code
- * Locker-Max-Wait: 50} and {@code Keep-Alive: timeout=120}.
+ * <p>Each response, except a stream, shows the longest wait and the idle timeout in seconds, as in
+ * {@code Locker-Max-Wait: 50} and {@code Keep-Alive: timeout=120}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write shows as a failed connection
 final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
