@@ -320,21 +320,34 @@ final class MultiAcquire {
     /** A wait survives the loss of its session, but the locks that were taken before it do not. */
     private CompletableFuture<?> finish() {
         int lost = firstLost();
-        if (lost >= 0 && timeLeft() > 0) {
-            progress.onLacking(lost);
-            return after(giveBackFrom(lost, inBackground), this::proceed);
-        }
-        if (lost < 0) {
-            long now = time.nanos();
-            LostGrantReleases releases = new LostGrantReleases(client);
-            List.copyOf(held).forEach(hold -> hold.countTimesFrom(now, request.options(), releases));
-            lost = firstLost();
-        }
         if (lost >= 0) {
+            return onLost(lost, lost);
+        }
+        long grantedAt = time.nanos();
+        LostGrantReleases releases = new LostGrantReleases(client);
+        List.copyOf(held).forEach(hold -> hold.countTimesFrom(grantedAt, request.options(), releases));
+        lost = firstLost();
+        if (lost < 0) {
+            done.complete(Optional.of(List.copyOf(held)));
+            return done;
+        }
+        Duration heldFor = Duration.ofNanos(time.nanos() - grantedAt);
+        if (request.options()
+                .maxHold()
+                .filter(max -> max.compareTo(heldFor) <= 0)
+                .isPresent()) {
+            return giveUp(LockFailureTranslator.lostBeforeDelivery(held.get(lost))); // a retry could repeat for ever
+        }
+        return onLost(lost, 0); // no lock can be kept, because its hold times have begun
+    }
+
+    /** Keeps so many of the first locks and takes the others again, or fails if the call has no time left. */
+    private CompletableFuture<?> onLost(int lost, int kept) {
+        if (timeLeft() == 0) {
             return giveUp(LockFailureTranslator.lostBeforeDelivery(held.get(lost)));
         }
-        done.complete(Optional.of(List.copyOf(held)));
-        return done;
+        progress.onLacking(kept);
+        return after(giveBackFrom(kept, inBackground), this::proceed);
     }
 
     private int firstLost() {
