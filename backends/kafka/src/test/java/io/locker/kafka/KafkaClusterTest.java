@@ -97,9 +97,21 @@ final class KafkaClusterTest {
                 LockerOptions.defaults().withLease(Duration.ofMinutes(5)).withRequestTimeout(Duration.ofSeconds(2)));
     }
 
-    private static boolean attempts(Locker locker) {
+    /** Each client finds the new leader by itself, and the lock "a" stays taken meanwhile. */
+    private static void awaitNewLeader(Locker holder, Locker other) {
+        Await.until(
+                LONG,
+                "another leader serves",
+                () -> succeeds(() -> assertThat(other.lock("a").tryAcquire()).isEmpty()));
+        Await.until(
+                LONG,
+                "the holder finds that leader",
+                () -> succeeds(() -> holder.lock("b").tryAcquire().ifPresent(Hold::close)));
+    }
+
+    private static boolean succeeds(Runnable call) {
         try {
-            assertThat(locker.lock("a").tryAcquire()).isEmpty();
+            call.run();
             return true;
         } catch (LockException notYet) {
             return false;
@@ -116,7 +128,7 @@ final class KafkaClusterTest {
 
             BROKERS.get(1).kill();
 
-            Await.until(LONG, "another leader serves", () -> attempts(other));
+            awaitNewLeader(one, other);
             assertThat(hold.isValid()).isTrue();
             hold.release();
             try (Hold next = other.lock("a").acquire()) {
@@ -136,7 +148,7 @@ final class KafkaClusterTest {
             Hold hold = one.lock("a").acquire();
 
             BROKERS.get(1).freeze();
-            Await.until(LONG, "another leader serves", () -> attempts(other));
+            awaitNewLeader(one, other);
             hold.release();
             Hold next = other.lock("a").acquire();
             BROKERS.get(1).thaw();
@@ -160,7 +172,7 @@ final class KafkaClusterTest {
             assertThatThrownBy(() -> other.lock("a").tryAcquire()).isInstanceOf(LockException.class);
 
             BROKERS.get(2).restart();
-            Await.until(LONG, "another leader serves", () -> attempts(other));
+            awaitNewLeader(one, other);
             assertThat(hold.isValid()).isTrue();
             hold.release();
         }
