@@ -39,6 +39,11 @@
     </dependency>
     <dependency>
       <groupId>example</groupId>
+      <artifactId>guards</artifactId>
+      <version>1</version>
+    </dependency>
+    <dependency>
+      <groupId>example</groupId>
       <artifactId>jdbc</artifactId>
       <version>1</version>
     </dependency>

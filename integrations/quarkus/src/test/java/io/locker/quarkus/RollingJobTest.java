@@ -3,6 +3,7 @@ package io.locker.quarkus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
+import io.locker.guards.jdbc.JdbcGuard;
 import io.locker.jdbc.file.FileBackendProvider;
 import io.locker.testkit.ChildJvm;
 import io.locker.testkit.TestProcess;
@@ -26,6 +27,7 @@ class RollingJobTest extends RollingJobContract {
     @BeforeEach
     void buildApplication() throws Exception {
         install("core", Locker.class);
+        install("guards", JdbcGuard.class);
         install("jdbc", FileBackendProvider.class);
         install("quarkus", LockedJob.class);
         Path tests = locationOf(RollingInstance.class);
