@@ -233,7 +233,7 @@ record RedissonIdioms(Clients<RedissonClient> redisson, Clients<Locker> locker) 
                 rival((client, name) -> client.getReadWriteLock(name).readLock())
                         .tryTake(),
                 name -> redisson.rival().getKeys().delete(name));
-        Rival oldWriter = new Rival(writer.tryTake(), reader.breakLock());
+        Rival oldWriter = thatWakesLateReaders(writer, reader);
         Rival ourReader =
                 Rival.onLocker(name -> locker.rival().lock(name).shared().tryAcquire(), locker.withLongLease());
         return List.of(
@@ -258,6 +258,20 @@ record RedissonIdioms(Clients<RedissonClient> redisson, Clients<Locker> locker) 
                         "a writer that reads",
                         Form.of(reader, writerReads(old), WAITS),
                         Form.of(ourReader, writerReads(translated), WAITS)));
+    }
+
+    /**
+     * Returns a writer that reads once after each release. Redisson's release of a write lock wakes only the readers
+     * that are already parked, so a reader that is about to park sleeps until the lease ends. The release of a read
+     * lock leaves a permit for it.
+     */
+    private static Rival thatWakesLateReaders(Rival writer, Rival reader) {
+        return new Rival(
+                name -> writer.tryTake().apply(name).map(release -> () -> {
+                    release.run();
+                    reader.tryTake().apply(name).ifPresent(Runnable::run);
+                }),
+                reader.breakLock());
     }
 
     private boolean leasedReaderOfRedisson(Call call) throws Exception {
