@@ -52,39 +52,38 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Fixed, so that two builds of one commit give the same bytes. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
 
-    <amqp-client.version>5.37.1</amqp-client.version>
-    <archunit.version>1.5.0</archunit.version>
+    <amqp-client.version>5.39.0</amqp-client.version>
+    <archunit.version>1.5.1</archunit.version>
     <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <bolt.version>1.6.12</bolt.version>
-    <checker-qual.version>3.55.1</checker-qual.version>
+    <checker-qual.version>4.5.0</checker-qual.version>
     <commons-codec.version>1.23.0</commons-codec.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-lang.version>3.22.0</commons-lang.version>
     <disruptor.version>3.4.4</disruptor.version>
     <druid.version>1.2.28</druid.version>
     <embedded.redis.version>1.4.4</embedded.redis.version>
-    <errorprone.annotations.version>2.50.0</errorprone.annotations.version>
-    <grpc.version>1.83.1</grpc.version>
+    <errorprone.annotations.version>2.54.0</errorprone.annotations.version>
+    <grpc.version>1.86.0</grpc.version>
     <grpc-js.version>1.9.15</grpc-js.version>
-    <gson.version>2.14.0</gson.version>
+    <gson.version>2.15.0</gson.version>
     <!-- gRPC brings Guava for Android and for the JRE; this is the latter. -->
-    <guava.version>33.6.0-jre</guava.version>
-    <h2.version>2.5.252</h2.version>
+    <guava.version>33.8.0-jre</guava.version>
+    <h2.version>2.6.260</h2.version>
     <hsqldb.version>2.7.4</hsqldb.version>
-    <jaybird.version>6.0.3</jaybird.version>
-    <!-- The last version for Java 17. -->
-    <derby.version>10.16.1.1</derby.version>
-    <hikari.version>7.0.2</hikari.version>
-    <httpclient5.version>5.6.4</httpclient5.version>
+    <jaybird.version>6.0.7</jaybird.version>
+    <derby.version>10.17.1.0</derby.version>
+    <hikari.version>7.1.0</hikari.version>
+    <httpclient5.version>5.7</httpclient5.version>
     <httpcore.version>4.4.16</httpcore.version>
-    <httpcore5.version>5.4.4</httpcore5.version>
+    <httpcore5.version>5.5.1</httpcore5.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <jctools.version>4.0.5</jctools.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jctools.version>4.0.7</jctools.version>
+    <jackson.version>2.23.1</jackson.version>
     <jedis.version>8.0.2</jedis.version>
     <jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
     <jraft.version>1.4.1</jraft.version>
@@ -93,39 +92,38 @@
     <jsr305.version>3.0.2</jsr305.version>
     <junit.version>6.1.3</junit.version>
     <kafka.version>4.4.0</kafka.version>
-    <lettuce.version>7.7.0.RELEASE</lettuce.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <lodash-camelcase.version>4.3.0</lodash-camelcase.version>
     <long-js.version>5.3.2</long-js.version>
-    <mariadb.version>3.5.11</mariadb.version>
+    <mariadb.version>4.0.0</mariadb.version>
     <metrics.version>4.2.40</metrics.version>
-    <mongodb.version>5.15.0</mongodb.version>
-    <mysql-connector.version>9.4.0</mysql-connector.version>
-    <netty.version>4.2.20.Final</netty.version>
-    <packed-postgres.version>18.6.0</packed-postgres.version>
-    <pgjdbc.version>42.7.14</pgjdbc.version>
+    <mongodb.version>5.17.0</mongodb.version>
+    <mysql-connector.version>26.10.0</mysql-connector.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <packed-postgres.version>19.0.0</packed-postgres.version>
+    <pgjdbc.version>42.7.15</pgjdbc.version>
     <picocli.version>4.7.7</picocli.version>
     <proto-loader.version>0.7.15</proto-loader.version>
     <protobuf.version>3.25.9</protobuf.version>
     <protobufjs.version>7.5.4</protobufjs.version>
     <rocksdb.version>8.11.4</rocksdb.version>
     <servlet.version>5.0.0</servlet.version>
-    <selenium.version>4.53.0</selenium.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <snappy.version>1.1.10.12</snappy.version>
+    <selenium.version>4.55.0</selenium.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <sofa.common.version>2.1.1</sofa.common.version>
-    <spotbugs.version>4.9.3</spotbugs.version>
-    <sqlite.version>3.54.1.0</sqlite.version>
-    <tomcat.version>11.0.27</tomcat.version>
-    <zookeeper.version>3.9.5</zookeeper.version>
+    <spotbugs.version>4.10.5</spotbugs.version>
+    <sqlite.version>3.55.0.0</sqlite.version>
+    <tomcat.version>11.0.30</tomcat.version>
+    <zookeeper.version>3.10.0</zookeeper.version>
     <!-- The one that this ZooKeeper brings. -->
-    <zookeeper-netty.version>4.1.130.Final</zookeeper-netty.version>
+    <zookeeper-netty.version>4.1.138.Final</zookeeper-netty.version>
 
-    <!-- The last Error Prone that runs on 17; the profile jdk-25 takes the current one. -->
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <!-- The one that maven-compiler-plugin brings. -->
     <plexus-compiler.version>2.17.0</plexus-compiler.version>
-    <surefire.version>3.6.1</surefire.version>
+    <surefire.version>3.7.0</surefire.version>
     <!-- The profiles ci and full add Error Prone and the format check. -->
     <gates.compiler>javac</gates.compiler>
     <gates.formatPhase>none</gates.formatPhase>
@@ -168,8 +166,8 @@
     <!-- Huge pages where the system offers them; the other options keep Java quiet where it does not. -->
     <test.jvm.pages>-XX:+UseTransparentHugePages ${test.jvm.quiet}</test.jvm.pages>
     <test.jvm.quiet>-XX:+IgnoreUnrecognizedVMOptions -XX:-PrintWarnings -Xlog:pagesize=off</test.jvm.quiet>
-    <!-- What a newer Java needs on its command line and 17 does not know. -->
-    <test.jvm.permissions />
+    <!-- Java warns of libraries that load native code or use sun.misc.Unsafe. -->
+    <test.jvm.permissions>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.permissions>
     <!-- The caller's options for the tests. -->
     <test.jvm.args />
     <!-- Set by .ci/full to measure coverage. -->
@@ -887,33 +885,32 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <!-- The last version for Maven 3.8, which Debian 12 and Ubuntu 24.04 have. -->
-          <version>3.10.3</version>
+          <version>5.1.14</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <palantirJavaFormat>
@@ -940,11 +937,11 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8.1,4)</version>
-                  <message>Locker needs Maven 3.8 or 3.9. Run ./mvnw, which fetches it.</message>
+                  <version>[3.10,4)</version>
+                  <message>Locker needs Maven 3.10. Run ./mvnw, which fetches it.</message>
                 </requireMavenVersion>
                 <requirePluginVersions />
                 <dependencyConvergence />
@@ -1164,7 +1161,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <goals>
@@ -1209,7 +1206,7 @@
           <plugin>
             <groupId>io.github.git-commit-id</groupId>
             <artifactId>git-commit-id-maven-plugin</artifactId>
-            <version>9.2.0</version>
+            <version>10.1.1</version>
             <executions>
               <execution>
                 <phase>prepare-package</phase>
@@ -1234,16 +1231,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <id>jdk-25</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <properties>
-        <errorprone.version>2.52.0</errorprone.version>
-        <test.jvm.permissions>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.permissions>
-      </properties>
     </profile>
     <profile>
       <!-- All gates, the tests tagged "ci", more repetitions, and the modules whose programs only scripts run. -->
@@ -1291,7 +1278,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- For CI's second JDK: the tests tagged "each-java", and the plain tests of a few modules. -->
+      <!-- For CI's step "bare": the tests tagged "each-java", and the plain tests of a few modules. -->
       <id>bare</id>
       <properties>
         <test.excludedGroups>slow,(${test.notInBare}) &amp; !each-java</test.excludedGroups>

@@ -21,16 +21,16 @@
     <maven.deploy.skip>true</maven.deploy.skip>
 
     <!-- Whom Locker is compared with, and what they need. -->
-    <redisson.version>4.7.0</redisson.version>
-    <spring-integration.version>6.5.5</spring-integration.version>
-    <shedlock.version>7.10.1</shedlock.version>
+    <redisson.version>4.9.0</redisson.version>
+    <spring-integration.version>6.5.10</spring-integration.version>
+    <shedlock.version>7.12.0</shedlock.version>
     <shedlock-mongo.version>7.9.0</shedlock-mongo.version>
     <shedlock-dynamodb.version>4.42.0</shedlock-dynamodb.version>
-    <netty.version>4.2.16.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <jetcd.version>0.8.7</jetcd.version>
     <curator.version>5.9.0</curator.version>
     <hazelcast.version>5.4.0</hazelcast.version>
-    <reactor.version>3.8.5</reactor.version>
+    <reactor.version>3.9.1</reactor.version>
     <micrometer.version>1.15.7</micrometer.version>
     <boot.version>3.5.16</boot.version>
   </properties>
@@ -341,7 +341,7 @@
               <mainClass>io.locker.benchmarks.Benchmarks</mainClass>
             </manifest>
             <manifestEntries>
-              <!-- SQLite's library is loaded without a warning on Java 24 and later. -->
+              <!-- SQLite's library is loaded without a warning. -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>

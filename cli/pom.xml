@@ -321,7 +321,7 @@
             </manifest>
             <manifestEntries>
               <Class-Path>lib/locker-core-${project.version}.jar lib/locker-jdbc-${project.version}.jar lib/locker-guards-${project.version}.jar lib/locker-ui-${project.version}.jar lib/locker-kafka-${project.version}.jar lib/locker-nis-${project.version}.jar lib/locker-rabbitmq-${project.version}.jar lib/locker-zookeeper-${project.version}.jar lib/locker-etcd-${project.version}.jar lib/locker-redis-${project.version}.jar lib/locker-remote-${project.version}.jar lib/locker-kubernetes-${project.version}.jar lib/locker-mongodb-${project.version}.jar lib/sqlite-jdbc-${sqlite.version}.jar lib/postgresql-${pgjdbc.version}.jar lib/picocli-${picocli.version}.jar lib/jackson-core-${jackson.version}.jar</Class-Path>
-              <!-- SQLite's library is loaded without a warning on Java 24 and later. -->
+              <!-- SQLite's library is loaded without a warning. -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>

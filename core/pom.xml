@@ -16,7 +16,7 @@
   <properties>
     <test.notInBare>ci</test.notInBare>
     <module.name>io.locker.core</module.name>
-    <kotlin-annotation.version>2.2.21</kotlin-annotation.version>
+    <kotlin-annotation.version>2.5.0</kotlin-annotation.version>
   </properties>
 
   <dependencies>

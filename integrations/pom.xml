@@ -20,7 +20,7 @@
 
     <!-- The oldest Spring Boot that the starter supports, and the versions that go with it. -->
     <boot.version>3.5.16</boot.version>
-    <aspectj.version>1.9.25.1</aspectj.version>
+    <aspectj.version>1.9.27</aspectj.version>
     <flyway.version>11.7.2</flyway.version>
     <hibernate.version>6.6.53.Final</hibernate.version>
     <jakarta-annotation.version>2.1.1</jakarta-annotation.version>
@@ -37,16 +37,16 @@
     <spring-retry.version>2.0.13</spring-retry.version>
     <spring-security.version>6.5.7</spring-security.version>
     <!-- Only for the health indicator, whose interface has another package in Boot 4. -->
-    <boot4.version>4.1.2</boot4.version>
+    <boot4.version>4.2.1</boot4.version>
     <!-- For the profile newest-boot. -->
     <newest-boot.version>4.2.1</newest-boot.version>
     <newest-servlet.version>6.1.0</newest-servlet.version>
 
-    <coroutines.version>1.10.2</coroutines.version>
-    <kotlin.version>2.2.21</kotlin.version>
-    <shedlock.version>7.10.1</shedlock.version>
+    <coroutines.version>1.11.0</coroutines.version>
+    <kotlin.version>2.5.0</kotlin.version>
+    <shedlock.version>7.12.0</shedlock.version>
     <shedlock-suite.version>6.6.1</shedlock-suite.version>
-    <spring-integration.version>7.1.2</spring-integration.version>
+    <spring-integration.version>7.2.1</spring-integration.version>
   </properties>
 
   <dependencies>

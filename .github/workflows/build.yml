@@ -27,7 +27,7 @@ jobs:
         # A job that needs the step "build" runs it by itself.
         run: |
           checks=$(.ci/check --list | grep -vx build)
-          [ "$WEEKLY" = false ] || checks+=$'\nlint-25\nfull'
+          [ "$WEEKLY" = false ] || checks+=$'\nfull'
           echo "checks=$(jq -cnR '[inputs]' <<<"$checks")" >>"$GITHUB_OUTPUT"
 
   linux:
@@ -60,10 +60,10 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: |
-            25
-            17
-      - run: mkdir -p /usr/lib/jvm && ln -s "$JAVA_HOME_25_X64" /usr/lib/jvm/temurin-25
+          java-version: 25
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - if: matrix.check != 'full'
         run: .ci/run "$CHECK"
       - if: matrix.check == 'full'
@@ -92,5 +92,5 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - run: ./mvnw -B -Dfast -Dlibrary install

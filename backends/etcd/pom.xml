@@ -74,7 +74,7 @@
               <goal>generate</goal>
             </goals>
             <configuration>
-              <protocVersion>${protobuf.version}</protocVersion>
+              <protoc>${protobuf.version}</protoc>
               <outputDirectory>${proto.sources}</outputDirectory>
               <!-- Compiled apart, see below. -->
               <registerAsCompilationRoot>false</registerAsCompilationRoot>

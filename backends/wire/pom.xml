@@ -61,20 +61,20 @@
               <goal>generate</goal>
             </goals>
             <configuration>
-              <protocVersion>${protobuf.version}</protocVersion>
+              <protoc>${protobuf.version}</protoc>
               <outputDirectory>${proto.sources}</outputDirectory>
               <!-- Compiled apart, see below. -->
               <registerAsCompilationRoot>false</registerAsCompilationRoot>
               <!-- For whoever writes a client in another language. -->
               <embedSourcesInClassOutputs>true</embedSourcesInClassOutputs>
-              <binaryMavenPlugins>
-                <binaryMavenPlugin>
+              <plugins>
+                <plugin kind="binary-maven">
                   <groupId>io.grpc</groupId>
                   <artifactId>protoc-gen-grpc-java</artifactId>
                   <version>${grpc.version}</version>
                   <options>@generated=omit</options>
-                </binaryMavenPlugin>
-              </binaryMavenPlugins>
+                </plugin>
+              </plugins>
             </configuration>
           </execution>
         </executions>

@@ -12,7 +12,7 @@
   <properties>
     <locker.version>0.1.0-SNAPSHOT</locker.version>
     <quarkus.version>3.33.2</quarkus.version>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <quarkus.analytics.disabled>true</quarkus.analytics.disabled>

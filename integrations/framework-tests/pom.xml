@@ -24,13 +24,13 @@
     <!-- The versions that Spring Boot 3.5 manages. -->
     <oldest-spring-amqp.version>3.2.12</oldest-spring-amqp.version>
     <oldest-spring-kafka.version>3.3.16</oldest-spring-kafka.version>
-    <activemq.version>6.3.3</activemq.version>
-    <jackson3.version>3.1.9</jackson3.version>
+    <activemq.version>6.4.1</activemq.version>
+    <jackson3.version>3.3.1</jackson3.version>
     <newest-r2dbc-mariadb.version>1.4.2</newest-r2dbc-mariadb.version>
-    <newest-r2dbc-postgresql.version>1.1.3.RELEASE</newest-r2dbc-postgresql.version>
-    <micronaut.version>4.9.12</micronaut.version>
-    <micronaut-data.version>4.13.5</micronaut-data.version>
-    <micronaut-sql.version>6.2.1</micronaut-sql.version>
+    <newest-r2dbc-postgresql.version>1.1.4.RELEASE</newest-r2dbc-postgresql.version>
+    <micronaut.version>4.10.37</micronaut.version>
+    <micronaut-data.version>4.14.4</micronaut-data.version>
+    <micronaut-sql.version>6.3.4</micronaut-sql.version>
   </properties>
 
   <dependencyManagement>

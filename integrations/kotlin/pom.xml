@@ -324,7 +324,10 @@
         <artifactId>kotlin-maven-plugin</artifactId>
         <version>${kotlin.version}</version>
         <configuration>
-          <jvmTarget>17</jvmTarget>
+          <jvmTarget>25</jvmTarget>
+          <!-- The Kotlin of Spring Boot 4.0, whose compiler could not read a much newer one's classes. -->
+          <languageVersion>2.2</languageVersion>
+          <apiVersion>2.2</apiVersion>
         </configuration>
         <executions>
           <execution>

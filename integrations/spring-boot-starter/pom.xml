@@ -23,11 +23,11 @@
     <!-- The servlet containers that Spring Boot manages. -->
     <boot-tomcat.version>10.1.55</boot-tomcat.version>
     <boot-jetty.version>12.0.36</boot-jetty.version>
-    <blockhound.version>1.0.18.RELEASE</blockhound.version>
+    <blockhound.version>1.0.19.RELEASE</blockhound.version>
     <!-- Without their starters, so that they configure nothing in the other tests. -->
     <mybatis.version>3.5.19</mybatis.version>
     <mybatis-spring.version>3.0.5</mybatis-spring.version>
-    <mybatis-plus.version>3.5.18</mybatis-plus.version>
+    <mybatis-plus.version>3.5.19</mybatis-plus.version>
   </properties>
 
   <dependencies>

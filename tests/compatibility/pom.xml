@@ -25,7 +25,7 @@
       <!-- Also brings Javassist, which finds the types that a test uses. -->
       <groupId>com.github.siom79.japicmp</groupId>
       <artifactId>japicmp</artifactId>
-      <version>0.27.0</version>
+      <version>1.1.0</version>
     </dependency>
     <dependency>
       <groupId>org.junit.platform</groupId>

@@ -96,7 +96,7 @@ class HoldTimesTest {
             try (Locker first = Locker.open(address, options)) {
                 Hold hold =
                         first.lock("least").acquire(AcquireOptions.defaults().holdAtLeast(ofHours(1)));
-                var unused = hold.releaseAsync();
+                var _ = hold.releaseAsync();
             }
 
             assertThat(other.lock("least").tryAcquire()).isEmpty();

@@ -84,7 +84,7 @@ public final class Benchmarks {
         }
         if (rest.stream().anyMatch(HELP::contains)) {
             Settings usual = Settings.parse(List.of());
-            Prepared unused = Prepared.of(kind, usual);
+            Prepared _ = Prepared.of(kind, usual);
             out.println(name + ": " + kind.shows() + ". Settings and their defaults:");
             out.print(usual.describe());
             return 0;

@@ -105,7 +105,7 @@ final class ClaimReporter {
             Duration waited = since(waitedSince);
             long grantedAt = client.time().nanos();
             notifyObservers(audience, observer -> observer.granted(waited, handedOver));
-            CompletableFuture<?> unused = outcome.thenAccept(loss -> {
+            CompletableFuture<?> _ = outcome.thenAccept(loss -> {
                 Duration held = since(grantedAt);
                 notifyObservers(
                         audience, loss.isPresent() ? each -> each.lost(held, loss.get()) : each -> each.released(held));

@@ -80,7 +80,7 @@ final class ClientMultiLock implements MultiLockTerms.Adjustable {
         PendingMultiHold promise = new PendingMultiHold(acquire);
         Thread asking = Thread.currentThread();
         ClientThreads threads = client.threads();
-        CompletableFuture<?> unused = acquire.startInBackground(trace)
+        CompletableFuture<?> _ = acquire.startInBackground(trace)
                 .whenCompleteAsync(
                         (holds, failure) -> {
                             if (failure == null && holds.isPresent()) {
@@ -98,7 +98,7 @@ final class ClientMultiLock implements MultiLockTerms.Adjustable {
     private void deliver(PendingMultiHold promise, List<ClientHold> holds, Thread asking) {
         MultiHold all = new ClientMultiHold(client, holds, asking);
         if (!promise.acceptResult() || !promise.complete(all)) {
-            CompletableFuture<?> unused = BatchRelease.giveBack(client, holds, true);
+            CompletableFuture<?> _ = BatchRelease.giveBack(client, holds, true);
         }
     }
 

@@ -75,7 +75,7 @@ final class KeptHold implements AcquiredHold, HoldOrigin.Known {
     void becomeOrdinary() {
         LeakDetectingHold own = LeakDetectingHold.takeOver(grant, token(), takenAt, taker);
         ordinary = own;
-        CompletableFuture<?> unused = own.lost().thenAccept(lost::complete);
+        CompletableFuture<?> _ = own.lost().thenAccept(lost::complete);
         if (subscriptions != null) {
             subscriptions.forEach(subscription -> subscription.accept(own));
         }
@@ -180,7 +180,7 @@ final class KeptHold implements AcquiredHold, HoldOrigin.Known {
     @Override
     public CompletableFuture<Loss> lost() {
         CompletableFuture<Loss> own = new CompletableFuture<>();
-        CompletableFuture<?> unused = lost.acceptEither(own, own::complete);
+        CompletableFuture<?> _ = lost.acceptEither(own, own::complete);
         return own;
     }
 

@@ -143,7 +143,7 @@ final class MultiAcquire {
 
     private void advanceAfter(CompletableFuture<?> event) {
         if (!done.isDone()) {
-            CompletableFuture<?> unused = event.thenRunAsync(
+            CompletableFuture<?> _ = event.thenRunAsync(
                     () -> advanceAfter(advance()), client.threads().multiLockSteps());
         }
     }
@@ -172,7 +172,7 @@ final class MultiAcquire {
             attempt.cancel();
             attempt.releaseUndelivered();
         }
-        CompletableFuture<?> unused = BatchRelease.giveBack(client, List.copyOf(held), true);
+        CompletableFuture<?> _ = BatchRelease.giveBack(client, List.copyOf(held), true);
     }
 
     private void register(List<AcquireAttempt> attempts) {
@@ -306,7 +306,7 @@ final class MultiAcquire {
             return giveUp(LockFailureTranslator.of(
                     refused.name(), refused.ended().join().orElseThrow()));
         }
-        CompletableFuture<?> unused = giveBackFrom(progress.held(), true);
+        CompletableFuture<?> _ = giveBackFrom(progress.held(), true);
         return proceed(); // a wait retries the failure if it may pass, and otherwise reports it
     }
 
@@ -367,7 +367,7 @@ final class MultiAcquire {
      */
     private CompletableFuture<?> giveUp(@Nullable RuntimeException failure) {
         Step end = () -> {
-            boolean unused = failure == null ? done.complete(Optional.empty()) : done.completeExceptionally(failure);
+            boolean _ = failure == null ? done.complete(Optional.empty()) : done.completeExceptionally(failure);
             return done;
         };
         if (held.isEmpty()) {

@@ -123,7 +123,7 @@ public final class SessionDriver {
         if (phase == Phase.ALIVE && lifecycle.interval() > ExtraHeartbeats.INTERVAL && adapter.watchesHeartbeats()) {
             ExtraHeartbeats extra = new ExtraHeartbeats(client, this);
             extra.schedule();
-            CompletableFuture<?> unused = ended.thenRun(extra::cancel);
+            CompletableFuture<?> _ = ended.thenRun(extra::cancel);
         }
     }
 

@@ -130,16 +130,16 @@ final class HeldLeadership implements Leadership {
 
     /** Runs an action that does not block when the lead has ended. */
     void whenEnded(Runnable action) {
-        CompletableFuture<?> unused = told.thenRun(action);
+        CompletableFuture<?> _ = told.thenRun(action);
     }
 
     /** Runs an action when the body has ended, and the request to release the lock is over. */
     void whenReleased(Runnable action) {
-        CompletableFuture<?> unused = released.thenRun(action);
+        CompletableFuture<?> _ = released.thenRun(action);
     }
 
     private boolean begin(@Nullable Thread bodyThread) {
-        CompletableFuture<?> unused = hold.lost().thenRun(this::endInBackground);
+        CompletableFuture<?> _ = hold.lost().thenRun(this::endInBackground);
         if (end().isPresent()) {
             return false;
         }
@@ -235,7 +235,7 @@ final class HeldLeadership implements Leadership {
         if (keepsLockForBody.getAsBoolean()) {
             return;
         }
-        CompletableFuture<?> unused = hold.releaseAsync();
+        CompletableFuture<?> _ = hold.releaseAsync();
         if (!bodiless) {
             DaemonThreads.start("locker-election-log", this::warnOfRunningBody); // a log may be slow
         }

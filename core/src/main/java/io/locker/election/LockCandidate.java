@@ -102,7 +102,7 @@ final class LockCandidate implements Candidate {
         }
         onLeave(() -> runtime.candidates().execute(turn.withdraw()));
         watchForFailures(turn);
-        var unused = turn.granted()
+        var _ = turn.granted()
                 .whenCompleteAsync(
                         (hold, failure) -> {
                             timer.cancel();
@@ -158,7 +158,7 @@ final class LockCandidate implements Candidate {
         CompletableFuture<@Nullable Void> over = new CompletableFuture<>();
         TimeSource.Timer end = time.at(time.nanos() + pause.toNanos(), () -> over.complete(null));
         onLeave(() -> over.complete(null));
-        var unused = over.thenRun(end::cancel).thenRunAsync(this::campaign, runtime.candidates());
+        var _ = over.thenRun(end::cancel).thenRunAsync(this::campaign, runtime.candidates());
     }
 
     private void onGranted(Hold hold) {
@@ -180,7 +180,7 @@ final class LockCandidate implements Candidate {
         CompletableFuture<?> released = work == null
                 ? leadership.runWithoutBody()
                 : CompletableFuture.runAsync(() -> leadership.run(work), this::startBody);
-        var unused = released.whenComplete((result, failure) -> {
+        var _ = released.whenComplete((result, failure) -> {
             current = null;
             handedOver = leadership.wasHandedOverAmongOthers() ? leadership.token() : null;
             campaignAfter(history.ended(leadership.failure()));

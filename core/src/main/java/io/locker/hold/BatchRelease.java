@@ -70,7 +70,7 @@ public final class BatchRelease {
         BatchRelease batch = new BatchRelease(client, holds, ClientHold::beginGivingBack);
         CompletableFuture<Boolean> over = inBackground ? batch.sendInBackground() : batch.sendFromThisThread();
         Executor outsideMutex = over.isDone() ? Runnable::run : client.threads().multiLockSteps();
-        return over.thenApplyAsync(unused -> batch.outcome(), outsideMutex).handle((any, failure) -> failure == null);
+        return over.thenApplyAsync(_ -> batch.outcome(), outsideMutex).handle((any, failure) -> failure == null);
     }
 
     private CompletableFuture<Boolean> sendFromThisThread() {
@@ -85,7 +85,7 @@ public final class BatchRelease {
     private CompletableFuture<Boolean> send(Executor sender, BooleanSupplier late) {
         unanswered.addAndGet(claims.size());
         for (ClaimHandle claim : claims) {
-            CompletableFuture<?> unused = claim.driver().endOrOutage(claim).thenRun(this::onResponse);
+            CompletableFuture<?> _ = claim.driver().endOrOutage(claim).thenRun(this::onResponse);
         }
         onResponse();
         if (!claims.isEmpty()) {
@@ -108,7 +108,7 @@ public final class BatchRelease {
             over.complete(false);
         } else if (!over.isDone()) {
             TimeSource.Timer timer = time.at(giveUpAt, this::watch);
-            CompletableFuture<?> unused = over.thenRun(timer::cancel);
+            CompletableFuture<?> _ = over.thenRun(timer::cancel);
         }
     }
 

@@ -259,7 +259,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
 
     /** Runs a task, which must not block, when the grant is released or lost. */
     public void whenGrantEnds(Runnable task) {
-        CompletableFuture<?> unused = grantEnded.thenRun(task);
+        CompletableFuture<?> _ = grantEnded.thenRun(task);
     }
 
     /** Returns the future that observers follow. It yields the reason for a loss, or nothing after a release. */
@@ -506,7 +506,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
             return CompletableFuture.completedFuture(releaseOutcome());
         }
         return client.threads()
-                .promise(ClaimWaits.within(client, handle.driver().endOrOutage(handle)), unused -> releaseOutcome());
+                .promise(ClaimWaits.within(client, handle.driver().endOrOutage(handle)), _ -> releaseOutcome());
     }
 
     /** Returns whether the caller who has ended the hold has a response to wait for. */
@@ -577,7 +577,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         if (linger == 0) {
             session.remove(heldGrant);
         } else {
-            CompletableFuture<?> unused = handle.end().thenRun(() -> session.remove(heldGrant));
+            CompletableFuture<?> _ = handle.end().thenRun(() -> session.remove(heldGrant));
         }
     }
 

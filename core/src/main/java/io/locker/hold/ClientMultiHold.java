@@ -59,7 +59,7 @@ public final class ClientMultiHold implements MultiHold {
     public CompletableFuture<Loss> lost() {
         CompletableFuture<Loss> first = new CompletableFuture<>();
         for (ClientHold part : parts) {
-            CompletableFuture<?> unused = part.lost().thenAccept(first::complete);
+            CompletableFuture<?> _ = part.lost().thenAccept(first::complete);
         }
         return first;
     }

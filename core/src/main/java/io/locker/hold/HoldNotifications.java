@@ -46,7 +46,7 @@ final class HoldNotifications {
     /** Unlike a copy, the returned future is forgotten as soon as its owner completes or cancels it. */
     CompletableFuture<Loss> lost() {
         CompletableFuture<Loss> own = new CompletableFuture<>();
-        CompletableFuture<?> unused = lost.acceptEither(own, own::complete);
+        CompletableFuture<?> _ = lost.acceptEither(own, own::complete);
         return own;
     }
 

@@ -141,7 +141,7 @@ final class LockModeConversion {
                             new LockOperation.Convert(handle.id(), LockMode.EXCLUSIVE, LockOperation.WaitMode.TRY),
                             deadline);
         } catch (OutcomeUnknownException e) {
-            CompletableFuture<ClaimUpdate> unused = cancelUpgrade();
+            CompletableFuture<ClaimUpdate> _ = cancelUpgrade();
             handle.driver().driveLater();
             throw e;
         }

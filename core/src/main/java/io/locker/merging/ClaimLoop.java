@@ -81,7 +81,7 @@ final class ClaimLoop {
     /** Exempts this name from the concurrency limit until a blocked worker has its answer. */
     void awaitedByWorker(CompletableFuture<?> answer) {
         blockedWorkers.incrementAndGet();
-        CompletableFuture<?> unused = answer.whenComplete((result, failure) -> blockedWorkers.decrementAndGet());
+        CompletableFuture<?> _ = answer.whenComplete((result, failure) -> blockedWorkers.decrementAndGet());
         reprioritize();
     }
 
@@ -109,7 +109,7 @@ final class ClaimLoop {
         List<Submission> taken = queue.takeForClaim(maxBytes);
         if (taken.isEmpty()) {
             // A closing client must find this loop until its last hold is released.
-            CompletableFuture<?> unused = released.whenComplete((result, failure) -> {
+            CompletableFuture<?> _ = released.whenComplete((result, failure) -> {
                 if (queue.drop()) {
                     onDropped.accept(this);
                 }
@@ -140,7 +140,7 @@ final class ClaimLoop {
         if (sent.outcome().isDone()) {
             onOutcome(sent.outcome().join(), operations, permit);
         } else {
-            CompletableFuture<?> unused = sent.outcome()
+            CompletableFuture<?> _ = sent.outcome()
                     .thenAcceptAsync(outcome -> onOutcome(outcome, operations, null), claims.background());
         }
     }
@@ -202,7 +202,7 @@ final class ClaimLoop {
         MergeTurn next = new MergeTurn(context, granted, queue, operations, permit);
         released = next.released();
         turn = next;
-        CompletableFuture<?> unused = next.ended().thenAccept(why -> {
+        CompletableFuture<?> _ = next.ended().thenAccept(why -> {
             turn = null;
             retryOrFail(next.unanswered(), why);
             continueLoop(permit);

@@ -78,7 +78,7 @@ public final class MergePointRegistry {
         if (pending.isEmpty()) {
             claims.callbacks().execute(() -> drained.complete(true));
         } else if (!drained.isDone()) {
-            CompletableFuture<?> unused = CompletableFuture.allOf(pending.toArray(CompletableFuture<?>[]::new))
+            CompletableFuture<?> _ = CompletableFuture.allOf(pending.toArray(CompletableFuture<?>[]::new))
                     .whenCompleteAsync((result, failure) -> completeWhenIdle(drained), claims.background());
         }
     }
@@ -193,7 +193,7 @@ public final class MergePointRegistry {
         TimeSource time = claims.time();
         CompletableFuture<Boolean> over = new CompletableFuture<>();
         TimeSource.Timer timer = time.at(time.nanos() + nanos, () -> over.complete(true));
-        CompletableFuture<?> unused = answer.whenComplete((outcome, failure) -> {
+        CompletableFuture<?> _ = answer.whenComplete((outcome, failure) -> {
             timer.cancel();
             over.complete(true);
         });

@@ -131,7 +131,7 @@ final class MergeTurn {
     /** Works until nothing is left or other clients are due. Does nothing if the turn has already started. */
     void run() {
         if (started.compareAndSet(false, true)) {
-            CompletableFuture<?> unused = turn.hold().lost().thenAccept(this::onLoss);
+            CompletableFuture<?> _ = turn.hold().lost().thenAccept(this::onLoss);
             runAndEnd(firstWork.isFlight() ? this::computeForAll : () -> merge(firstWork));
         }
     }
@@ -223,7 +223,7 @@ final class MergeTurn {
     }
 
     private void end(RuntimeException why) {
-        CompletableFuture<?> unused = turn.release().whenComplete((release, failure) -> released.complete(true));
+        CompletableFuture<?> _ = turn.release().whenComplete((release, failure) -> released.complete(true));
         ended.complete(why);
     }
 

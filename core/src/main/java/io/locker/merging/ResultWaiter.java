@@ -92,13 +92,13 @@ record ResultWaiter(
         CompletableFuture<R> promise = new Promise<>();
         TimeLimit limit = timeLimit;
         if (limit != null) {
-            CompletableFuture<?> unused = limit.over().thenRun(() -> {
+            CompletableFuture<?> _ = limit.over().thenRun(() -> {
                 if (!answer.isDone()) {
                     context.claims().timeOut(answer, limit.expire());
                 }
             });
         }
-        CompletableFuture<?> unused = answer.whenCompleteAsync(
+        CompletableFuture<?> _ = answer.whenCompleteAsync(
                 (outcome, failure) -> {
                     if (failure != null) {
                         promise.completeExceptionally(failure);

@@ -80,7 +80,7 @@ final class HeldShards {
         held.put(shard.name(), ownership);
         toStart.add(ownership);
         calls.execute(this::callNext);
-        var unused = shard.hold().lost().thenRun(() -> revoke(ownership));
+        var _ = shard.hold().lost().thenRun(() -> revoke(ownership));
     }
 
     /** Runs once for each element of the two queues. */
@@ -162,7 +162,7 @@ final class HeldShards {
     void release(Hold hold) {
         CompletableFuture<?> release = hold.releaseAsync();
         releases.put(hold, release);
-        var unused = release.whenComplete((result, failure) -> releases.remove(hold));
+        var _ = release.whenComplete((result, failure) -> releases.remove(hold));
     }
 
     private boolean call(Callback callback, OwnedShard shard) {

@@ -50,7 +50,7 @@ final class SystemTime implements TimeSource {
             return true;
         }
         Thread waiting = Thread.currentThread();
-        CompletableFuture<?> unused = done.whenComplete((result, failure) -> LockSupport.unpark(waiting));
+        CompletableFuture<?> _ = done.whenComplete((result, failure) -> LockSupport.unpark(waiting));
         boolean interrupted = false;
         for (long left = atNanos - nanos(); !done.isDone() && left > 0; left = atNanos - nanos()) {
             LockSupport.parkNanos(done, left);

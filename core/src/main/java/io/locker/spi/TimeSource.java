@@ -53,7 +53,7 @@ public interface TimeSource {
             return done.isDone();
         }
         CompletableFuture<Boolean> either = new CompletableFuture<>();
-        CompletableFuture<?> unused = done.whenComplete((result, failure) -> either.complete(true));
+        CompletableFuture<?> _ = done.whenComplete((result, failure) -> either.complete(true));
         Timer timer = at(atNanos, () -> either.complete(false));
         try {
             return either.join();

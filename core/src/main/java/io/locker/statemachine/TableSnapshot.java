@@ -183,30 +183,29 @@ public final class TableSnapshot {
 
     /** Writes a reply as words and fields. */
     static void writeReply(Reply reply, LineCodec.Writer out) {
-        if (reply instanceof Reply.Granted granted) {
-            out.word("granted")
-                    .grant(granted.grant())
-                    .claimFields(granted.grant().claim());
-        } else if (reply instanceof Reply.Converted converted) {
-            out.word("converted")
-                    .grant(converted.grant())
-                    .claimFields(converted.grant().claim());
-        } else if (reply instanceof Reply.Queued queued) {
-            out.word("queued").number(queued.position()).number(queued.number());
-        } else if (reply instanceof Reply.Refused refused) {
-            out.word("refused").word(refused.reason().name()).field("detail", refused.detail());
-        } else if (reply instanceof Reply.Broken broken) {
-            out.word("broken").broken(broken);
-        } else if (reply instanceof Reply.Settled settled) {
-            out.word("settled").field("text", settled.result());
-        } else if (reply instanceof Reply.Deadlock deadlock) {
-            out.word("deadlock");
-            deadlock.cycle()
-                    .forEach(wait -> out.word(wait.actor())
-                            .id(wait.claim())
-                            .word(wait.lock().value()));
-        } else {
-            out.word(plainWord(reply));
+        switch (reply) {
+            case Reply.Granted granted ->
+                out.word("granted")
+                        .grant(granted.grant())
+                        .claimFields(granted.grant().claim());
+            case Reply.Converted converted ->
+                out.word("converted")
+                        .grant(converted.grant())
+                        .claimFields(converted.grant().claim());
+            case Reply.Queued queued ->
+                out.word("queued").number(queued.position()).number(queued.number());
+            case Reply.Refused refused ->
+                out.word("refused").word(refused.reason().name()).field("detail", refused.detail());
+            case Reply.Broken broken -> out.word("broken").broken(broken);
+            case Reply.Settled settled -> out.word("settled").field("text", settled.result());
+            case Reply.Deadlock deadlock -> {
+                out.word("deadlock");
+                deadlock.cycle()
+                        .forEach(wait -> out.word(wait.actor())
+                                .id(wait.claim())
+                                .word(wait.lock().value()));
+            }
+            default -> out.word(plainWord(reply));
         }
     }
 

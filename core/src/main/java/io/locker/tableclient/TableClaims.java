@@ -222,17 +222,18 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
     }
 
     private void acquired(TableClaim claim, Reply reply, long now) {
-        if (reply instanceof Reply.Queued queued) {
-            claim.waits(queued.position(), queued.number());
-            tell(new ClaimUpdate.Queued(claim.owner(), queued.number(), queued.position()));
-            leaveIfTimeIsUp(claim);
-        } else if (reply instanceof Reply.Granted granted) {
-            claim.waits(0, granted.number());
-            standsUnlessFallen(claim, reply, now);
-        } else if (reply instanceof Reply.Broken || reply instanceof Reply.Settled) {
-            standsUnlessFallen(claim, reply, now);
-        } else {
-            refused(claim, reply);
+        switch (reply) {
+            case Reply.Queued queued -> {
+                claim.waits(queued.position(), queued.number());
+                tell(new ClaimUpdate.Queued(claim.owner(), queued.number(), queued.position()));
+                leaveIfTimeIsUp(claim);
+            }
+            case Reply.Granted granted -> {
+                claim.waits(0, granted.number());
+                standsUnlessFallen(claim, reply, now);
+            }
+            case Reply.Broken _, Reply.Settled _ -> standsUnlessFallen(claim, reply, now);
+            default -> refused(claim, reply);
         }
     }
 

@@ -72,8 +72,7 @@ final class BatchWatch {
                 .thenAccept(aborted -> {
                     if (!aborted) {
                         blocked.incrementAndGet();
-                        CompletableFuture<?> unused =
-                                response.whenComplete((results, failure) -> blocked.decrementAndGet());
+                        CompletableFuture<?> _ = response.whenComplete((results, failure) -> blocked.decrementAndGet());
                     }
                 });
     }
@@ -105,7 +104,7 @@ final class BatchWatch {
     private void probe(Duration timeout) {
         if (probing.compareAndSet(false, true)) {
             long sentAt = time.nanos();
-            CompletableFuture<?> unused = CompletableFuture.runAsync(() -> store.get(Keys.FLOOR, timeout), threads)
+            CompletableFuture<?> _ = CompletableFuture.runAsync(() -> store.get(Keys.FLOOR, timeout), threads)
                     .thenRun(() -> answered(sentAt))
                     .whenComplete((none, failure) -> probing.set(false));
         }

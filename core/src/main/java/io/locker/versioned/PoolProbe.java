@@ -41,7 +41,7 @@ final class PoolProbe {
 
     /** Takes a response that is done. It was cancelled if the runner's timeout came before the library's. */
     void afterHeartbeat(CompletableFuture<?> response) {
-        CompletableFuture<?> unused = response.whenComplete((result, failure) -> {
+        CompletableFuture<?> _ = response.whenComplete((result, failure) -> {
             if (failure == null) {
                 pings.set(0);
             } else if (response.isCancelled() || failure.getCause() instanceof OutcomeUnknownException) {
@@ -61,8 +61,7 @@ final class PoolProbe {
         int sent = 0;
         for (int round = 0; round < ROUNDS && !anyEnded.isDone(); round++) {
             for (; sent < 1 << round && takePing(); sent++) {
-                CompletableFuture<?> unused =
-                        ping.apply(begin + half).handle((result, failure) -> anyEnded.complete(true));
+                CompletableFuture<?> _ = ping.apply(begin + half).handle((result, failure) -> anyEnded.complete(true));
             }
             if (sent == 0) {
                 return;

@@ -206,7 +206,7 @@ public final class StoreRunner implements AutoCloseable {
     private LockException abandon(Attempt attempt) {
         boolean unknown = attempt.abandon() && writes(attempt.kind());
         attempt.takeAbort().ifPresent(abort -> {
-            CompletableFuture<?> unused = runOnNewThread(abort, ABORT_WAIT);
+            CompletableFuture<?> _ = runOnNewThread(abort, ABORT_WAIT);
         });
         LockException failure = closed.get()
                 ? unavailable("The client is closed.")

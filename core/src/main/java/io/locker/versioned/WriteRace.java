@@ -57,7 +57,7 @@ final class WriteRace {
 
     private void runRound(String key) {
         try {
-            Optional<String> unused = race("creations of one key", puts(key, null))
+            Optional<String> _ = race("creations of one key", puts(key, null))
                     .flatMap(created -> race("updates of one version", puts(key, created)))
                     .flatMap(updated -> race("updates or deletes of one version", deleteAndPuts(key, updated)));
         } finally {

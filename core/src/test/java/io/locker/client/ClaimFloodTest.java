@@ -106,7 +106,7 @@ final class ClaimFloodTest {
                     new LinkedBlockingQueue<>(List.of(locker.semaphore("s", 1).acquire(1)));
             queued = queue(locker, waiters);
             for (CompletableFuture<Hold> turn : queued) {
-                CompletableFuture<?> unused = turn.thenAccept(granted::add);
+                CompletableFuture<?> _ = turn.thenAccept(granted::add);
             }
             for (int i = 0; i < 10; i++) {
                 granted.take().close();

@@ -71,7 +71,7 @@ final class HangingRequestTest {
     private void occupyAllThreads() throws InterruptedException {
         hangingMethod = "compareAndSet";
         for (int i = 0; i < IO_THREADS; i++) {
-            CompletableFuture<Hold> unused = locker.lock("earlier/" + i).acquireAsync();
+            CompletableFuture<Hold> _ = locker.lock("earlier/" + i).acquireAsync();
             awaitHanging();
         }
         hangingMethod = "";

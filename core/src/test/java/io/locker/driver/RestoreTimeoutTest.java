@@ -59,7 +59,7 @@ class RestoreTimeoutTest {
         assertThatThrownBy(() -> waiter.lock("job").tryAcquire()).isInstanceOf(BackendUnavailableException.class);
         await(() -> store.delegate.names("", "", 10).isEmpty());
 
-        try (Hold unused = other.lock("job").acquire()) {
+        try (Hold _ = other.lock("job").acquire()) {
             assertThat(failureAtLimit(queue()))
                     .isInstanceOf(BackendUnavailableException.class)
                     .hasMessageContaining("tokens have decreased")
@@ -67,7 +67,7 @@ class RestoreTimeoutTest {
             await(() -> other.lock("job").inspect().waiters().isEmpty());
         }
         // Time has passed, and this store's revisions are at least its time.
-        try (Hold unused = other.lock("job").acquire()) {
+        try (Hold _ = other.lock("job").acquire()) {
             assertThat(failureAtLimit(queue()))
                     .isInstanceOf(LockTimeoutException.class)
                     .hasMessageContaining("holder=other");

@@ -80,7 +80,7 @@ class ElectionTest {
     @Test
     void aDedicatedThreadInterruptsALeaderThatLostItsLock() throws Exception {
         StalledChannel file = new StalledChannel();
-        Candidate unused = joinAndBegin("a", leadership -> file.use());
+        Candidate _ = joinAndBegin("a", leadership -> file.use());
         await("the body uses its file", file.inUse::isDone);
         scene.silence();
 

@@ -95,7 +95,7 @@ class LocalDeadlockDetectorTest {
         Hold gate = locker.lock("gate").acquire();
         CompletableFuture<Boolean> occupied = new CompletableFuture<>();
         CompletableFuture<Boolean> resume = new CompletableFuture<>();
-        CompletableFuture<?> unused = locker.lock("gate").acquireAsync().thenRun(() -> {
+        CompletableFuture<?> _ = locker.lock("gate").acquireAsync().thenRun(() -> {
             occupied.complete(true); // the callback thread now delivers no grant
             resume.join();
         });

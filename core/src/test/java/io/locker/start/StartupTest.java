@@ -91,7 +91,7 @@ final class StartupTest {
     /** Returns how often a failing opening is attempted, given how long each attempt lasts. */
     private int attempts(OpenRequest request, IntFunction<Duration> duration, LockException failure) {
         AtomicInteger attempts = new AtomicInteger();
-        assertThatThrownBy(() -> open(request, unused -> {
+        assertThatThrownBy(() -> open(request, _ -> {
                     time.advance(duration.apply(attempts.incrementAndGet()));
                     throw failure;
                 }))
@@ -263,7 +263,7 @@ final class StartupTest {
     private LockClient open(String address, AtomicInteger attempts) {
         Backend store = open(
                 request(address, TIMEOUT, slow),
-                unused -> new MemoryBackendProvider().open(request("memory:", TIMEOUT, slow)));
+                _ -> new MemoryBackendProvider().open(request("memory:", TIMEOUT, slow)));
         StoreBackend wrapper = (StoreBackend) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {StoreBackend.class}, (self, method, arguments) -> {
                     if (!silent || !method.getName().equals("names")) {

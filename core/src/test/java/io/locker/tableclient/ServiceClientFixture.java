@@ -146,15 +146,16 @@ final class ServiceClientFixture {
 
         private void take(ServiceCall call) {
             ServiceMessageTranslator words = new ServiceMessageTranslator(table);
-            if (call instanceof ServiceCall.ResumeSession resume) {
-                told.put(resume.session(), this);
-                heard.add(words.resumed(resume.id(), resume.session()));
-            } else if (call instanceof ServiceCall.InspectLock look) {
-                heard.add(words.looked(look.id(), look.name(), 2, Integer.MAX_VALUE, now / 1_000));
-            } else if (call instanceof ServiceCall.ListNames list) {
-                heard.add(words.listed(list.id(), list.prefix(), list.after(), list.limit()));
-            } else {
-                carry((ServiceCall.ExecuteCommand) call);
+            switch (call) {
+                case ServiceCall.ResumeSession resume -> {
+                    told.put(resume.session(), this);
+                    heard.add(words.resumed(resume.id(), resume.session()));
+                }
+                case ServiceCall.InspectLock look ->
+                    heard.add(words.looked(look.id(), look.name(), 2, Integer.MAX_VALUE, now / 1_000));
+                case ServiceCall.ListNames list ->
+                    heard.add(words.listed(list.id(), list.prefix(), list.after(), list.limit()));
+                default -> carry((ServiceCall.ExecuteCommand) call);
             }
         }
 

@@ -198,12 +198,11 @@ class ClaimThenVerifyTest {
                     fresh.write(fresh.claim(), 42);
                 }
                 char step = goesOn ? steps.charAt(at) : 'S';
-                if (step == 'C') {
-                    claim = fresh.claim();
-                } else if (step == 'V') {
-                    goesOn = at < moment;
-                } else if (step == 'W') {
-                    writeIfNotShutOut(fresh, claim);
+                switch (step) {
+                    case 'C' -> claim = fresh.claim();
+                    case 'V' -> goesOn = at < moment;
+                    case 'W' -> writeIfNotShutOut(fresh, claim);
+                    default -> {}
                 }
             }
             if (fresh.wasSetBack()) {

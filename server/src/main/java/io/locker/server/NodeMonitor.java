@@ -32,7 +32,7 @@ final class NodeMonitor implements AutoCloseable {
         this.metrics = metrics;
         engine.recordWaitsTo(metrics::waitEnded);
         engine.observe(metrics);
-        var unused = executor.scheduleWithFixedDelay(this::poll, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = executor.scheduleWithFixedDelay(this::poll, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
         var unusedToo = engine.leaderFound().thenRunAsync(this::pollUntilReady, executor);
         var unusedAlso = engine.failure().thenAccept(ready::completeExceptionally);
     }
@@ -46,7 +46,7 @@ final class NodeMonitor implements AutoCloseable {
         if (engine.status().isReady()) {
             poll();
         } else if (!ready.isDone()) {
-            var unused = executor.schedule(this::pollUntilReady, STARTING_PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = executor.schedule(this::pollUntilReady, STARTING_PERIOD_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 

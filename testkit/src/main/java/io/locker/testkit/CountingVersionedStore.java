@@ -84,7 +84,7 @@ final class CountingVersionedStore extends ForwardingVersionedStore {
 
     @Override
     public void deleteAll(Map<String, String> versions, Duration timeout) {
-        boolean unused = count("deleteAll", versions.keySet().iterator().next(), () -> {
+        boolean _ = count("deleteAll", versions.keySet().iterator().next(), () -> {
             super.deleteAll(versions, Await.EVENTUALLY);
             return true;
         });

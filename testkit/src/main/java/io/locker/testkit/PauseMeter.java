@@ -52,7 +52,7 @@ public final class PauseMeter {
     /** One that measures until the process ends. */
     private static PauseMeter measured() {
         PauseMeter measured = new PauseMeter(System.nanoTime() + PERIOD_NANOS);
-        Future<?> unused = TIMERS.scheduleWithFixedDelay(
+        Future<?> _ = TIMERS.scheduleWithFixedDelay(
                 () -> measured.wokeUp(System.nanoTime()), PERIOD_NANOS, PERIOD_NANOS, TimeUnit.NANOSECONDS);
         return measured;
     }

@@ -229,7 +229,7 @@ public abstract class VersionedOutageContract {
         Throwable failure = inTime(
                 new CompletableFuture<>(),
                 () -> catchThrowable(() -> {
-                    Object unused = call.get();
+                    Object _ = call.get();
                 }));
         assertThat(failure)
                 .isInstanceOfSatisfying(

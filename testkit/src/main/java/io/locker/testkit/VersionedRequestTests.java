@@ -107,7 +107,7 @@ abstract class VersionedRequestTests extends VersionedStoreContractPart {
         Hold hold = holder.lock("wanted").acquire();
         for (int i = 1; i <= WAITERS; i++) {
             int waiters = i;
-            CompletableFuture<Hold> unused = open().lock("wanted").acquireAsync();
+            CompletableFuture<Hold> _ = open().lock("wanted").acquireAsync();
             await(
                     "the claim is queued",
                     () -> holder.lock("wanted").inspect().waiters().size() == waiters);

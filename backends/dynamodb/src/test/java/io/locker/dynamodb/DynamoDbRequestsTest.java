@@ -223,7 +223,7 @@ final class DynamoDbRequestsTest {
         ExecutorService callers = Executors.newCachedThreadPool();
         opened.add(callers::shutdown);
         for (int i = 0; i < DynamoDbRequests.MAX_REQUESTS; i++) {
-            var unused = callers.submit(() -> store.get("la", Duration.ofHours(1)));
+            var _ = callers.submit(() -> store.get("la", Duration.ofHours(1)));
         }
         Await.until("all reads have arrived", () -> server.requests("GetItem").size() == DynamoDbRequests.MAX_REQUESTS);
         server.always(ScriptedServer.table(""));

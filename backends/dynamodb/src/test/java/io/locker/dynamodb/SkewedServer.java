@@ -62,7 +62,7 @@ final class SkewedServer implements AutoCloseable {
         if (!headers.containsKey("x-amz-date")) {
             throw new IOException("The request is not signed.");
         }
-        long unused = in.skip(Long.parseLong(headers.getOrDefault("content-length", "0")));
+        long _ = in.skip(Long.parseLong(headers.getOrDefault("content-length", "0")));
         return headers;
     }
 

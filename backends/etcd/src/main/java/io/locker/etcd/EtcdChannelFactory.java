@@ -98,7 +98,7 @@ final class EtcdChannelFactory implements AutoCloseable {
     private CompletableFuture<Channel> connect(
             InetSocketAddress address, HostAddress member, @Nullable SSLContext context) {
         CompletableFuture<Channel> connected = new CompletableFuture<>();
-        var unused = new Bootstrap()
+        var _ = new Bootstrap()
                 .group(loop)
                 .channel(NioSocketChannel.class)
                 .disableResolver()

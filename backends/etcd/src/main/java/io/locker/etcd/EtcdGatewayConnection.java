@@ -59,7 +59,7 @@ final class EtcdGatewayConnection implements EtcdConnection {
         EtcdGatewayConnection connection = new EtcdGatewayConnection(member, sockets);
         EtcdGatewayResponse<RangeResponse> probe = new EtcdGatewayResponse<>(EtcdMethods.RANGE, response -> {});
         connection.send(connection.encode(EtcdMethods.RANGE, RangeRequest.getDefaultInstance(), ""), probe);
-        CompletableFuture<?> unused =
+        CompletableFuture<?> _ =
                 probe.status().thenAccept(status -> connection.established.complete(judge(probe, status)));
         return connection;
     }
@@ -161,7 +161,7 @@ final class EtcdGatewayConnection implements EtcdConnection {
                         fail(response, written.cause());
                     }
                 });
-                CompletableFuture<?> unused =
+                CompletableFuture<?> _ =
                         response.status().whenCompleteAsync((s, e) -> closeIfUnfinished(response), this::onIoThread);
             });
         }
@@ -231,7 +231,7 @@ final class EtcdGatewayConnection implements EtcdConnection {
         void close() {
             idle.remove(this);
             if (channel.isOpen()) {
-                var unused = channel.close();
+                var _ = channel.close();
             }
         }
     }

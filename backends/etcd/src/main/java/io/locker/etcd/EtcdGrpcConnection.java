@@ -47,7 +47,7 @@ final class EtcdGrpcConnection implements EtcdConnection {
             case IDLE, CONNECTING -> channel.notifyWhenStateChanged(state, this::followState);
             case TRANSIENT_FAILURE, SHUTDOWN -> {
                 // Only a call reveals why a channel failed. This one has no key, so etcd would refuse it too.
-                CompletableFuture<?> unused = start(EtcdMethods.RANGE, RangeRequest.getDefaultInstance(), "", r -> {})
+                CompletableFuture<?> _ = start(EtcdMethods.RANGE, RangeRequest.getDefaultInstance(), "", r -> {})
                         .thenAccept(established::complete)
                         .thenRun(channel::shutdown);
             }
@@ -87,7 +87,7 @@ final class EtcdGrpcConnection implements EtcdConnection {
         if (method.getType().clientSendsOneMessage()) {
             call.halfClose();
         }
-        CompletableFuture<?> unused = closed.whenComplete((status, cancellation) -> {
+        CompletableFuture<?> _ = closed.whenComplete((status, cancellation) -> {
             if (cancellation != null) {
                 call.cancel("The client cancelled the call.", null);
             }

@@ -27,17 +27,18 @@ final class EtcdJson {
     }
 
     private static JsonElement writeValue(Object value) {
-        if (value instanceof List<?> values) {
-            JsonArray array = new JsonArray();
-            values.forEach(element -> array.add(writeValue(element)));
-            return array;
-        } else if (value instanceof Message message) {
-            return write(message);
-        } else if (value instanceof ByteString bytes) {
-            return new JsonPrimitive(Base64.getEncoder().encodeToString(bytes.toByteArray()));
-        }
-        // The gateway takes 64-bit numbers and constants as strings.
-        return value instanceof Boolean flag ? new JsonPrimitive(flag) : new JsonPrimitive(value.toString());
+        return switch (value) {
+            case List<?> values -> {
+                JsonArray array = new JsonArray();
+                values.forEach(element -> array.add(writeValue(element)));
+                yield array;
+            }
+            case Message message -> write(message);
+            case ByteString bytes -> new JsonPrimitive(Base64.getEncoder().encodeToString(bytes.toByteArray()));
+            case Boolean flag -> new JsonPrimitive(flag);
+            // The gateway takes 64-bit numbers and constants as strings.
+            default -> new JsonPrimitive(value.toString());
+        };
     }
 
     /**

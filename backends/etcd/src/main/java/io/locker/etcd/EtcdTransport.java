@@ -38,7 +38,10 @@ final class EtcdTransport implements AutoCloseable {
     private final EtcdChannelFactory channels;
     private final Duration connectTimeout;
     private final TimeSource time;
+
+    @SuppressWarnings("UndefinedEquals") // a watch is known by its identity
     private final Map<CompletableFuture<Status>, HostAddress> watches = new ConcurrentHashMap<>();
+
     private final Set<HostAddress> withoutGrpc = ConcurrentHashMap.newKeySet();
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -167,7 +170,7 @@ final class EtcdTransport implements AutoCloseable {
         CompletableFuture<Status> call =
                 connection(target.member()).start(EtcdMethods.WATCH, request, target.token(), responses);
         watches.put(call, target.member());
-        CompletableFuture<?> unused = call.whenComplete((status, failure) -> watches.remove(call));
+        CompletableFuture<?> _ = call.whenComplete((status, failure) -> watches.remove(call));
         return call;
     }
 

@@ -70,7 +70,7 @@ final class EtcdWatch {
         } catch (BackendUnavailableException closed) {
             return;
         }
-        CompletableFuture<?> unused = stream.whenComplete((response, failure) ->
+        CompletableFuture<?> _ = stream.whenComplete((response, failure) ->
                 execute(() -> time.at(time.nanos() + RETRY, () -> execute(this::connect))));
     }
 

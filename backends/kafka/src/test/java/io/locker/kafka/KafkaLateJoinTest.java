@@ -152,7 +152,7 @@ final class KafkaLateJoinTest {
                 byte[] text = LogEntryCodec.encode(
                                 new LogEntry("pump", number, List.of(command(number)), false, Optional.empty()))
                         .getBytes(StandardCharsets.UTF_8);
-                Future<RecordMetadata> unused =
+                Future<RecordMetadata> _ =
                         producer.send(KafkaRecordFormat.of(Kind.ENTRY, partition, found.id(), new byte[0], text));
             }
             producer.flush();

@@ -154,7 +154,7 @@ final class CredentialPlugin implements AutoCloseable {
         TimeSource.Timer limit = time.at(
                 startedAt + FetchLimit.nanos(timeout),
                 () -> DaemonThreads.start("locker-kubernetes-plugin", next::abort));
-        CompletableFuture<?> unused = next.result().whenComplete((result, failure) -> limit.cancel());
+        CompletableFuture<?> _ = next.result().whenComplete((result, failure) -> limit.cancel());
         DaemonThreads.start("locker-kubernetes-plugin", next::run);
         return next;
     }

@@ -65,7 +65,7 @@ final class PluginRun {
             ProcessBuilder builder = new ProcessBuilder(command.words);
             builder.environment().putAll(command.variables);
             Process process = builder.start();
-            CompletableFuture<?> unused = result.whenComplete((credential, failure) -> {
+            CompletableFuture<?> _ = result.whenComplete((credential, failure) -> {
                 if (failure != null) {
                     List<ProcessHandle> children = process.descendants().toList();
                     process.toHandle().destroyForcibly();

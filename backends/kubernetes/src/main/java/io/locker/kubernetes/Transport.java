@@ -45,9 +45,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>HttpClient's log is off, because it would contain tokens.
  *
- * <p>The JDK's own clients do not fit. On Java 17, {@code HttpClient} cannot close its connections, which
- * {@code suspend} and {@code close} promise. {@code HttpsURLConnection} takes its proxy, authenticator and pool from
- * the whole process, and can resend a write.
+ * <p>The JDK's {@code HttpsURLConnection} does not fit: it takes its proxy, authenticator and pool from the whole
+ * process, and can resend a write.
  */
 final class Transport implements AutoCloseable {
     private static final Duration MAX_PER_ADDRESS = Duration.ofSeconds(2);

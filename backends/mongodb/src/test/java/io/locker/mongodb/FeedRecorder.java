@@ -15,7 +15,7 @@ final class FeedRecorder implements ChangeFeed.Listener {
     /** Subscribes until the store is closed, and waits for the stream. */
     static FeedRecorder subscribe(VersionedStore store, String subscriber) {
         FeedRecorder recorder = new FeedRecorder();
-        ChangeFeed.Subscription unused = store.changeFeed().orElseThrow().subscribe(subscriber, recorder);
+        ChangeFeed.Subscription _ = store.changeFeed().orElseThrow().subscribe(subscriber, recorder);
         Await.until("the stream is open", () -> recorder.gaps() > 0);
         return recorder;
     }

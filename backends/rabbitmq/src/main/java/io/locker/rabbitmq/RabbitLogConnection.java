@@ -248,7 +248,7 @@ final class RabbitLogConnection {
     /** Publishes the log's creation time, which counts only if it is the first. Does not wait for the result. */
     void make(long madeAt, long deadline) {
         long number = numbers.incrementAndGet();
-        CompletableFuture<Long> unused =
+        CompletableFuture<Long> _ =
                 publish(number, RabbitMessage.write(Kind.MADE, madeAt, writer + ' ' + number, ""), deadline);
     }
 

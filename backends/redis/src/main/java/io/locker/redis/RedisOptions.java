@@ -86,6 +86,7 @@ public final class RedisOptions {
      * @param provider the provider to use
      * @return a modified copy
      */
+    @SuppressWarnings("deprecation") // the successor of this type is missing in older versions of Lettuce
     public RedisOptions withCredentials(RedisCredentialsProvider provider) {
         Objects.requireNonNull(provider, "provider");
         return new RedisOptions(tls, new LettuceLoginProvider(provider, TimeSource.system()), sentinelCredentials);
@@ -97,6 +98,7 @@ public final class RedisOptions {
      * @param provider the provider to use
      * @return a modified copy
      */
+    @SuppressWarnings("deprecation") // the successor of this type is missing in older versions of Lettuce
     public RedisOptions withSentinelCredentials(RedisCredentialsProvider provider) {
         Objects.requireNonNull(provider, "provider");
         return new RedisOptions(tls, credentials, new LettuceLoginProvider(provider, TimeSource.system()));

@@ -135,7 +135,7 @@ final class RedisCostTest {
                 locker.lock("orders/" + i).acquire(within(Await.SOON));
             }
             for (int i = 0; i < 200; i++) {
-                var unused = other.lock("orders/" + i).acquireAsync();
+                var _ = other.lock("orders/" + i).acquireAsync();
             }
             Await.until(
                     "all stand in line",

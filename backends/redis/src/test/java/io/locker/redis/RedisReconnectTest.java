@@ -38,6 +38,7 @@ import reactor.core.publisher.Mono;
 
 /** When a client opens a new connection, and when it does not. */
 @Tag("ci")
+@SuppressWarnings("deprecation") // RedisCredentialsProvider
 final class RedisReconnectTest extends RedisFaultTestBase {
     private final AtomicReference<String> user = new AtomicReference<>("first");
     private final RedisOptions rotating = RedisOptions.defaults()

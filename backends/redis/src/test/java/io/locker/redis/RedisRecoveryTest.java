@@ -58,6 +58,7 @@ final class RedisRecoveryTest extends RedisFaultTestBase {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // RedisCredentialsProvider
     void theCredentialsProviderIsAskedForEachConnection() {
         AtomicReference<String> password = new AtomicReference<>("first");
         RedisOptions options = RedisOptions.defaults()

@@ -23,7 +23,7 @@ final class ShardMemberProcess implements ShardListener {
         try (Locker locker = Locker.open(args[0], RedisTestStore.LONG_LEASE);
                 ShardMember member =
                         locker.shards("feed", SHARDS).withLease(LEASE).join(args[1], new ShardMemberProcess())) {
-            var unused = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("report"))
+            var _ = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("report"))
                     .scheduleWithFixedDelay(() -> report(member), 0, 500, TimeUnit.MILLISECONDS);
             System.in.readAllBytes();
         }

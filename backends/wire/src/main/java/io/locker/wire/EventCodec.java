@@ -11,35 +11,35 @@ final class EventCodec {
 
     static Proto.Event write(Event event) {
         Proto.Event.Builder out = Proto.Event.newBuilder();
-        if (event instanceof Event.Granted granted) {
-            out.setGranted(Proto.Event.Granted.newBuilder()
-                    .setLock(granted.lock().value())
-                    .setGrant(CommonFieldCodec.grant(granted.grant()))
-                    .setWaiting(granted.waiting()));
-        } else if (event instanceof Event.Converted converted) {
-            out.setConverted(Proto.Event.Converted.newBuilder()
-                    .setLock(converted.lock().value())
-                    .setGrant(CommonFieldCodec.grant(converted.grant())));
-        } else if (event instanceof Event.Broken broken) {
-            out.setBroken(Proto.Event.HoldBroken.newBuilder()
-                    .setLock(broken.lock().value())
-                    .setClaim(CommonFieldCodec.id(broken.claim(), CommonFieldCodec.NOBODY))
-                    .setNote(ReplyCodec.broken(broken.note())));
-        } else if (event instanceof Event.Settled settled) {
-            out.setSettled(Proto.Event.Settled.newBuilder()
-                    .setLock(settled.lock().value())
-                    .setClaim(CommonFieldCodec.id(settled.claim(), CommonFieldCodec.NOBODY))
-                    .setResult(settled.result()));
-        } else if (event instanceof Event.Contended contended) {
-            out.setContended(Proto.Event.Contended.newBuilder()
-                    .setLock(contended.lock().value())
-                    .setClaim(CommonFieldCodec.id(contended.claim(), CommonFieldCodec.NOBODY)));
-        } else if (event instanceof Event.SessionEnded ended) {
-            out.setSessionEnded(Proto.Event.SessionEnded.newBuilder()
-                    .setSession(ended.session())
-                    .setExpired(ended.expired()));
-        } else {
-            throw new IllegalArgumentException("The event cannot be encoded. event=" + event);
+        switch (event) {
+            case Event.Granted granted ->
+                out.setGranted(Proto.Event.Granted.newBuilder()
+                        .setLock(granted.lock().value())
+                        .setGrant(CommonFieldCodec.grant(granted.grant()))
+                        .setWaiting(granted.waiting()));
+            case Event.Converted converted ->
+                out.setConverted(Proto.Event.Converted.newBuilder()
+                        .setLock(converted.lock().value())
+                        .setGrant(CommonFieldCodec.grant(converted.grant())));
+            case Event.Broken broken ->
+                out.setBroken(Proto.Event.HoldBroken.newBuilder()
+                        .setLock(broken.lock().value())
+                        .setClaim(CommonFieldCodec.id(broken.claim(), CommonFieldCodec.NOBODY))
+                        .setNote(ReplyCodec.broken(broken.note())));
+            case Event.Settled settled ->
+                out.setSettled(Proto.Event.Settled.newBuilder()
+                        .setLock(settled.lock().value())
+                        .setClaim(CommonFieldCodec.id(settled.claim(), CommonFieldCodec.NOBODY))
+                        .setResult(settled.result()));
+            case Event.Contended contended ->
+                out.setContended(Proto.Event.Contended.newBuilder()
+                        .setLock(contended.lock().value())
+                        .setClaim(CommonFieldCodec.id(contended.claim(), CommonFieldCodec.NOBODY)));
+            case Event.SessionEnded ended ->
+                out.setSessionEnded(Proto.Event.SessionEnded.newBuilder()
+                        .setSession(ended.session())
+                        .setExpired(ended.expired()));
+            default -> throw new IllegalArgumentException("The event cannot be encoded. event=" + event);
         }
         return out.build();
     }

@@ -74,18 +74,16 @@ final class ReplyCodec {
 
     private static Proto.Reply rareReply(Reply reply) {
         Proto.Reply.Builder out = Proto.Reply.newBuilder();
-        if (reply instanceof Reply.Refused refused) {
-            out.setRefused(Proto.Reply.Refused.newBuilder()
-                    .setReason(reason(refused.reason()))
-                    .setDetail(refused.detail()));
-        } else if (reply instanceof Reply.Broken broken) {
-            out.setBroken(broken(broken));
-        } else if (reply instanceof Reply.Settled settled) {
-            out.setSettled(Proto.Reply.Settled.newBuilder().setResult(settled.result()));
-        } else if (reply instanceof Reply.Deadlock deadlock) {
-            out.setDeadlock(deadlock(deadlock));
-        } else {
-            throw new IllegalArgumentException("The reply cannot be encoded. reply=" + reply);
+        switch (reply) {
+            case Reply.Refused refused ->
+                out.setRefused(Proto.Reply.Refused.newBuilder()
+                        .setReason(reason(refused.reason()))
+                        .setDetail(refused.detail()));
+            case Reply.Broken broken -> out.setBroken(broken(broken));
+            case Reply.Settled settled ->
+                out.setSettled(Proto.Reply.Settled.newBuilder().setResult(settled.result()));
+            case Reply.Deadlock deadlock -> out.setDeadlock(deadlock(deadlock));
+            default -> throw new IllegalArgumentException("The reply cannot be encoded. reply=" + reply);
         }
         return out.build();
     }

@@ -16,54 +16,57 @@ public final class ServiceMessageCodec {
     /** Encodes a message. */
     public static Proto.Word write(ServiceMessage message) {
         Proto.Word.Builder out = Proto.Word.newBuilder();
-        if (message instanceof ServiceMessage.CommandExecuted replied) {
-            Proto.Replied.Builder inner =
-                    Proto.Replied.newBuilder().setId(replied.id()).setReply(ReplyCodec.write(replied.reply()));
-            LockDetails lock = replied.lock();
-            if (lock != null) {
-                inner.setLock(CommonFieldCodec.surroundings(lock));
+        switch (message) {
+            case ServiceMessage.CommandExecuted replied -> {
+                Proto.Replied.Builder inner =
+                        Proto.Replied.newBuilder().setId(replied.id()).setReply(ReplyCodec.write(replied.reply()));
+                LockDetails lock = replied.lock();
+                if (lock != null) {
+                    inner.setLock(CommonFieldCodec.surroundings(lock));
+                }
+                out.setReplied(inner);
             }
-            out.setReplied(inner);
-        } else if (message instanceof ServiceMessage.SessionEvent happened) {
-            Proto.Happened.Builder inner = Proto.Happened.newBuilder().setEvent(EventCodec.write(happened.event()));
-            LockDetails lock = happened.lock();
-            if (lock != null) {
-                inner.setLock(CommonFieldCodec.surroundings(lock));
+            case ServiceMessage.SessionEvent happened -> {
+                Proto.Happened.Builder inner = Proto.Happened.newBuilder().setEvent(EventCodec.write(happened.event()));
+                LockDetails lock = happened.lock();
+                if (lock != null) {
+                    inner.setLock(CommonFieldCodec.surroundings(lock));
+                }
+                out.setHappened(inner);
             }
-            out.setHappened(inner);
-        } else if (message instanceof ServiceMessage.ReleaseAccepted accepted) {
-            out.setReleaseAccepted(Proto.ReleaseAccepted.newBuilder().setId(accepted.id()));
-        } else {
-            writeRareMessage(message, out);
+            case ServiceMessage.ReleaseAccepted accepted ->
+                out.setReleaseAccepted(Proto.ReleaseAccepted.newBuilder().setId(accepted.id()));
+            default -> writeRareMessage(message, out);
         }
         return out.build();
     }
 
     private static void writeRareMessage(ServiceMessage message, Proto.Word.Builder out) {
-        if (message instanceof ServiceMessage.SessionResumed resumed) {
-            Proto.Resumed.Builder inner =
-                    Proto.Resumed.newBuilder().setId(resumed.id()).setAlive(resumed.alive());
-            for (ClaimStatus standing : resumed.standings()) {
-                inner.addStandings(standing(standing));
+        switch (message) {
+            case ServiceMessage.SessionResumed resumed -> {
+                Proto.Resumed.Builder inner =
+                        Proto.Resumed.newBuilder().setId(resumed.id()).setAlive(resumed.alive());
+                for (ClaimStatus standing : resumed.standings()) {
+                    inner.addStandings(standing(standing));
+                }
+                out.setResumed(inner);
             }
-            out.setResumed(inner);
-        } else if (message instanceof ServiceMessage.LockInspected looked) {
-            out.setLooked(Proto.Looked.newBuilder()
-                    .setId(looked.id())
-                    .setDocument(looked.document())
-                    .setWaiting(looked.waiting())
-                    .setNow(looked.now())
-                    .setTruncated(looked.isTruncated()));
-        } else if (message instanceof ServiceMessage.NamesListed listed) {
-            Proto.Listed.Builder inner = Proto.Listed.newBuilder().setId(listed.id());
-            for (LockName name : listed.names()) {
-                inner.addNames(name.value());
+            case ServiceMessage.LockInspected looked ->
+                out.setLooked(Proto.Looked.newBuilder()
+                        .setId(looked.id())
+                        .setDocument(looked.document())
+                        .setWaiting(looked.waiting())
+                        .setNow(looked.now())
+                        .setTruncated(looked.isTruncated()));
+            case ServiceMessage.NamesListed listed -> {
+                Proto.Listed.Builder inner = Proto.Listed.newBuilder().setId(listed.id());
+                for (LockName name : listed.names()) {
+                    inner.addNames(name.value());
+                }
+                out.setListed(inner);
             }
-            out.setListed(inner);
-        } else if (message instanceof ServiceMessage.Failed failed) {
-            out.setFailed(FailureCodec.write(failed.id(), failed.why()));
-        } else {
-            throw new IllegalArgumentException("The message cannot be encoded. word=" + message);
+            case ServiceMessage.Failed failed -> out.setFailed(FailureCodec.write(failed.id(), failed.why()));
+            default -> throw new IllegalArgumentException("The message cannot be encoded. word=" + message);
         }
     }
 

@@ -145,7 +145,7 @@ final class ZooKeeperConnection implements AutoCloseable {
                 throw BackendUnavailableException.lasting("The backend is closed. address=" + address, null);
             }
             if (handle != null && handle.state().ended) {
-                CompletableFuture<?> unused = handle.closeInBackground(false);
+                CompletableFuture<?> _ = handle.closeInBackground(false);
                 handle = null;
             }
             if (handle == null) {
@@ -263,7 +263,7 @@ final class ZooKeeperConnection implements AutoCloseable {
             if (handle != null) {
                 boolean connected = handle.state().settled.isDone();
                 handle.state().end(Code.SESSIONEXPIRED);
-                CompletableFuture<?> unused = handle.closeInBackground(connected);
+                CompletableFuture<?> _ = handle.closeInBackground(connected);
                 handle = null;
             }
         } finally {

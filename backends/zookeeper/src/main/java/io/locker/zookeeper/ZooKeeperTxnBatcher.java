@@ -258,7 +258,7 @@ final class ZooKeeperTxnBatcher {
                         all.subList(from, from + transaction.ops().size()));
                 from += own.size();
                 own.add(all.get(all.size() - 1));
-                CompletableFuture<?> unused = reads.get(i).thenAccept(found -> {
+                CompletableFuture<?> _ = reads.get(i).thenAccept(found -> {
                     own.addAll(found);
                     transaction.reply().complete(new Reply(Code.OK, own));
                 });

@@ -107,7 +107,7 @@ final class ZooKeeperWakeUps {
         for (SessionWatcher watcher : watchers.values()) {
             CompletableFuture<Reply> added = new CompletableFuture<>();
             watcher.addTo(client, added);
-            CompletableFuture<?> unused = added.thenRunAsync(watcher.listener::gap, background);
+            CompletableFuture<?> _ = added.thenRunAsync(watcher.listener::gap, background);
         }
     }
 
@@ -160,8 +160,7 @@ final class ZooKeeperWakeUps {
                 background.execute(() -> listener.wake(name));
                 return;
             }
-            CompletableFuture<?> unused = reader.fetch(
-                            client, layout.lock(name), record -> deliverBeforeInbox(name, record))
+            CompletableFuture<?> _ = reader.fetch(client, layout.lock(name), record -> deliverBeforeInbox(name, record))
                     .whenCompleteAsync(
                             (znode, failure) -> deliver(name, failure == null ? znode : LockZnode.ABSENT), background);
         }

@@ -78,7 +78,7 @@ final class ZooKeeperHandOverTest {
         holderProxy.allowOnly(1);
         waiterProxy.allowOnly(1);
 
-        var unused = firstHold.releaseAsync();
+        var _ = firstHold.releaseAsync();
 
         assertThat(Await.get(waiterTicket.onTurn()).token()).isGreaterThan(firstHold.token());
     }

@@ -35,7 +35,7 @@ record EtcdClientWithLease(Client client, long id, Duration time) implements Aut
                 .grant(time.toSeconds())
                 .get(PATIENCE_SECONDS, TimeUnit.SECONDS)
                 .getID();
-        var unused = client.getLeaseClient().keepAlive(id, new IgnoredRenewals());
+        var _ = client.getLeaseClient().keepAlive(id, new IgnoredRenewals());
         return new EtcdClientWithLease(client, id, time);
     }
 

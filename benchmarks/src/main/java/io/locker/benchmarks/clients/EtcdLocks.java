@@ -31,7 +31,7 @@ final class EtcdLocks implements ComparedClient {
 
             @Override
             public void release() throws Exception {
-                var unused = service.unlock(key).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                var _ = service.unlock(key).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
             }
         };
     }

@@ -39,7 +39,7 @@ public final class Cluster implements AutoCloseable {
                     cluster.httpUrls.add(node.httpUrl());
                 }
             }
-            Node unused = cluster.leader();
+            Node _ = cluster.leader();
             return cluster;
         } catch (RuntimeException | Error e) {
             cluster.close();

@@ -54,8 +54,7 @@ final class AcquireLatencyProbe implements AutoCloseable {
         if (!(reply instanceof Reply.Granted)) {
             throw new IllegalStateException("An uncontended lock was not granted. reply=" + reply);
         }
-        Reply unused =
-                crowd.lineOf(0).carry(crowd.release(0, acquire.claim().id().number()));
+        Reply _ = crowd.lineOf(0).carry(crowd.release(0, acquire.claim().id().number()));
     }
 
     /** Forgets all acquires that have begun, including one that an earlier step, such as a collection, still delays. */

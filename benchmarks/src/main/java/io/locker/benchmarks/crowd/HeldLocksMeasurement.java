@@ -139,7 +139,7 @@ record HeldLocksMeasurement(SimulatedSessions.Size size, int locks, int beatMill
 
     private List<String> backup(Report report, NodeProcess node, AcquireLatencyProbe probe) throws Exception {
         long held = node.ask("heap");
-        long unused = node.ask("most");
+        long _ = node.ask("most");
         Samples before = probe.take();
         probe.restart();
         long begin = System.nanoTime();

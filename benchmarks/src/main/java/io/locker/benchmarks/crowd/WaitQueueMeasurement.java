@@ -34,7 +34,7 @@ record WaitQueueMeasurement(SimulatedSessions.Size size, int many, int few, Time
             ContendedLockWorkload small = ContendedLockWorkload.held(crowd, turns, "few");
             ContendedLockWorkload large = ContendedLockWorkload.held(crowd, turns, "many");
             small.join(few);
-            LongStream unused = small.handOvers(times.before());
+            LongStream _ = small.handOvers(times.before());
             TimeAndHeapTable costs = new TimeAndHeapTable(report, node);
             costs.step("waiting claims", many, () -> large.join(many));
             costs.tell("waiters");
@@ -106,7 +106,7 @@ record WaitQueueMeasurement(SimulatedSessions.Size size, int many, int few, Time
     private void resume(Report report, NodeProcess node) throws Exception {
         try (SimulatedSessions again = SimulatedSessions.connect(node.address(), size, event -> {});
                 AcquireLatencyProbe probe = AcquireLatencyProbe.start(node.address(), "b1b1b1b1")) {
-            Samples unused = probe.take();
+            Samples _ = probe.take();
             long begin = System.nanoTime();
             again.resume(answer -> answer instanceof ServiceMessage.SessionResumed resumed && resumed.alive());
             long took = System.nanoTime() - begin;
@@ -128,7 +128,7 @@ record WaitQueueMeasurement(SimulatedSessions.Size size, int many, int few, Time
             crowd.each(Math.min(room, size.sessions()), s -> s, crowd::close, Reply.Done.class::isInstance);
             big.open();
             big.each(claims, i -> 0, i -> big.acquire(0, "many"), Reply.Queued.class::isInstance);
-            Samples unused = probe.take();
+            Samples _ = probe.take();
             long begin = System.nanoTime();
             Reply ended = big.lineOf(0).carry(big.close(0));
             long took = System.nanoTime() - begin;

@@ -18,7 +18,7 @@ final class CommandCaller implements Caller {
         this.launcher = launcher;
         address = setup.address();
         finishedJob = setup.job() + "finished";
-        boolean unused = runs(finishedJob, "--once-per=1h");
+        boolean _ = runs(finishedJob, "--once-per=1h");
     }
 
     @Override

@@ -162,7 +162,7 @@ public final class FeatureTrial implements Trial {
                             api.usesHttp() ? servers.httpBehindProxy(delay) : servers.behindProxy(backend, delay));
                     callers.put(api, api.open(new Caller.Setup(address, database, stage.job(api)), checkout));
                     Column column = new Column(api, backend);
-                    Figures unused = round(new Cell(Row.PLAIN_LOCK, column), stage, warmUp);
+                    Figures _ = round(new Cell(Row.PLAIN_LOCK, column), stage, warmUp);
                     rows.stream().filter(api::offers).forEach(row -> cells.add(new Cell(row, column)));
                 }
                 Rounds.alternate(cells, 1, rounds, cell -> round(cell, stage, length))

@@ -27,7 +27,7 @@ final class ManualScheduler extends SimpleAsyncTaskScheduler {
     /** Asks the trigger for a tick just before it is due, and calls the task on this thread. */
     void fire(Instant tick) {
         Clock justBefore = Clock.fixed(tick.minusMillis(1), ZoneOffset.UTC);
-        Instant unused = requireNonNull(trigger).nextExecution(new SimpleTriggerContext(justBefore));
+        Instant _ = requireNonNull(trigger).nextExecution(new SimpleTriggerContext(justBefore));
         requireNonNull(task).run();
     }
 }

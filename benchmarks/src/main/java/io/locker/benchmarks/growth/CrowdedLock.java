@@ -87,7 +87,7 @@ final class CrowdedLock {
     private static Work serve(Hold first, List<CompletableFuture<Hold>> queue, Turn turn) {
         BlockingQueue<CompletableFuture<Hold>> done = new LinkedBlockingQueue<>();
         for (CompletableFuture<Hold> waiter : queue) {
-            CompletableFuture<?> unused = waiter.whenComplete((hold, failure) -> done.add(waiter));
+            CompletableFuture<?> _ = waiter.whenComplete((hold, failure) -> done.add(waiter));
         }
         return () -> {
             first.close();

@@ -110,7 +110,7 @@ public final class GuardTrial implements Trial {
             try (Connection connection = DriverManager.getConnection(url);
                     Transaction baseline = versions.baseline().open(connection, "guard_a_" + row, adds, waitTime);
                     Transaction current = versions.current().open(connection, "guard_b_" + row, adds, waitTime)) {
-                List<Round> unused = alternate(baseline, current, warmup);
+                List<Round> _ = alternate(baseline, current, warmup);
                 List<Round> rounds = alternate(baseline, current, time);
                 rows.add(summarize(database + ", " + row + " row", rounds, report));
             }

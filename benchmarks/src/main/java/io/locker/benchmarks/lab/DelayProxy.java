@@ -50,7 +50,7 @@ public final class DelayProxy implements AutoCloseable {
     public DelayProxy(InetSocketAddress server, Duration roundTrip, WireProtocol protocol) throws IOException {
         this.protocol = protocol;
         delayNanos = roundTrip.toNanos();
-        Future<?> unused = readers.submit(() -> accept(server));
+        Future<?> _ = readers.submit(() -> accept(server));
     }
 
     public int port() {
@@ -72,7 +72,7 @@ public final class DelayProxy implements AutoCloseable {
         while (true) {
             Socket client = listening.accept();
             sockets.add(client);
-            Future<?> unused = readers.submit(() -> forwardRequests(client, address));
+            Future<?> _ = readers.submit(() -> forwardRequests(client, address));
         }
     }
 
@@ -83,7 +83,7 @@ public final class DelayProxy implements AutoCloseable {
             server.connect(address);
             server.setTcpNoDelay(true);
             client.setTcpNoDelay(true);
-            Future<?> unused = readers.submit(() -> forwardAnswers(server, client));
+            Future<?> _ = readers.submit(() -> forwardAnswers(server, client));
             InputStream sent = new BufferedInputStream(new ForwardedStream(client, server), BUFFER);
             protocol.countRequests(new DataInputStream(sent), requests::increment);
             return sent.transferTo(OutputStream.nullOutputStream());
@@ -109,7 +109,7 @@ public final class DelayProxy implements AutoCloseable {
     }
 
     private void later(Callable<Boolean> step) {
-        Future<?> unused = writer.schedule(step, delayNanos, TimeUnit.NANOSECONDS);
+        Future<?> _ = writer.schedule(step, delayNanos, TimeUnit.NANOSECONDS);
     }
 
     @Override

@@ -102,7 +102,7 @@ final class Increments {
                     perhapsDie(random);
                 });
                 while (true) {
-                    long unused = point.submit(0L);
+                    long _ = point.submit(0L);
                 }
             }
         }
@@ -138,7 +138,7 @@ final class Increments {
         MergePoint<Long, Long> point =
                 locker.mergePoint(name, NUMBERS, new JdbcMergeGuard().worker(database, Increments::addAll));
         return () -> {
-            long unused = point.submit(1L);
+            long _ = point.submit(1L);
         };
     }
 

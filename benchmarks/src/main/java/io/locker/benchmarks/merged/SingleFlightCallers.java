@@ -63,7 +63,7 @@ record SingleFlightCallers(int callers, Duration computing) implements Command<S
 
     private static long roundTrip(Locker locker) {
         long begin = System.nanoTime();
-        LockInfo unused = locker.lock("unused").inspect();
+        LockInfo _ = locker.lock("unused").inspect();
         return System.nanoTime() - begin;
     }
 }

@@ -46,7 +46,7 @@ final class OverlappingSets implements AutoCloseable {
         for (int i = 0; i < clients.size(); i++) {
             ComparedClient client = clients.get(i);
             Random random = new Random(i); // all competitors get the same sets
-            Future<Integer> unused = results.submit(() -> {
+            Future<Integer> _ = results.submit(() -> {
                 int cycles = 0;
                 do {
                     cycle(client, pick(random, prefix, size));

@@ -49,7 +49,7 @@ final class PerformancePage {
     private static PerformancePage open(Path file, String suffix) {
         try {
             PerformancePage page = new PerformancePage(file, suffix);
-            String unused = page.textWith(page.earlierResults);
+            String _ = page.textWith(page.earlierResults);
             return page;
         } catch (IOException e) {
             throw new IllegalArgumentException("The page cannot be read. page=" + file + " why=" + e, e);

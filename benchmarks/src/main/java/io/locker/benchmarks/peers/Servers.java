@@ -87,7 +87,7 @@ public final class Servers implements AutoCloseable {
 
     /** Starts a proxy in front of the HTTP API of Locker's server. The caller closes it. */
     public Proxied httpBehindProxy(Duration delay) throws IOException {
-        String unused = address(Backend.LOCKER);
+        String _ = address(Backend.LOCKER);
         return behindProxy(httpUrl, Backend.LOCKER, delay);
     }
 

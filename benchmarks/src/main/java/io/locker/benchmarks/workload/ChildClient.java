@@ -54,7 +54,7 @@ public record ChildClient(ChildProcess process, String id) {
 
     /** Releases a lock, and ignores the outcome. */
     public void abandon(String name) {
-        CompletableFuture<?> unused = release(name);
+        CompletableFuture<?> _ = release(name);
     }
 
     /** Closes the client, and waits at most so long for that. */

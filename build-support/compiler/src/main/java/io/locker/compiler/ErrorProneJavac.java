@@ -36,10 +36,11 @@ public final class ErrorProneJavac extends JavacCompiler {
             "-XDcompilePolicy=simple",
             "--should-stop=ifError=FLOW",
             "-XepAllErrorsAsWarnings",
+            // It rejects an early return of List.of(), and asks for Guava's types or a copy.
+            "-Xep:MixedMutabilityReturnType:OFF",
             "-XepExcludedPaths:.*/generated-sources/.*",
             "-XepOpt:NullAway:OnlyNullMarked=true",
-            // This mode needs a javac of 22 or later, and the Error Prone of the profile jdk-25.
-            "-XepOpt:NullAway:JSpecifyMode=" + (Runtime.version().feature() >= 25));
+            "-XepOpt:NullAway:JSpecifyMode=true");
 
     /** For Maven. */
     public ErrorProneJavac() {}

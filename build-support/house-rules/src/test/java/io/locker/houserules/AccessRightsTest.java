@@ -93,7 +93,7 @@ final class AccessRightsTest {
     private Locker owner;
 
     /** A call or command of the manual's table, with a lock name of its own. */
-    private record Use(String what, String verb, List<String> names, String name) {
+    record Use(String what, String verb, List<String> names, String name) {
         String user(boolean isAllowed) {
             return name + (isAllowed ? "-allowed" : "-denied");
         }
@@ -294,13 +294,13 @@ final class AccessRightsTest {
     }
 
     private boolean lead(Locker client, String name, String user) {
-        try (Candidate unused = client.election(name).join("candidate")) {
+        try (Candidate _ = client.election(name).join("candidate")) {
             return unlessDenied(user, () -> owner.election(name).leader().isPresent());
         }
     }
 
     private boolean own(Locker client, String name, String user) {
-        try (ShardMember unused = client.shards(name, 1).join("member", new IdleOwner())) {
+        try (ShardMember _ = client.shards(name, 1).join("member", new IdleOwner())) {
             return unlessDenied(user, () -> !owner.shards(name, 1).owners().isEmpty());
         }
     }

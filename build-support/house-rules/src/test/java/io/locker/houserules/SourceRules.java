@@ -40,7 +40,7 @@ final class SourceRules {
         });
     }
 
-    /** A thread that waits for I/O inside such a block cannot be interrupted, and pins its carrier before Java 24. */
+    /** A thread that waits for I/O inside such a block cannot be interrupted. */
     static List<String> clientHasNoSynchronizedBlocks(Repository repository) {
         return Stream.of("client", "hold", "driver")
                 .flatMap(room -> scanRoom(repository, "io.locker." + room, (source, tree, found) -> {

@@ -131,7 +131,7 @@ final class JobsCommand implements Callable<Integer> {
                 return withLocks(locker, histories);
             }
             try {
-                boolean unused = locker.expireDeadSessions(doubtful);
+                boolean _ = locker.expireDeadSessions(doubtful);
             } catch (NotPermittedException refused) {
                 // A user may have the right to inspect a history, but not its job.
                 return withLocks(locker, histories);

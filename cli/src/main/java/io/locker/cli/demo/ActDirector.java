@@ -91,7 +91,7 @@ final class ActDirector implements AutoCloseable {
         String name = prefix + act;
         PersonProcessHandle guest = people.get(people.size() - 1);
         CompletableFuture<Void> busy = guest.stay();
-        CompletableFuture<Void> unused = guest.perform(Act.LEASE, name, 1);
+        CompletableFuture<Void> _ = guest.perform(Act.LEASE, name, 1);
         await(busy);
         List<CompletableFuture<Void>> all = new ArrayList<>();
         for (PersonProcessHandle person : people.subList(0, act.people().size())) {

@@ -177,7 +177,7 @@ public final class Demo {
         try (ActDirector performed = new ActDirector(at, log)) {
             play = performed;
             performed.start(acts);
-            Future<?> unused = clock.scheduleAtFixedRate(log::tick, TICK, TICK, TimeUnit.MILLISECONDS);
+            Future<?> _ = clock.scheduleAtFixedRate(log::tick, TICK, TICK, TimeUnit.MILLISECONDS);
             for (Act act : acts) {
                 performed.perform(act);
             }

@@ -137,28 +137,26 @@ final class PersonProcessHandle implements AutoCloseable {
     }
 
     private String answer(String... words) throws InterruptedException {
-        switch (words[0]) {
+        return switch (words[0]) {
             case PersonProgram.NEXT -> {
                 current.done.complete(null);
                 current = tasks.take();
-                return current.words;
+                yield current.words;
             }
-            case PersonProgram.OPEN -> {
-                return open();
-            }
+            case PersonProgram.OPEN -> open();
             case PersonProgram.WRITE -> {
                 String answer = station.locker.write(name, words[1], words[2]);
                 station.pace.afterWriting();
-                return answer;
+                yield answer;
             }
             default -> {
                 Kind kind = Kind.of(words[0]);
                 boolean counts = kind == Kind.WAITS && !words[1].isEmpty();
                 station.log.add(
                         name, kind, counts ? Facts.ofBags(Integer.parseInt(words[1])) : Facts.ofToken(words[1]));
-                return "";
+                yield "";
             }
-        }
+        };
     }
 
     private String open() throws InterruptedException {

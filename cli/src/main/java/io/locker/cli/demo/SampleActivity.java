@@ -86,7 +86,7 @@ public final class SampleActivity {
         }
         for (int i = 0; i < first.length; i++) {
             Hold held = first[i];
-            var unused = client(BILLING.get(i))
+            var _ = client(BILLING.get(i))
                     .lock(names.get((i + 1) % first.length))
                     .acquireAsync(purpose(purposes.get(i)))
                     .thenCompose(second -> CompletableFuture.allOf(second.releaseAsync(), held.releaseAsync()));

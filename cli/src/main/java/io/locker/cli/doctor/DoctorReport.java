@@ -35,7 +35,6 @@ import java.util.stream.Stream;
  */
 public final class DoctorReport {
     private static final String ROW = "%-11s  %-11s  %s";
-    private static final String ANSWER_ROW = "%-45s %s";
 
     private final String shownAddress;
     private final String secretAddress;
@@ -88,7 +87,7 @@ public final class DoctorReport {
 
     /** The results above already give the details of a finding. */
     private List<String> answerLines(Answer answer) {
-        String start = ANSWER_ROW.formatted(wording(answer.question()), label(answer.status()));
+        String start = "%-45s %s".formatted(wording(answer.question()), label(answer.status()));
         if (answer.status() == Status.FINDING) {
             return List.of(start);
         }

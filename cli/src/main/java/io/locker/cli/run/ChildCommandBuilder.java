@@ -12,9 +12,6 @@ import java.util.StringJoiner;
  * command, which so gets its process id.
  */
 final class ChildCommandBuilder {
-    /** The first Java that starts processes which can be sent QUIT; the others leave it blocked. */
-    private static final int JAVA_THAT_UNBLOCKS_QUIT = 25;
-
     private ChildCommandBuilder() {}
 
     /**
@@ -45,13 +42,9 @@ final class ChildCommandBuilder {
      *
      * @param ignored a mask whose lowest bit stands for signal 1
      */
-    static List<String> withSignals(Executables executables, long ignored) {
-        boolean isBlocked = Runtime.version().feature() < JAVA_THAT_UNBLOCKS_QUIT;
-        if (!(isBlocked || ignored != 0) || !executables.knows("env", "default-signal")) {
+    private static List<String> withSignals(Executables executables, long ignored) {
+        if (ignored == 0 || !executables.knows("env", "default-signal")) {
             return List.of();
-        }
-        if (ignored == 0) {
-            return List.of("env", "--default-signal=QUIT", "--");
         }
         StringJoiner signals = new StringJoiner(",", "--ignore-signal=", "");
         for (long rest = ignored; rest != 0; rest &= rest - 1) {

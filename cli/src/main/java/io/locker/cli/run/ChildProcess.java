@@ -43,8 +43,7 @@ final class ChildProcess {
         ChildCommandBuilder.setEnvironment(builder.environment(), mark);
         try {
             Process process = builder.start();
-            CompletableFuture<Void> unused =
-                    process.onExit().thenAccept(ended -> events.add(new Ended(ended.exitValue())));
+            CompletableFuture<Void> _ = process.onExit().thenAccept(ended -> events.add(new Ended(ended.exitValue())));
             return new ChildProcess(process, new ProcessTree(process.toHandle(), mark));
         } catch (IOException e) {
             throw new CommandException(

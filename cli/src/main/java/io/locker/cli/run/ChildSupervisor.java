@@ -72,7 +72,7 @@ final class ChildSupervisor {
             throw new CommandException(
                     ExitCode.LOCK_LOST, "The lock was lost before the command started. name=" + hold.name());
         }
-        CompletableFuture<Void> unused = hold.lost().thenAccept(loss -> events.add(new Lost(loss)));
+        CompletableFuture<Void> _ = hold.lost().thenAccept(loss -> events.add(new Lost(loss)));
         hold.onDanger(times.danger(), () -> events.add(new InDanger()));
         try (Watchdog watchdog = Watchdog.start(dieWithParent, mark.session(), times.graceWithin(times.danger()))) {
             ChildProcess child = ChildProcess.start(command, mark, events);

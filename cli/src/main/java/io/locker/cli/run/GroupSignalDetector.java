@@ -5,7 +5,6 @@ import io.locker.cli.run.RunEvent.Signalled;
 import io.locker.internal.concurrent.DaemonThreads;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -65,14 +64,12 @@ final class GroupSignalDetector implements AutoCloseable {
     }
 
     private void replace() {
-        List<String> words = new ArrayList<>(ChildCommandBuilder.withSignals(new Executables(), 0));
-        words.addAll(IDLE);
         guard.lock();
         try {
             if (closed) {
                 return;
             }
-            Process started = new ProcessBuilder(words)
+            Process started = new ProcessBuilder(IDLE)
                     .redirectOutput(Redirect.DISCARD)
                     .redirectError(Redirect.DISCARD)
                     .start();
@@ -80,7 +77,7 @@ final class GroupSignalDetector implements AutoCloseable {
             if (closed) {
                 started.destroyForcibly();
             }
-            CompletableFuture<Void> unused = started.onExit().thenAccept(this::ended);
+            CompletableFuture<Void> _ = started.onExit().thenAccept(this::ended);
         } catch (IOException e) {
             // Without one, every signal is passed on.
             process = null;

@@ -178,7 +178,7 @@ final class LockAcquirer {
     /** Handles events until the lock is granted or the command's deadline passes. */
     private Hold awaitTurn() throws InterruptedException {
         CompletableFuture<Hold> turn = target.acquireAsync(how());
-        CompletableFuture<Hold> unused = turn.whenComplete((hold, failure) ->
+        CompletableFuture<Hold> _ = turn.whenComplete((hold, failure) ->
                 events.add(failure == null ? new Granted(hold) : new NotGranted(Causes.unwrap(failure))));
         while (true) {
             Long end = retryDeadline.end();

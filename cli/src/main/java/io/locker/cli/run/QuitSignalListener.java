@@ -21,8 +21,7 @@ import javax.management.openmbean.CompositeData;
  * <p>Loading what is needed to be told takes longer than many commands run, so it begins late and on a thread of its
  * own. A QUIT that comes earlier has no effect.
  *
- * <p>That concerns about the first 0.25 s of a run. Before Java 25, QUIT can be forwarded only with {@code env} from
- * GNU coreutils 8.31 or later.
+ * <p>That concerns about the first 0.25 s of a run.
  */
 final class QuitSignalListener {
     private static final String CENSUS = "Heap Inspection Initiated GC";

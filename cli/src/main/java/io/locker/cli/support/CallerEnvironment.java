@@ -26,9 +26,6 @@ public final class CallerEnvironment {
     private static final List<String> SET_ASIDE =
             List.of("LC_ALL", "JAVA_HOME", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-    /** The first Java that encodes the environment by the locale, and not by the default charset. */
-    private static final int JAVA_WITH_NATIVE_ENVIRONMENT = 18;
-
     private CallerEnvironment() {}
 
     /** Turns a copy of this process's environment into the caller's. */
@@ -44,7 +41,7 @@ public final class CallerEnvironment {
         for (String name : SET_ASIDE) {
             Optional<String> value = setAside(environment, name);
             if (environment.remove(PREFIX + name) != null) {
-                environment.compute(name, (unused, launchers) -> value.orElse(null));
+                environment.compute(name, (_, launchers) -> value.orElse(null));
             }
         }
     }
@@ -77,8 +74,6 @@ public final class CallerEnvironment {
 
     /** Returns the charset in which Java reads and writes the environment. */
     static Charset charset() {
-        return Runtime.version().feature() < JAVA_WITH_NATIVE_ENVIRONMENT
-                ? Charset.defaultCharset()
-                : Charset.forName(System.getProperty("sun.jnu.encoding"));
+        return Charset.forName(System.getProperty("sun.jnu.encoding"));
     }
 }

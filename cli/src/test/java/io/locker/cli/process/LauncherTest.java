@@ -182,7 +182,7 @@ final class LauncherTest extends CommandTest {
             TestProcess locker = launch(
                     launcher(), Map.of("JAVA_HOME", file("java").toString(), "PATH", bin.toString()), "--version");
             assertThat(locker.exitCode()).isEqualTo(78);
-            assertThat(locker.err()).startsWith("locker: Locker needs Java 17 or later. found=11.0.2");
+            assertThat(locker.err()).startsWith("locker: Locker needs Java 25 or later. found=11.0.2");
         }
 
         @ParameterizedTest

@@ -76,7 +76,7 @@ public final class SlowStart {
 
     /** Returns the phase in which a kind of backend is first opened. */
     public Phase opening(String kind) {
-        return openings.computeIfAbsent(kind, unused -> {
+        return openings.computeIfAbsent(kind, _ -> {
             clients.clear(); // several drivers can hide behind one type of backend
             return new Phase(!WITHOUT_DRIVER.contains(kind));
         });
@@ -86,7 +86,7 @@ public final class SlowStart {
     public Phase firstCalls(String type) {
         long unusedNanos = loading.getAsLong();
         return clients.computeIfAbsent(
-                type, unused -> new Phase(openings.isEmpty() || !WITHOUT_DRIVER.containsAll(openings.keySet())));
+                type, _ -> new Phase(openings.isEmpty() || !WITHOUT_DRIVER.containsAll(openings.keySet())));
     }
 
     /** The calls that need the same code. They share the extra time, which counts from the first timeout. */

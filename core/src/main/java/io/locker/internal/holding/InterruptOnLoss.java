@@ -36,7 +36,7 @@ public final class InterruptOnLoss {
         INNERMOST.put(Thread.currentThread(), watch);
         try {
             for (CompletableFuture<?> loss : losses) {
-                CompletableFuture<?> unused = loss.thenRun(watch::interrupt);
+                CompletableFuture<?> _ = loss.thenRun(watch::interrupt);
             }
             return work.run();
         } finally {

@@ -146,7 +146,7 @@ public final class RunningCalls {
         call.needsLock = false;
         call.detach();
         calls.add(call);
-        CompletableFuture<?> unused = write.whenComplete((result, failure) -> call.close());
+        CompletableFuture<?> _ = write.whenComplete((result, failure) -> call.close());
     }
 
     /** Replaces the JDK's logger, whose handlers a shutdown hook may already have removed. */
@@ -167,7 +167,7 @@ public final class RunningCalls {
 
     /** Runs an action on the thread that begins the shutdown, or at once if it has begun. */
     public void whenStopping(Runnable action) {
-        CompletableFuture<?> unused = deadline.thenRun(action);
+        CompletableFuture<?> _ = deadline.thenRun(action);
     }
 
     /** Begins the shutdown. The limit counts from the first call of this method. */

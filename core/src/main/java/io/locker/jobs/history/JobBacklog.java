@@ -138,7 +138,7 @@ public final class JobBacklog {
         CompletableFuture<Boolean> due = new CompletableFuture<>();
         timers.add(due);
         TimeSource.Timer timer = time.at(time.nanos() + delay.toNanos(), () -> due.complete(true));
-        CompletableFuture<?> unused = due.thenAccept(fired -> {
+        CompletableFuture<?> _ = due.thenAccept(fired -> {
             timers.remove(due);
             if (fired) {
                 threads.execute(task);

@@ -61,7 +61,7 @@ public interface JobClient {
     /** Releases a hold after a request has failed. The caller does not wait for the backend a second time. */
     default void releaseInOutage(Hold hold) {
         if (retriesOutages()) {
-            CompletableFuture<?> unused = hold.releaseAsync();
+            CompletableFuture<?> _ = hold.releaseAsync();
         } else {
             hold.close();
         }

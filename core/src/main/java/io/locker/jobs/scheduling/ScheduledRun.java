@@ -103,7 +103,7 @@ public final class ScheduledRun {
                 warnIfLost();
             }
         };
-        CompletableFuture<?> unused = startRecorded.whenCompleteAsync((done, failed) -> rest.run(), backlog.threads());
+        CompletableFuture<?> _ = startRecorded.whenCompleteAsync((done, failed) -> rest.run(), backlog.threads());
     }
 
     /** Reports a loss that only the release has discovered, after the scheduler's call has returned. */

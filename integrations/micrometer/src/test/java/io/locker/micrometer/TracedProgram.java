@@ -40,7 +40,7 @@ final class TracedProgram {
                             .handle((hold, failure) -> current()));
             print("heartbeat", heartbeat);
             print("timeout", timedOut);
-            CompletableFuture<?> unused = in("first", first::releaseAsync);
+            CompletableFuture<?> _ = in("first", first::releaseAsync);
             print("grant", granted);
             print("computation", in("fourth", () -> locker.singleFlight("b").getAsync(TracedProgram::current)));
             CompletableFuture<String> timer = new CompletableFuture<>();

@@ -329,7 +329,7 @@ class DefaultShutdownTest {
                 }
                 case "@Async, virtual" -> {
                     SimpleAsyncTaskExecutor executor = new SimpleAsyncTaskExecutor();
-                    executor.setVirtualThreads(Runtime.version().feature() >= 21);
+                    executor.setVirtualThreads(true);
                     context.registerBean("taskExecutor", SimpleAsyncTaskExecutor.class, () -> executor);
                     yield () -> service().runLater();
                 }

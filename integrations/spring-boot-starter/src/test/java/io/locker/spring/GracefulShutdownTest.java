@@ -227,7 +227,7 @@ class GracefulShutdownTest {
     @Test
     void aClientThatOutlivesTheContextKeepsItsHolds() throws Exception {
         context.registerBean(Locker.class, () -> other, bean -> bean.setDestroyMethodName(""));
-        CompletableFuture<?> unused = call(start("0s"), "method");
+        CompletableFuture<?> _ = call(start("0s"), "method");
         Hold hold = Await.get(started);
 
         context.close();
@@ -243,7 +243,7 @@ class GracefulShutdownTest {
             child.registerBean(Service.class, Service::new);
             child.register(LockerAutoConfiguration.class);
             child.refresh();
-            CompletableFuture<?> unused = call(child.getBean(Service.class), "mono");
+            CompletableFuture<?> _ = call(child.getBean(Service.class), "mono");
             Await.get(started);
         }
 

@@ -132,7 +132,7 @@ class GuardSnapshotTest {
 
     private void incrementAfter(Counter counter, Runnable afterFirstRead) {
         outer.executeWithoutResult(transaction -> {
-            int unused = counter.value();
+            int _ = counter.value();
             afterFirstRead.run();
             counter.increment();
         });

@@ -1,5 +1,6 @@
 package io.locker.spring;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -126,11 +127,12 @@ class LockedBatchTest {
                 new TransactionTemplate(new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
         return switch (style) {
             case BLOCKING -> stock.now(ids, work);
-            case REACTIVE -> stock.later(ids, work).block();
+            case REACTIVE -> requireNonNull(stock.later(ids, work).block());
             case FUTURE -> stock.future(ids, work).join();
-            case BLOCKING_IN_TRANSACTION -> transaction.execute(status -> stock.now(ids, work));
+            case BLOCKING_IN_TRANSACTION -> requireNonNull(transaction.execute(status -> stock.now(ids, work)));
             case REACTIVE_IN_TRANSACTION ->
-                transaction.execute(status -> stock.later(ids, work).block());
+                requireNonNull(
+                        transaction.execute(status -> stock.later(ids, work).block()));
         };
     }
 

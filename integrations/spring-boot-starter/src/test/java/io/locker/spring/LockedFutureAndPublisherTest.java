@@ -128,7 +128,7 @@ class LockedFutureAndPublisherTest {
         caller.setContextClassLoader(own);
         try {
             CompletableFuture<String> outcome = start("future");
-            var unused = (lockIsLost ? work : outcome)
+            var _ = (lockIsLost ? work : outcome)
                     .handle((result, failure) ->
                             seen.complete(Thread.currentThread().getContextClassLoader()));
         } finally {

@@ -489,7 +489,7 @@ class ReactiveCallerThreadTest {
         CompletableFuture<Boolean> claimed = new CompletableFuture<>();
         CompletableFuture<ClaimObserver.Outcome> ended = new CompletableFuture<>();
         locks.locker().addObserver((template, mode) -> {
-            CompletableFuture<?> unused = claimed.completeAsync(() -> true);
+            CompletableFuture<?> _ = claimed.completeAsync(() -> true);
             return new ClaimObserver() {
                 @Override
                 public void notGranted(Duration waited, Outcome outcome) {

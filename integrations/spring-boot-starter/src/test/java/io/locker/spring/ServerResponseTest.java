@@ -444,7 +444,8 @@ class ServerResponseTest {
     private static Flow<String> inlined(Flow<String> upstream) {
         return new Flow<>() {
             @Override
-            public Object collect(FlowCollector<? super String> collector, Continuation<? super Unit> continuation) {
+            public @Nullable Object collect(
+                    FlowCollector<? super String> collector, Continuation<? super Unit> continuation) {
                 return upstream.collect(collector, continuation);
             }
         };

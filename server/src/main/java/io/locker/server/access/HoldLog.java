@@ -78,7 +78,7 @@ public final class HoldLog implements TableObserver, AutoCloseable {
     }
 
     private Map<LockName, Grant> holdsOf(ClaimId claim) {
-        return holds.computeIfAbsent(claim, unused -> new HashMap<>(2));
+        return holds.computeIfAbsent(claim, _ -> new HashMap<>(2));
     }
 
     /**

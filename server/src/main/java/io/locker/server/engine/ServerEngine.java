@@ -228,7 +228,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
                 lastWaiterId++;
                 long number = lastWaiterId;
                 waiting.put(number, waits);
-                var unused = waits.whenComplete((nothing, why) -> waiting.remove(number));
+                var _ = waits.whenComplete((nothing, why) -> waiting.remove(number));
             }
             return waits;
         });

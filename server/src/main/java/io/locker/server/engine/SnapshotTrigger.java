@@ -30,7 +30,7 @@ final class SnapshotTrigger {
 
     /** Called when a snapshot has been requested. */
     void asked(CompletableFuture<Void> snapshot) {
-        var unused = snapshot.whenComplete((done, failed) -> {
+        var _ = snapshot.whenComplete((done, failed) -> {
             underWay.set(false);
             if (failed != null) {
                 since.set(0); // retry after another full interval

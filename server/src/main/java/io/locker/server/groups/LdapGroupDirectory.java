@@ -161,7 +161,7 @@ record LdapGroupDirectory(
         StartTlsResponse tls = (StartTlsResponse) context.extendedOperation(new StartTlsRequest());
         CompletableFuture<Boolean> timedOut =
                 new CompletableFuture<Boolean>().completeOnTimeout(true, TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
-        CompletableFuture<?> unused = timedOut.thenRunAsync(() -> close(context));
+        CompletableFuture<?> _ = timedOut.thenRunAsync(() -> close(context));
         tls.negotiate(sockets);
         if (!timedOut.cancel(false)) {
             throw new IOException("The TLS handshake did not finish in time.");

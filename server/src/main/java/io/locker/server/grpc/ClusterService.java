@@ -134,13 +134,13 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         }
         BackupStream stream = new BackupStream((ServerCallStreamObserver<Proto.BackUpPart>) client);
         if (node.status().log().leads()) {
-            CompletableFuture<Void> unused = audited(stream.sent(), user, "backup", () -> true);
+            CompletableFuture<Void> _ = audited(stream.sent(), user, "backup", () -> true);
         }
         BackupStream before = present.getAndSet(stream);
         if (before != null) {
             before.giveWay();
         }
-        CompletableFuture<Void> unused = node.backup()
+        CompletableFuture<Void> _ = node.backup()
                 .handleAsync(
                         (backup, why) -> {
                             if (why == null) {
@@ -215,7 +215,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     }
 
     private <T extends Message> void answer(StreamObserver<T> client, CompletableFuture<Void> change, T done) {
-        CompletableFuture<Void> unused = change.whenCompleteAsync(
+        CompletableFuture<Void> _ = change.whenCompleteAsync(
                 (nothing, why) -> {
                     if (why == null) {
                         client.onNext(done);

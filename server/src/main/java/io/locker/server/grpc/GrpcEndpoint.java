@@ -219,7 +219,7 @@ public final class GrpcEndpoint implements AutoCloseable {
     /** Runs a retry once this node serves or knows the leader, or when the wait times out. */
     void hold(Duration atMost, Runnable again) {
         Duration time = atMost.compareTo(MAX_LEADER_WAIT) < 0 ? atMost : MAX_LEADER_WAIT;
-        CompletableFuture<Void> unused = node.settled()
+        CompletableFuture<Void> _ = node.settled()
                 .completeOnTimeout(null, time.toNanos(), TimeUnit.NANOSECONDS)
                 .thenRunAsync(Context.current().wrap(again), this::aside);
     }

@@ -42,8 +42,7 @@ final class LeaderTransfer {
     }
 
     private void pollAfter(long millis) {
-        var unused = CompletableFuture.runAsync(
-                        this::poll, CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS))
+        var _ = CompletableFuture.runAsync(this::poll, CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS))
                 .exceptionally(why -> {
                     result.completeExceptionally(why);
                     return null;
@@ -96,7 +95,7 @@ final class LeaderTransfer {
         askedAt = time.nanos();
         boolean anyWillDo = target.isEmpty() && responding.equals(candidates);
         // A busy log refuses the request, which is then retried.
-        var unused = node.stopDeferring()
+        var _ = node.stopDeferring()
                 .thenComposeAsync(written ->
                         anyWillDo ? node.log().handOver() : node.log().transferTo(responding.get(0)))
                 .whenComplete((nothing, why) -> pollAfter(POLL_MILLIS));

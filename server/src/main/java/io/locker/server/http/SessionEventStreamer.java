@@ -35,17 +35,16 @@ final class SessionEventStreamer implements SessionListener {
                 .put("name", standing.lock().value())
                 .put("claim", ProblemMapper.text(standing.claim().number()));
         Reply reply = standing.reply();
-        if (reply instanceof Reply.Granted granted) {
-            fields.put("state", "held")
-                    .put("token", ProblemMapper.text(granted.grant().token()));
-        } else if (reply instanceof Reply.Queued queued) {
-            fields.put("state", "waiting")
-                    .put("number", ProblemMapper.text(queued.number()))
-                    .put("position", queued.position() + 1);
-        } else if (reply instanceof Reply.Broken broken) {
-            broken(fields.put("state", "broken"), broken);
-        } else {
-            fields.put("state", "over");
+        switch (reply) {
+            case Reply.Granted granted ->
+                fields.put("state", "held")
+                        .put("token", ProblemMapper.text(granted.grant().token()));
+            case Reply.Queued queued ->
+                fields.put("state", "waiting")
+                        .put("number", ProblemMapper.text(queued.number()))
+                        .put("position", queued.position() + 1);
+            case Reply.Broken broken -> broken(fields.put("state", "broken"), broken);
+            default -> fields.put("state", "over");
         }
         return fields.done();
     }

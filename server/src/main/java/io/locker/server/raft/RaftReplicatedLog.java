@@ -181,7 +181,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
                 idGuard.load(directory.identity());
                 service = started();
                 idGuard.start();
-                var unused = ThreadPoolsFactory.runInThread(directory.group(), this::connectToPeers);
+                var _ = ThreadPoolsFactory.runInThread(directory.group(), this::connectToPeers);
             }
         } finally {
             changing.unlock();
@@ -344,8 +344,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     @Override
     public void confirmLeadership(Consumer<Boolean> done) {
         CompletableFuture<Boolean> led = new CompletableFuture<>();
-        var unused =
-                led.completeOnTimeout(false, CONFIRM_SECONDS, TimeUnit.SECONDS).thenAccept(done);
+        var _ = led.completeOnTimeout(false, CONFIRM_SECONDS, TimeUnit.SECONDS).thenAccept(done);
         try {
             // SOFAJRaft's own timeout would start another timer that polls the clock a thousand times a second.
             node().readIndex(new byte[0], new ReadIndexClosure(-1) {
@@ -475,7 +474,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         // Use another thread: the caller is the state machine's thread, so SOFAJRaft would deadlock.
         return RaftCalls.whenDone("The snapshot was not saved.", done -> {
             Node open = node();
-            var unused = ThreadPoolsFactory.runInThread(directory.group(), () -> open.snapshot(done));
+            var _ = ThreadPoolsFactory.runInThread(directory.group(), () -> open.snapshot(done));
         });
     }
 

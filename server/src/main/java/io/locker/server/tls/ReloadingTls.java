@@ -34,7 +34,7 @@ public final class ReloadingTls implements AutoCloseable {
         this.files = files;
         this.watched = watched;
         context = each(ReloadingTls::context);
-        SSLContext unused = context.get();
+        SSLContext _ = context.get();
     }
 
     /**

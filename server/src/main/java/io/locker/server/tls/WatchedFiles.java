@@ -70,7 +70,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
     public static <T> WatchedFiles<T> open(String what, List<Path> files, Reading<T> reading, Duration every) {
         WatchedFiles<T> watched = new WatchedFiles<>(what, files, reading);
         long nanos = every.toNanos();
-        var unused = watched.timer.scheduleWithFixedDelay(watched::poll, nanos, nanos, TimeUnit.NANOSECONDS);
+        var _ = watched.timer.scheduleWithFixedDelay(watched::poll, nanos, nanos, TimeUnit.NANOSECONDS);
         return watched;
     }
 

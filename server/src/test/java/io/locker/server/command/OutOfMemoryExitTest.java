@@ -44,7 +44,7 @@ final class OutOfMemoryExitTest {
             @Override
             void happen() {
                 ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-                var unused = timer.schedule(() -> fill(Program.KEPT), 1, TimeUnit.MILLISECONDS);
+                var _ = timer.schedule(() -> fill(Program.KEPT), 1, TimeUnit.MILLISECONDS);
             }
         };
 

@@ -54,7 +54,7 @@ final class SimulatedNode {
                 log::open,
                 new NodeTime(),
                 () -> world.micros() + wrong);
-        var unused = engine.failure().thenAccept(cluster::stopped);
+        var _ = engine.failure().thenAccept(cluster::stopped);
     }
 
     String name() {

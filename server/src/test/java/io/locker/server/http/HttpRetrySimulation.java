@@ -200,20 +200,23 @@ final class HttpRetrySimulation {
 
         private void answered(Response response, long waited) {
             String type = field(response, "type");
-            if (response.status() == 200) {
-                hold(field(response, "token"));
-            } else if (response.status() == 202) {
-                String number = field(response, "number");
-                check(hasElections || place.isEmpty() || place.equals(number), "A long wait lost its place.");
-                place = number;
-                timeline.after(dice.between(0, 300) * MILLI, this::attempt);
-            } else if (response.status() == 503) {
-                check(hasElections, "The leader was unavailable.");
-                timeline.after(50 * MILLI, this::sendLiveCopy);
-            } else {
-                boolean isTimeout = type.equals("busy") || type.equals("repeated");
-                check(isTimeout && waited >= wait.toNanos(), "A live request was evicted. type=" + type);
-                timeline.after(MILLI, type.equals("repeated") ? this::sendLiveCopy : this::next);
+            switch (response.status()) {
+                case 200 -> hold(field(response, "token"));
+                case 202 -> {
+                    String number = field(response, "number");
+                    check(hasElections || place.isEmpty() || place.equals(number), "A long wait lost its place.");
+                    place = number;
+                    timeline.after(dice.between(0, 300) * MILLI, this::attempt);
+                }
+                case 503 -> {
+                    check(hasElections, "The leader was unavailable.");
+                    timeline.after(50 * MILLI, this::sendLiveCopy);
+                }
+                default -> {
+                    boolean isTimeout = type.equals("busy") || type.equals("repeated");
+                    check(isTimeout && waited >= wait.toNanos(), "A live request was evicted. type=" + type);
+                    timeline.after(MILLI, type.equals("repeated") ? this::sendLiveCopy : this::next);
+                }
             }
         }
 

@@ -75,7 +75,7 @@ final class SimulatedHttpNode implements TimeSource {
     @Override
     public Timer at(long atNanos, Runnable task) {
         CompletableFuture<Void> due = new CompletableFuture<>();
-        var unused = due.thenRun(task);
+        var _ = due.thenRun(task);
         timeline.at(atNanos, () -> due.complete(null));
         return () -> due.cancel(false);
     }

@@ -21,9 +21,8 @@ record ClientInstallation(Path directory, Interpreters interpreters) {
             return new Interpreters(Programs.need("python", "python3").toString(), ScriptProcess.node());
         }
 
-        static Interpreters provisioned(String pythonKind, String nodeKind) {
-            return new Interpreters(
-                    provisionedProgram(pythonKind, "bin/python3"), provisionedProgram(nodeKind, "bin/node"));
+        static Interpreters provisioned(String pythonKind) {
+            return new Interpreters(provisionedProgram(pythonKind, "bin/python3"), ScriptProcess.node());
         }
     }
 

@@ -4,12 +4,12 @@ import io.locker.server.OneAtATime;
 import io.locker.server.process.ClientInstallation.Interpreters;
 import org.junit.jupiter.api.Tag;
 
-/** Runs the clients' scenarios on the newest Python and Node that the packages support. */
+/** Runs the clients' scenarios on the newest Python that its package supports. */
 @OneAtATime
 @Tag("slow")
 final class NewestInterpretersTest extends ClientPackagesTest {
     @Override
     Interpreters interpreters() {
-        return Interpreters.provisioned("python315", "node26");
+        return Interpreters.provisioned("python315");
     }
 }

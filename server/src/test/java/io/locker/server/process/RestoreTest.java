@@ -37,8 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(400)
 @Tag("ci")
 final class RestoreTest {
-    private static final int FIRST_THAT_WARNS = 24;
-
     /** The lease outlasts the test, however long the nodes take to start. */
     private static final LockerOptions PATIENT = LockerOptions.defaults().withLease(Duration.ofMinutes(7));
 
@@ -61,9 +59,7 @@ final class RestoreTest {
     private static TestProcess.Result restore(Path file, NodeAddress self, List<NodeAddress> nodes, Path data)
             throws IOException, InterruptedException {
         List<String> command = ChildJvm.command();
-        if (Runtime.version().feature() >= FIRST_THAT_WARNS) {
-            command.add("--sun-misc-unsafe-memory-access=allow"); // as the launcher does
-        }
+        command.add("--sun-misc-unsafe-memory-access=allow"); // as the launcher does
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), ServerMain.class.getName()));
         command.addAll(List.of("restore", file.toString(), "--cluster", "second", "--data", data.toString()));
         command.addAll(List.of("--host", self.host(), "--peer-port", Integer.toString(self.peerPort())));

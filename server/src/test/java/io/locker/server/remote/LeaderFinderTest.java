@@ -309,7 +309,7 @@ final class LeaderFinderTest {
         @Test
         void anotherKindOfServerIsReported() throws IOException {
             try (ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-                CompletableFuture<?> unused = CompletableFuture.runAsync(() -> answerAsHttp(socket));
+                CompletableFuture<?> _ = CompletableFuture.runAsync(() -> answerAsHttp(socket));
 
                 refused(
                         RemoteTestSupport.at(socket.getLocalPort()),

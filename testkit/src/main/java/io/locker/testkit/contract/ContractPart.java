@@ -1,7 +1,6 @@
 package io.locker.testkit.contract;
 
 import static io.locker.api.AcquireOptions.within;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
@@ -12,7 +11,6 @@ import io.locker.testkit.contract.LockSubject.Client;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadFactory;
 
 /** One part of the contract. */
 abstract class ContractPart {
@@ -46,14 +44,6 @@ abstract class ContractPart {
             throw new Await.OutOfTime("The client timed out querying the holders of the lock.", null);
         }
         return holders;
-    }
-
-    /** Virtual threads by reflection, because the code is for Java 17. */
-    static ThreadFactory virtualThreads() throws ReflectiveOperationException {
-        assumeTrue(Runtime.version().feature() >= 21, "This Java runtime does not support virtual threads.");
-        Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
-        Class<?> type = Class.forName("java.lang.Thread$Builder");
-        return (ThreadFactory) type.getMethod("factory").invoke(builder);
     }
 
     /** Acquires on another thread. */

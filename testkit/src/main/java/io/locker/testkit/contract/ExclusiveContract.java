@@ -182,7 +182,7 @@ abstract class ExclusiveContract extends ContractPart {
     @Tag("each-java")
     void virtualThreadsHoldLikeAnyOther() throws Exception {
         fixture().requiresManyWrites();
-        ThreadFactory virtual = virtualThreads();
+        ThreadFactory virtual = Thread.ofVirtual().factory();
         DistributedLock lock = lockOf(fixture().client("a"));
         int[] counter = {0};
         List<CompletableFuture<Integer>> outcomes = new ArrayList<>();

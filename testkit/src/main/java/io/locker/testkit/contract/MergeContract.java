@@ -293,7 +293,7 @@ abstract class MergeContract extends ContractPart {
     @Test
     @Tag("each-java")
     void virtualThreadsSubmitLikeAnyOther() throws Exception {
-        ThreadFactory virtual = virtualThreads();
+        ThreadFactory virtual = Thread.ofVirtual().factory();
         MergePoint<Integer, Integer> point = point(fixture().client("a"), sum);
         List<FutureTask<Integer>> callers = new ArrayList<>();
         for (int i = 0; i < 200; i++) {

@@ -102,7 +102,7 @@ abstract class SingleFlightContract extends ContractPart {
     void whenTheComputingClientIsLostAnotherComputes() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         Client victim = fixture().client("victim", SHORT_LEASE);
-        CompletableFuture<String> unused = ask(victim, () -> "too late");
+        CompletableFuture<String> _ = ask(victim, () -> "too late");
         Await.until("the computation has begun", () -> computations.get() == 1);
         Client other = fixture().client("other");
 

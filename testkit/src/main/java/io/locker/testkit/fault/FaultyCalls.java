@@ -102,7 +102,7 @@ final class FaultyCalls implements ClientFaultInjector {
                 () -> {
                     parkUntil(at);
                     try {
-                        Object unused = call.get();
+                        Object _ = call.get();
                     } catch (RuntimeException gone) {
                         // The backend was closed meanwhile: the write is never carried out, which is an outcome too.
                     } finally {

@@ -111,7 +111,7 @@ public final class LockTaker implements AutoCloseable {
 
     private void acquire(String name, Duration patience) {
         say("waiting " + name);
-        CompletableFuture<?> unused = locker.lock(name)
+        CompletableFuture<?> _ = locker.lock(name)
                 .acquireAsync(within(patience))
                 .whenComplete((hold, failure) -> {
                     if (failure == null) {
@@ -125,7 +125,7 @@ public final class LockTaker implements AutoCloseable {
 
     private void keep(String name, Hold hold) {
         holds.put(name, hold);
-        CompletableFuture<?> unused =
+        CompletableFuture<?> _ =
                 hold.lost().thenAccept(loss -> say("lost " + name + " " + loss.token() + " " + loss.reason()));
         say("held " + name + " " + hold.token());
     }

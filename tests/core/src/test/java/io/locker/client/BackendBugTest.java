@@ -147,7 +147,7 @@ final class BackendBugTest {
         Hold hold = backend.call(lock::acquire);
         throwOnce(this::throwBug);
 
-        Future<?> unused = hold.releaseAsync();
+        Future<?> _ = hold.releaseAsync();
 
         backend.awaitWithTime("the bug is logged", () -> logged.contains(bug));
         assertUsable();

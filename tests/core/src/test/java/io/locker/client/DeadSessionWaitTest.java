@@ -80,7 +80,7 @@ final class DeadSessionWaitTest {
         Client holder = client(backend, SHORT_LEASE);
         Client waiter = client(backend, SHORT_LEASE);
         Hold lost = holder.lock("job").acquire();
-        Ticket unused = waiter.lock("job").takeTicket();
+        Ticket _ = waiter.lock("job").takeTicket();
         killAll();
         Client next = client(backend, LONG_LEASE);
         long joinedAt = TIME.nanos();
@@ -120,7 +120,7 @@ final class DeadSessionWaitTest {
     @MethodSource("backends")
     void expiryLeavesALiveHolderAloneAndDoesNotCheckItsWaiters(LockSubject backend) throws Exception {
         Hold live = client(backend, Duration.ofSeconds(12)).lock("job").acquire();
-        Ticket unused = client(backend, LONG_LEASE).lock("job").takeTicket();
+        Ticket _ = client(backend, LONG_LEASE).lock("job").takeTicket();
 
         assertThat(client(backend, LONG_LEASE).locker().expireDeadSessions(JOB)).isFalse();
 

@@ -262,7 +262,7 @@ class HoldLoggingTest {
                 Stream.generate(lock::acquireAsync).limit(30).toList();
         BlockingQueue<Hold> granted = new LinkedBlockingQueue<>();
         for (CompletableFuture<Hold> waiting : ahead) {
-            var unused = waiting.thenAccept(granted::add);
+            var _ = waiting.thenAccept(granted::add);
         }
         FutureTask<Release> last = new FutureTask<>(() -> lock.acquire().release());
         for (int i = 0; i < ahead.size(); i++) {

@@ -83,7 +83,7 @@ final class RequestRaceTest {
                 resumed.join();
                 return request.call();
             };
-            Future<LockInfo> unused = InterceptedBackend.start(lock::inspect);
+            Future<LockInfo> _ = InterceptedBackend.start(lock::inspect);
             backend.awaitWithoutTime("another request occupies the connection", intercepted::isDone);
             Future<Release> release = hold.releaseAsync();
             Thread closer = DaemonThreads.start("closer", backend.client::close);

@@ -175,7 +175,7 @@ class HungWorkTest extends MergingFixture {
             Locker client = client(WorkerOptions.defaults().withMaxConcurrency(1));
 
             Await.until("the warning is logged", () -> {
-                var unused = client.singleFlight("name/" + UUID.randomUUID()).getAsync(() -> afterGate(""));
+                var _ = client.singleFlight("name/" + UUID.randomUUID()).getAsync(() -> afterGate(""));
                 return logged.get();
             });
         } finally {

@@ -29,7 +29,7 @@ class MergeShutdownTest extends MergingFixture {
         }
         gather.close();
         awaitStarted(1);
-        CompletableFuture<?> unused = point.submitAsync("").whenComplete((result, closed) -> gate.complete(true));
+        CompletableFuture<?> _ = point.submitAsync("").whenComplete((result, closed) -> gate.complete(true));
 
         client.close();
 
@@ -57,7 +57,7 @@ class MergeShutdownTest extends MergingFixture {
     void drainRefusesACallbackBecauseItWouldWaitForItself() throws Exception {
         Locker client = client();
         CompletableFuture<Throwable> thrown = new CompletableFuture<>();
-        CompletableFuture<?> unused = gatedPoint(client, "a")
+        CompletableFuture<?> _ = gatedPoint(client, "a")
                 .submitAsync("")
                 .thenRun(() -> thrown.complete(catchThrowable(() -> client.drain(Duration.ofSeconds(1)))));
 

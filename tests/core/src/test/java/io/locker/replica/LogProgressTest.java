@@ -21,7 +21,7 @@ final class LogProgressTest extends ProgressContract {
 
     @Override
     protected DistantClient open(LockerOptions options, Duration roundTrip) {
-        LockSubject subject = new LogLockSubject(unused -> new DistantLog(log.open(), roundTrip));
+        LockSubject subject = new LogLockSubject(_ -> new DistantLog(log.open(), roundTrip));
         return DistantClient.of(subject.open(options), Duration.ZERO);
     }
 

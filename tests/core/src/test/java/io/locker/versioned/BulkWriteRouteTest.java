@@ -54,7 +54,7 @@ final class BulkWriteRouteTest {
     private final StoreBackend rival = VersionedBackend.open(server.connect(TimeSource.system()), REQUEST);
 
     /** What an imitation gets wrong in bulk writes. */
-    private enum Flaw {
+    enum Flaw {
         LACKS_THEM,
         IGNORES_THE_FLOOR,
         IGNORES_VERSIONS,

@@ -77,7 +77,7 @@ final class FailoverWorld {
     private void step() {
         turns.step();
         if (!delayed.isEmpty() && random.chance(100)) {
-            Object unused = delayed.remove(random.below(delayed.size())).get();
+            Object _ = delayed.remove(random.below(delayed.size())).get();
         }
         if (random.chance(150)) {
             undone += server.failOver(key -> random.chance(800));

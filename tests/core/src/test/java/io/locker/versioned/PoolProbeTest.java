@@ -117,7 +117,7 @@ final class PoolProbeTest {
     }
 
     private void send(Kind kind, Duration timeout) {
-        boolean unused = runner.run(kind, timeout, attempt -> true);
+        boolean _ = runner.run(kind, timeout, attempt -> true);
     }
 
     private void fail(Kind kind, LockException failure) {

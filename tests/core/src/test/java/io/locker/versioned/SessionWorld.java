@@ -185,7 +185,7 @@ final class SessionWorld {
             turns.step();
             replica.follow();
             if (!delayed.isEmpty() && random.chance(300)) {
-                Object unused = delayed.remove(random.below(delayed.size())).get();
+                Object _ = delayed.remove(random.below(delayed.size())).get();
             }
         }
 

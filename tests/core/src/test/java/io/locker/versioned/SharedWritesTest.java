@@ -50,7 +50,7 @@ final class SharedWritesTest {
     /** How far the writes of a batch get before its response is lost; null if it arrives. */
     private volatile @Nullable Progress unanswered;
 
-    private enum Progress {
+    enum Progress {
         NOTHING,
         PLACEHOLDER,
         VALUE,

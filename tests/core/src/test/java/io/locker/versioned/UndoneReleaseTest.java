@@ -191,7 +191,7 @@ final class UndoneReleaseTest {
                 .orElseThrow()
                 .close();
         Hold first = one.lock("wanted").tryAcquire().orElseThrow();
-        Future<Hold> unused = other.lock("wanted").acquireAsync(within(Duration.ofDays(1)));
+        Future<Hold> _ = other.lock("wanted").acquireAsync(within(Duration.ofDays(1)));
         Await.until("a waiter", () -> !other.lock("wanted").inspect().waiters().isEmpty());
         first.close();
 

@@ -246,7 +246,7 @@ final class VersionedStorageTest {
         };
 
         try (Locker locker = bare.locker(store)) {
-            var unused = locker.election("leader").observe(leader -> {});
+            var _ = locker.election("leader").observe(leader -> {});
             Await.until("ten polls", () -> {
                 bare.time.advance(Duration.ofMillis(50));
                 return reads.get() >= 10;

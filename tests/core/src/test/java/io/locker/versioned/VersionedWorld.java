@@ -252,7 +252,7 @@ final class VersionedWorld {
             deliverPastValue();
             trace.add(operation + " " + key);
             if (!delayed.isEmpty() && random.chance(100)) {
-                Object unused = delayed.remove(random.below(delayed.size())).get();
+                Object _ = delayed.remove(random.below(delayed.size())).get();
             }
             if (random.chance(faultPermille)) {
                 throw new BackendUnavailableException("The request was not sent.", null);

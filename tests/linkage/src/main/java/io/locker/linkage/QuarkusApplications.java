@@ -49,7 +49,7 @@ final class QuarkusApplications {
             }
         }
         maven.build(
-                "-Dmaven.compiler.release=17",
+                "-Dmaven.compiler.release=25",
                 "-Dmaven.compiler.parameters",
                 "-Dquarkus.analytics.disabled=true",
                 "org.apache.maven.plugins:maven-compiler-plugin:3.16.0:compile",

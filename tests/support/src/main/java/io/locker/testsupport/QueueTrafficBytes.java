@@ -48,7 +48,7 @@ public record QueueTrafficBytes(long arrival, long handOver, long poll, long fir
                 tickets.add(locks.get(i % 2).takeTicket());
             }
             for (int i = ROUNDS; i < waiters; i++) {
-                CompletableFuture<Hold> unused = locks.get(i % 2).shared().acquireAsync();
+                CompletableFuture<Hold> _ = locks.get(i % 2).shared().acquireAsync();
             }
             Await.until(
                     Duration.ofMinutes(5),

@@ -228,7 +228,7 @@ public abstract class SeveralWritersContract {
         AtomicBoolean refused = new AtomicBoolean();
         Await.until(Await.EVENTUALLY, "the client has reconnected or refused", () -> {
             try {
-                var unused = client.lock("job").inspect();
+                var _ = client.lock("job").inspect();
                 return true;
             } catch (LockException e) {
                 refused.set(String.valueOf(e.getMessage()).contains(SEPARATE));

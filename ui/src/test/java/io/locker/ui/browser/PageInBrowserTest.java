@@ -135,7 +135,7 @@ final class PageInBrowserTest extends BrowserTest {
         browser.click(".banner a");
         browser.awaitExactly(".leaderless h2 .badge", "no leader");
 
-        var unused = page.client("bob").election("scheduler").join("second");
+        var _ = page.client("bob").election("scheduler").join("second");
         browser.awaitExactly(".leaderless, #views .bad");
     }
 

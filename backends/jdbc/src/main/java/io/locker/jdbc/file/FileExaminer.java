@@ -48,25 +48,25 @@ final class FileExaminer {
     static void judge(String type, Checkup checkup) {
         String field = " fileSystem=" + type;
         FileSystemKind kind = FileSystemKind.of(type);
-        if (kind == FileSystemKind.SHARED) {
-            checkup.finding(
-                    Check.DURABILITY,
-                    "SQLite's locks do not work between the machines that share this file system." + field,
-                    Guarantee.LINEARIZABLE,
-                    "Use a directory on a local disk, or a network backend such as postgresql:.");
-        } else if (kind == FileSystemKind.IN_MEMORY) {
-            checkup.finding(
-                    Check.DURABILITY,
-                    "This file system is erased when the machine restarts, so attached values and job history will be"
-                            + " lost." + field,
-                    Guarantee.DURABLE,
-                    "Use a directory on a local disk.");
-        } else if (kind == FileSystemKind.LOCAL) {
-            checkup.sound(Check.DURABILITY, "The directory is on a local file system." + field);
-        } else {
-            checkup.notChecked(
-                    Check.DURABILITY,
-                    "Locker cannot determine whether this file system is local and persistent." + field);
+        switch (kind) {
+            case SHARED ->
+                checkup.finding(
+                        Check.DURABILITY,
+                        "SQLite's locks do not work between the machines that share this file system." + field,
+                        Guarantee.LINEARIZABLE,
+                        "Use a directory on a local disk, or a network backend such as postgresql:.");
+            case IN_MEMORY ->
+                checkup.finding(
+                        Check.DURABILITY,
+                        "This file system is erased when the machine restarts, so attached values and job history will be"
+                                + " lost." + field,
+                        Guarantee.DURABLE,
+                        "Use a directory on a local disk.");
+            case LOCAL -> checkup.sound(Check.DURABILITY, "The directory is on a local file system." + field);
+            default ->
+                checkup.notChecked(
+                        Check.DURABILITY,
+                        "Locker cannot determine whether this file system is local and persistent." + field);
         }
     }
 }

@@ -23,8 +23,7 @@
  * executables, it uses {@code $XDG_CACHE_HOME} or {@code ~/.cache}. To start faster, unpack the library from the
  * {@code sqlite-jdbc} jar yourself, and set {@code -Dorg.sqlite.lib.path=DIRECTORY}.
  *
- * <p>JDK 24 and later print a warning about the native library, unless you pass
- * {@code --enable-native-access=ALL-UNNAMED}.
+ * <p>The JDK prints a warning about the native library, unless you pass {@code --enable-native-access=ALL-UNNAMED}.
  *
  * <h2>Errors</h2>
  *

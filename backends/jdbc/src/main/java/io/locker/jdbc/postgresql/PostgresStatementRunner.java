@@ -117,14 +117,11 @@ final class PostgresStatementRunner {
     }
 
     private void set(PreparedStatement statement, int at, @Nullable Object value) throws SQLException {
-        if (value == null) {
-            statement.setNull(at, Types.VARCHAR);
-        } else if (value instanceof String[] texts) {
-            statement.setArray(at, connection.createArrayOf("text", texts));
-        } else if (value instanceof Long[] numbers) {
-            statement.setArray(at, connection.createArrayOf("int8", numbers));
-        } else {
-            statement.setObject(at, value);
+        switch (value) {
+            case null -> statement.setNull(at, Types.VARCHAR);
+            case String[] texts -> statement.setArray(at, connection.createArrayOf("text", texts));
+            case Long[] numbers -> statement.setArray(at, connection.createArrayOf("int8", numbers));
+            default -> statement.setObject(at, value);
         }
     }
 

@@ -75,7 +75,7 @@ final class TransactionFlushTest {
     }
 
     private static void send(Producer<String, String> producer) {
-        Future<?> unused = producer.send(new ProducerRecord<>("orders", "shipped"));
+        Future<?> _ = producer.send(new ProducerRecord<>("orders", "shipped"));
     }
 
     @Test
@@ -91,7 +91,7 @@ final class TransactionFlushTest {
         List<Exception> told = new ArrayList<>();
 
         assertThatThrownBy(() -> guard.write(producer -> {
-                    Future<?> unused = producer.send(new ProducerRecord<>("orders", "x"), (sent, e) -> told.add(e));
+                    Future<?> _ = producer.send(new ProducerRecord<>("orders", "x"), (sent, e) -> told.add(e));
                     made.get(0).errorNext(refusal);
                 }))
                 .isSameAs(refusal);

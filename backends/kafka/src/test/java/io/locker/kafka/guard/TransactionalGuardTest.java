@@ -81,7 +81,7 @@ final class TransactionalGuardTest {
     }
 
     private void send(Producer<String, String> producer, String value) {
-        Future<RecordMetadata> unused = producer.send(new ProducerRecord<>(topic, value));
+        Future<RecordMetadata> _ = producer.send(new ProducerRecord<>(topic, value));
     }
 
     /** Waits for the given number of committed records, because a commit returns before all partitions know of it. */

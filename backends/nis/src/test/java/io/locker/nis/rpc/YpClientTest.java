@@ -37,7 +37,7 @@ final class YpClientTest {
                 YpClient client = new YpClient(NisAddress.of(
                         BackendUri.parse("nis://127.0.0.1:" + proxy.port() + "/domain?ypservPort=" + proxy.port())))) {
             for (int i = 0; i < MAX_CONNECTIONS; i++) {
-                Future<?> unused = callers.submit(() -> client.match("map", "key", deadline(Await.EVENTUALLY)));
+                Future<?> _ = callers.submit(() -> client.match("map", "key", deadline(Await.EVENTUALLY)));
             }
             Await.until("each caller has connected", () -> proxy.connections() == MAX_CONNECTIONS);
 

@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutionException;
  * <p>The provider may block, so it is called on a thread of its own. Callers share a call that has not returned, so a
  * provider that hangs takes only one thread.
  */
+@SuppressWarnings("deprecation") // the successor of this type is missing in older versions of Lettuce
 public final class LettuceLoginProvider implements LoginProvider {
     private final CredentialFetcher<Credentials> fetcher;
 

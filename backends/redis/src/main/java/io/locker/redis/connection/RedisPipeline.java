@@ -117,7 +117,7 @@ final class RedisPipeline {
      * end the wait, and the interrupt status is preserved.
      */
     void await(PendingRedisRequest call, long deadline) {
-        if (isVirtual(Thread.currentThread())) {
+        if (Thread.currentThread().isVirtual()) {
             standIn.execute(() -> standInFor(call, deadline));
             follow(new Follower(call, false), deadline);
         } else if (!isOver(call) && (tryToLead() || follow(new Follower(call, true), deadline))) {
@@ -141,11 +141,6 @@ final class RedisPipeline {
         if (failure() == null && tryToLead()) {
             lead(null, 0);
         }
-    }
-
-    /** Java 17 has no {@code Thread.isVirtual}. Programs cannot define classes in {@code java.lang}. */
-    private static boolean isVirtual(Thread thread) {
-        return thread.getClass().getName().equals("java.lang.VirtualThread");
     }
 
     private boolean isOver(PendingRedisRequest call) {

@@ -274,20 +274,18 @@ final class RedisWakeUps implements AutoCloseable {
 
     /** Handles a message, and returns whether the connection is still usable. */
     private boolean take(PublishedMessage message, RedisSubscription from) {
-        switch (message.kind()) {
+        return switch (message.kind()) {
             case REFUSED ->
                 throw RedisErrors.refused(
                         new RedisErrorReplyException(message.text()),
                         from.server().node());
-            case ENDED -> {
-                return false;
-            }
+            case ENDED -> false;
             default -> {
                 WakeUpSubscriber subscriber = subscribers.get(
                         message.channel().substring(keys.channels().length()));
-                return subscriber == null || subscriber.take(message, from);
+                yield subscriber == null || subscriber.take(message, from);
             }
-        }
+        };
     }
 
     /** Ends the thread and the connection. */

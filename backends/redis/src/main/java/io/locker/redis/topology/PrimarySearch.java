@@ -118,7 +118,7 @@ final class PrimarySearch {
                 LOG.log(
                         Level.DEBUG,
                         "The search for the primary has ended before a node answered. late=" + slow.node());
-                var unused = late.thenAccept(PrimarySearch::discard);
+                var _ = late.thenAccept(PrimarySearch::discard);
             });
         }
     }

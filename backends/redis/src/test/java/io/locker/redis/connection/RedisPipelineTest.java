@@ -34,8 +34,6 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
 /** Who does the I/O of a connection, how often, and what a failure says about a request. The test is the server. */
 final class RedisPipelineTest {
@@ -182,7 +180,7 @@ final class RedisPipelineTest {
         resumed.complete(true);
 
         for (int caller = 0; caller < 3; caller++) {
-            Future<Object> unused = askAside(PING);
+            Future<Object> _ = askAside(PING);
             expect(ENCODED_PING);
         }
     }
@@ -262,10 +260,8 @@ final class RedisPipelineTest {
 
     /** It could lack a carrier thread while other callers depend on it. */
     @Test
-    @EnabledForJreRange(min = JRE.JAVA_21)
     void aVirtualThreadDoesNoIoOnASharedConnection() throws Exception {
-        ExecutorService virtual = (ExecutorService)
-                Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
+        ExecutorService virtual = Executors.newVirtualThreadPerTaskExecutor();
         List<Future<Object>> callers = new ArrayList<>();
         for (int caller = 0; caller < 2; caller++) {
             callers.add(virtual.submit(() -> ask(PING)));

@@ -127,7 +127,9 @@ public final class BlockingCall {
     }
 
     private @Nullable Object proceed(MethodInvocation inner) throws Throwable {
-        return method.interruptsOnLoss() ? InterruptOnLoss.run(locks.holds(), inner::proceed) : inner.proceed();
+        return method.interruptsOnLoss()
+                ? InterruptOnLoss.<@Nullable Object, Throwable>run(locks.holds(), inner::proceed)
+                : inner.proceed();
     }
 
     /** As {@link #run()}, with the failures of the lock in the future. */

@@ -248,7 +248,7 @@ public final class CallHolds {
             awaited = wait.name();
             if (occupiesConnection) {
                 poolDeadlocks.connectedThreadWaits(wait.name());
-                CompletableFuture<?> unused =
+                CompletableFuture<?> _ =
                         wait.ended().thenRun(() -> poolDeadlocks.connectedThreadStopsWaiting(wait.name()));
             }
         });

@@ -25,7 +25,9 @@ record ChangedCollection(LoadedEntity owner, Attribute attribute, PersistentColl
         for (Attribute each : owner.attributes()) {
             Object value = each.type().isCollectionType() ? each.in(owner.loadedValues()) : null;
             boolean array = ObjectUtils.isArray(value);
-            Object held = array ? owner.session().getPersistenceContext().getCollectionHolder(value) : value;
+            Object held = value != null && array
+                    ? owner.session().getPersistenceContext().getCollectionHolder(value)
+                    : value;
             if (held instanceof PersistentCollection<?> wrapper
                     && wrapper.wasInitialized()
                     && (array ? !Objects.deepEquals(value, wrapper.getStoredSnapshot()) : wrapper.isDirty())) {

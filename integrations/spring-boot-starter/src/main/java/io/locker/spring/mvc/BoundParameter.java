@@ -9,6 +9,7 @@ import java.io.Reader;
 import java.lang.reflect.Method;
 import java.security.Principal;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -100,7 +101,7 @@ record BoundParameter(MethodParameter parameter, @Nullable HandlerMethodArgument
         parameter.initParameterNameDiscovery(new DefaultParameterNameDiscoverer());
         return new BoundParameter(
                 parameter,
-                Stream.ofNullable(resolvers)
+                Optional.ofNullable(resolvers).stream()
                         .flatMap(List::stream)
                         .filter(each -> !(each instanceof ReplayingResolver) && each.supportsParameter(parameter))
                         .findFirst()

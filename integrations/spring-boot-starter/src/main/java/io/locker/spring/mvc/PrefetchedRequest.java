@@ -85,7 +85,7 @@ final class PrefetchedRequest extends HttpServletRequestWrapper {
     void lendTo(ServletRequestAttributes attributes) {
         HttpServletRequest own = attributes.getRequest();
         CURRENT_REQUEST.set(attributes, this);
-        CompletableFuture<?> unused = body.replayed.thenRun(() -> {
+        CompletableFuture<?> _ = body.replayed.thenRun(() -> {
             if (reader == null) { // the container, which has given out its stream, would refuse a reader
                 CURRENT_REQUEST.set(attributes, own);
             }
@@ -113,6 +113,7 @@ final class PrefetchedRequest extends HttpServletRequestWrapper {
     }
 
     @Override
+    @SuppressWarnings("JdkObsolete") // the Servlet API demands an UnsupportedEncodingException
     public BufferedReader getReader() throws IOException {
         ServletInputStream stream = getInputStream();
         if (reader == null || !stream.equals(body)) {

@@ -91,6 +91,7 @@ final class HoldScope {
     }
 
     /** Returns this scope and those around it, from the inside out, as far as they have not ended. */
+    @SuppressWarnings("NullAway") // the stream ends before the first null
     Stream<HoldScope> withEnclosing() {
         return Stream.iterate(this, Objects::nonNull, scope -> scope.enclosing).filter(scope -> !scope.hasEnded());
     }
@@ -117,7 +118,7 @@ final class HoldScope {
         OPEN.decrementAndGet();
         idle.complete(true);
         // The client retries a release that has no answer.
-        CompletableFuture<?> unused = ReactiveThreads.offEventLoop(() -> CompletableFuture.allOf(
+        CompletableFuture<?> _ = ReactiveThreads.offEventLoop(() -> CompletableFuture.allOf(
                         releases.stream().map(Release::start).toArray(CompletableFuture<?>[]::new)))
                 .whenComplete((done, unanswered) -> released.complete(true));
         return released;
@@ -125,7 +126,7 @@ final class HoldScope {
 
     /** As {@link #leave()}, for a user that does not wait. */
     void leaveAtOnce() {
-        CompletableFuture<?> unused = leave();
+        CompletableFuture<?> _ = leave();
     }
 
     /** Adds a coroutine as a user until it ends, unless the scope has ended. */
@@ -133,7 +134,7 @@ final class HoldScope {
     void joinUntil(CompletableFuture<?> coroutine) {
         if (join()) {
             coroutines.add(coroutine);
-            CompletableFuture<?> unused = coroutine.thenRun(() -> {
+            CompletableFuture<?> _ = coroutine.thenRun(() -> {
                 coroutines.remove(coroutine);
                 leaveAtOnce();
             });
@@ -179,7 +180,7 @@ final class HoldScope {
 
     /** Returns a hold that the request can share. */
     Optional<ScopedHold> covering(LockRequest request) {
-        return Stream.ofNullable(byName.get(request.name()))
+        return Optional.ofNullable(byName.get(request.name())).stream()
                 .flatMap(Queue::stream)
                 .filter(hold -> hold.covers(request))
                 .findFirst();

@@ -270,14 +270,14 @@ final class ScopeLocks {
         boolean mayDeadlock =
                 !first || scope.withEnclosing().count() > 1 || batch.requests().size() > 1;
         Consumer<Wait> waits = wait -> {
-            CompletableFuture<?> unused = wait.busy().thenRun(() -> busy.complete(true));
+            CompletableFuture<?> _ = wait.busy().thenRun(() -> busy.complete(true));
             if (mayDeadlock) {
                 DeadlockWatch.watch(batch, wait, () -> otherLocks(wait.name()), granted::completeExceptionally);
             }
         };
         CompletableFuture<List<Hold>> claim = ReactiveThreads.offEventLoop(
                 () -> (first ? batch : batch.waitingSince(start)).acquireAsync(waits, unwanted, this::inTrace));
-        CompletableFuture<?> unused = claim.handle(
+        CompletableFuture<?> _ = claim.handle(
                 (holds, failure) -> failure == null ? granted.complete(holds) : granted.completeExceptionally(failure));
         taken.addFirst(() -> {
             unwanted.complete(true);
@@ -293,7 +293,7 @@ final class ScopeLocks {
                 .flatMap(HoldScope::holds)
                 .filter(held -> held.permits() == 0)
                 .map(ScopedHold::hold);
-        Stream<Hold> kept = Stream.ofNullable(ofThread)
+        Stream<Hold> kept = Optional.ofNullable(ofThread).stream()
                 .flatMap(TransactionHolds::keptLocks)
                 .filter(hold -> !hold.name().equals(awaited));
         return Stream.concat(ofScopes, kept).toList();

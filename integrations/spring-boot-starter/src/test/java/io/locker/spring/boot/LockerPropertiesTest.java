@@ -139,6 +139,7 @@ class LockerPropertiesTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // RedisCredentialsProvider
     void theApplicationsCredentialProviderLogsIn() {
         RedisCredentialsProviderFactory credentials = new RedisCredentialsProviderFactory() {
             @Override

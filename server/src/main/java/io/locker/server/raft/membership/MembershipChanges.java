@@ -51,7 +51,7 @@ public final class MembershipChanges {
 
     /** Queries the node for its identity. */
     private void find(String address, int attempts, Closure done) {
-        CompletableFuture<Void> unused = statusClient.ask(address, own.get()).handle((said, why) -> {
+        CompletableFuture<Void> _ = statusClient.ask(address, own.get()).handle((said, why) -> {
             if (why == null && said.part() != PeerDiscoveryResponse.Activity.EMPTY) {
                 takeIn(said.identity().peer(), attempts, done);
             } else if (attempts > 1) {

@@ -87,7 +87,7 @@ public final class PeerStatusClient implements AutoCloseable {
                 }
             }
         };
-        var unused = client.invokeWithDone(PeerIds.parse(node).getEndpoint(), request, done, MILLIS);
+        var _ = client.invokeWithDone(PeerIds.parse(node).getEndpoint(), request, done, MILLIS);
         return answer.orTimeout(2 * MILLIS, TimeUnit.MILLISECONDS);
     }
 

@@ -112,7 +112,7 @@ public final class SecondClusterGuard {
     }
 
     private void check(String caller, PeerDiscoveryResponse own) {
-        var unused = CompletableFuture.completedFuture(caller)
+        var _ = CompletableFuture.completedFuture(caller)
                 .thenCompose(other -> node.ask(other, own.asOutsider()))
                 .thenAccept(other -> {
                     if (leadsEarlierCluster(other, own)) {

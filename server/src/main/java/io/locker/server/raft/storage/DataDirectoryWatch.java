@@ -38,7 +38,7 @@ final class DataDirectoryWatch implements AutoCloseable {
     }
 
     void start() {
-        var unused = executor.scheduleWithFixedDelay(this::poll, 1, 1, TimeUnit.SECONDS);
+        var _ = executor.scheduleWithFixedDelay(this::poll, 1, 1, TimeUnit.SECONDS);
     }
 
     /** Returns the result of the latest check; empty if the directory was in place. */

@@ -44,6 +44,6 @@ final class IncomingConnections extends ChannelInboundHandlerAdapter implements 
 
     /** Closes all connections without waiting, and each later one before it is read. */
     void close() {
-        var unused = open.close();
+        var _ = open.close();
     }
 }

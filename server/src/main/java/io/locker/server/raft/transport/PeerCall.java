@@ -42,16 +42,16 @@ public record PeerCall(String clusterId, PeerId from, PeerId to, boolean fromLea
                 ? message.getUnknownFields().getField(CLUSTER_ID_FIELD).getLengthDelimitedList()
                 : List.of();
         String id = ids.isEmpty() ? "" : ids.get(0).toStringUtf8();
-        if (request instanceof AppendEntriesRequest call) {
-            return new PeerCall(id, member(call.getServerId()), member(call.getPeerId()), true);
-        } else if (request instanceof RequestVoteRequest call) {
-            return new PeerCall(id, member(call.getServerId()), member(call.getPeerId()), false);
-        } else if (request instanceof InstallSnapshotRequest call) {
-            return new PeerCall(id, member(call.getServerId()), member(call.getPeerId()), true);
-        } else if (request instanceof TimeoutNowRequest call) {
-            return new PeerCall(id, member(call.getServerId()), member(call.getPeerId()), true);
-        }
-        return new PeerCall(id, PeerId.emptyPeer(), PeerId.emptyPeer(), false);
+        return switch (request) {
+            case AppendEntriesRequest call ->
+                new PeerCall(id, member(call.getServerId()), member(call.getPeerId()), true);
+            case RequestVoteRequest call ->
+                new PeerCall(id, member(call.getServerId()), member(call.getPeerId()), false);
+            case InstallSnapshotRequest call ->
+                new PeerCall(id, member(call.getServerId()), member(call.getPeerId()), true);
+            case TimeoutNowRequest call -> new PeerCall(id, member(call.getServerId()), member(call.getPeerId()), true);
+            default -> new PeerCall(id, PeerId.emptyPeer(), PeerId.emptyPeer(), false);
+        };
     }
 
     private static PeerId member(String text) {

@@ -73,10 +73,8 @@ public final class PeerNodeOptions extends NodeOptions {
                 return spread + electionTimeout.extraMillis();
             }
 
-            /**
-             * A single node elects itself while it starts, and the start fails if it steps down meanwhile. So until
-             * then, it retries in a new term.
-             */
+            // A single node elects itself while it starts, and the start fails if it steps down meanwhile. So until
+            // then, it retries in a new term.
             @Override
             public boolean isStepDownWhenVoteTimedout() {
                 return started;

@@ -78,7 +78,7 @@ final class PeerTls implements ExtendedNettyChannelHandler {
                 ChannelHandlerContext at, SocketAddress remote, SocketAddress local, ChannelPromise promise) {
             InetSocketAddress node = (InetSocketAddress) remote;
             begin(at, tls.clientEngine(node.getHostString(), node.getPort()));
-            var unused = at.connect(remote, local, promise);
+            var _ = at.connect(remote, local, promise);
         }
     }
 }

@@ -80,7 +80,7 @@ final class PeerServerTest {
     void closesAConnectionThatItAcceptedAsItStopped() throws IOException {
         CompletableFuture<Void> accepted = new CompletableFuture<>();
         PeerServer server = peerServer(new com.alipay.remoting.rpc.RpcServer("127.0.0.1", port, true) {
-            /** Bolt reads this option after it has accepted a connection, and before it records it. */
+            // Bolt reads this option after it has accepted a connection, and before it records it.
             @Override
             public <T> T option(BoltOption<T> option) {
                 if (option.equals(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER)) {

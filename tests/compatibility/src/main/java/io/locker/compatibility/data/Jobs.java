@@ -116,7 +116,7 @@ final class Jobs {
 
             @Override
             public Optional<Duration> overdueAfter() {
-                return interval().map(unused -> Duration.ofMinutes(25));
+                return interval().map(_ -> Duration.ofMinutes(25));
             }
 
             @Override

@@ -2,7 +2,6 @@ package io.locker.internal.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.OutcomeUnknownException;
@@ -266,11 +265,8 @@ final class GroupCommitTest implements GroupCommit.Sender<GroupCommitTest.Write,
         }
     }
 
-    private void useVirtualThreads() throws ReflectiveOperationException {
-        assumeTrue(Runtime.version().feature() >= 21, "This Java runtime does not support virtual threads.");
-        threadFactory = (ThreadFactory) Class.forName("java.lang.Thread$Builder")
-                .getMethod("factory")
-                .invoke(Thread.class.getMethod("ofVirtual").invoke(null));
+    private void useVirtualThreads() {
+        threadFactory = Thread.ofVirtual().factory();
     }
 
     @Test

@@ -30,7 +30,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Locks with values, and their clients, on one thread. A request takes no time, and fails at once in an outage. */
@@ -99,7 +98,7 @@ final class SimulatedStore {
     }
 
     private LockInfo infoOf(LockName name) {
-        List<LockInfo.Holder> holders = Stream.ofNullable(grants.get(name))
+        List<LockInfo.Holder> holders = Optional.ofNullable(grants.get(name)).stream()
                 .map(grant -> new LockInfo.Holder(
                         grant.client.name,
                         grant.client.name,

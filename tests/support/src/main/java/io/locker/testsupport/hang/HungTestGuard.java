@@ -62,7 +62,7 @@ public final class HungTestGuard implements TestExecutionListener {
                 return thread;
             });
             timer = started;
-            Future<?> unused = started.scheduleWithFixedDelay(() -> tick(started), 1, 1, TimeUnit.SECONDS);
+            Future<?> _ = started.scheduleWithFixedDelay(() -> tick(started), 1, 1, TimeUnit.SECONDS);
         }
     }
 
@@ -91,8 +91,7 @@ public final class HungTestGuard implements TestExecutionListener {
             return;
         }
         // The shutdown hooks stop the servers, but a hook or the output may wait for a deadlocked thread.
-        Future<?> unused =
-                executor.schedule(() -> Runtime.getRuntime().halt(EXIT_CODE), SHUTDOWN_SECONDS, TimeUnit.SECONDS);
+        Future<?> _ = executor.schedule(() -> Runtime.getRuntime().halt(EXIT_CODE), SHUTDOWN_SECONDS, TimeUnit.SECONDS);
         System.err.println(report());
         System.err.flush();
         Runtime.getRuntime().exit(EXIT_CODE);

@@ -624,7 +624,7 @@ public abstract class OutageContract {
     @Test
     @Tag("ci")
     final void refusedLoginsAreReportedAndBackOff(@TempDir Path folder) throws Exception {
-        runAlone((server, unused) -> {
+        runAlone((server, _) -> {
             Optional<PasswordLogin> login = passwordLogin(server);
             assumeTrue(login.isPresent(), "The server checks no password when a client connects.");
             try (RefusedLogins logins =

@@ -105,7 +105,7 @@ final class Held {
         } else if (!step.isEven()) {
             ((MultiHold) handle).holds().forEach(this::release);
         } else if (step.has(Extra.RELEASE_ASYNC)) {
-            Future<?> unused = ((MultiHold) handle).releaseAsync();
+            Future<?> _ = ((MultiHold) handle).releaseAsync();
         } else {
             assertThat(((MultiHold) handle).release()).isEqualTo(Release.RELEASED);
         }
@@ -113,7 +113,7 @@ final class Held {
 
     private void release(Hold hold) {
         if (step.has(Extra.RELEASE_ASYNC)) {
-            Future<?> unused = hold.releaseAsync();
+            Future<?> _ = hold.releaseAsync();
         } else {
             assertThat(hold.release()).isEqualTo(Release.RELEASED);
         }

@@ -56,16 +56,16 @@ final class MongoWire {
     }
 
     private static void putField(ByteBuffer out, String name, Object value) {
-        if (value instanceof Integer number) {
-            out.put((byte) 16).put(bytes(name)).putInt(number);
-        } else if (value instanceof String text) {
-            out.put((byte) 2).put(bytes(name)).putInt(text.length() + 1).put(bytes(text + "\0"));
-        } else if (value instanceof List<?> list) {
-            Map<Integer, Object> elements = new LinkedHashMap<>();
-            list.forEach(element -> elements.put(elements.size(), element));
-            putDocument(out.put((byte) 4).put(bytes(name)), elements);
-        } else {
-            putDocument(out.put((byte) 3).put(bytes(name)), (Map<?, ?>) value);
+        switch (value) {
+            case Integer number -> out.put((byte) 16).put(bytes(name)).putInt(number);
+            case String text ->
+                out.put((byte) 2).put(bytes(name)).putInt(text.length() + 1).put(bytes(text + "\0"));
+            case List<?> list -> {
+                Map<Integer, Object> elements = new LinkedHashMap<>();
+                list.forEach(element -> elements.put(elements.size(), element));
+                putDocument(out.put((byte) 4).put(bytes(name)), elements);
+            }
+            default -> putDocument(out.put((byte) 3).put(bytes(name)), (Map<?, ?>) value);
         }
     }
 

@@ -146,7 +146,7 @@ final class SimMergingClient {
     /** Checks in an event of the world, because a future would swallow a violation. */
     private void whenDone(
             String call, CompletableFuture<String> future, BiConsumer<@Nullable String, @Nullable Throwable> check) {
-        CompletableFuture<?> unused = future.whenComplete((result, failure) -> threads.soon(() -> {
+        CompletableFuture<?> _ = future.whenComplete((result, failure) -> threads.soon(() -> {
             String told = failure == null ? result : failure.getClass().getSimpleName();
             world.trace().note("is told", process.number(), call + " " + told);
             open.remove(call);

@@ -79,23 +79,21 @@ final class SimWorkClaim implements WorkClaim {
         if (turn != null) {
             return turn.hear(update);
         }
-        if (update instanceof ClaimUpdate.Queued) {
-            queued.complete(true);
-        } else if (update instanceof ClaimUpdate.Granted granted) {
-            granted(granted);
-        } else if (update instanceof ClaimUpdate.Settled settled) {
-            if (isOriginal && settled.result().contains(":-")) {
-                // A late copy of a failed operation is the case that a resource most easily gets wrong.
-                client.mayArriveLate(name, work);
+        switch (update) {
+            case ClaimUpdate.Queued _ -> queued.complete(true);
+            case ClaimUpdate.Granted granted -> granted(granted);
+            case ClaimUpdate.Settled settled -> {
+                if (isOriginal && settled.result().contains(":-")) {
+                    // A late copy of a failed operation is the case that a resource most easily gets wrong.
+                    client.mayArriveLate(name, work);
+                }
+                outcome.complete(new ClaimOutcome.Settled(settled.result()));
             }
-            outcome.complete(new ClaimOutcome.Settled(settled.result()));
-        } else if (update instanceof ClaimUpdate.Failed failed) {
-            fail(failed.why());
-        } else if (update instanceof ClaimUpdate.Withdrawn) {
-            fail(new BackendUnavailableException("The claim was withdrawn.", null));
-        } else {
-            throw new Violation(
-                    CheckedProperty.MERGED, "A claim with work received an unexpected update. update=" + update);
+            case ClaimUpdate.Failed failed -> fail(failed.why());
+            case ClaimUpdate.Withdrawn _ -> fail(new BackendUnavailableException("The claim was withdrawn.", null));
+            default ->
+                throw new Violation(
+                        CheckedProperty.MERGED, "A claim with work received an unexpected update. update=" + update);
         }
         return turn == null && outcome.isDone();
     }
@@ -107,7 +105,7 @@ final class SimWorkClaim implements WorkClaim {
             outcome.complete(new ClaimOutcome.Granted(held));
         } else {
             fail(new BackendUnavailableException("The session ended before the lock was granted.", null));
-            CompletableFuture<?> unused = held.release();
+            CompletableFuture<?> _ = held.release();
         }
     }
 

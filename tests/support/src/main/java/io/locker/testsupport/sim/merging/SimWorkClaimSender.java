@@ -64,7 +64,7 @@ final class SimWorkClaimSender implements WorkClaimSender, ClaimListener {
         }
         process.host().after(dice.between(0, world.lease()), () -> {
             SimWorkClaim copy = new SimWorkClaim(this, name, work, WaitMode.QUEUE);
-            CompletableFuture<?> unused = copy.outcome().thenAccept(outcome -> {
+            CompletableFuture<?> _ = copy.outcome().thenAccept(outcome -> {
                 if (outcome instanceof ClaimOutcome.Granted granted) {
                     CompletableFuture<?> unusedRelease = granted.turn().release();
                 }

@@ -274,7 +274,7 @@ final class SimStoreConnection {
         if (out != NetworkLink.NEVER && dice.chance(500)) {
             timeline.after(out, () -> {
                 if (!store.isDown()) {
-                    T unused = work.get();
+                    T _ = work.get();
                 }
             });
         }

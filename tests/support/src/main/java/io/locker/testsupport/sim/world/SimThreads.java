@@ -82,7 +82,7 @@ public final class SimThreads implements Executor, TimeSource {
     @Override
     public Timer at(long atNanos, Runnable task) {
         CompletableFuture<Boolean> due = new CompletableFuture<>();
-        CompletableFuture<?> unused = due.thenRun(task);
+        CompletableFuture<?> _ = due.thenRun(task);
         host.atLocal(atNanos, () -> due.complete(true));
         return () -> due.cancel(false);
     }
@@ -107,7 +107,7 @@ public final class SimThreads implements Executor, TimeSource {
         if (!stopped && !done.isDone()) {
             Semaphore mayRun = new Semaphore(0);
             blocked.add(mayRun);
-            CompletableFuture<?> unused = done.whenComplete((result, failure) -> soon(() -> resume(mayRun)));
+            CompletableFuture<?> _ = done.whenComplete((result, failure) -> soon(() -> resume(mayRun)));
             worldMayRun.release();
             mayRun.acquireUninterruptibly();
         }
