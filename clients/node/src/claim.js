@@ -1,6 +1,6 @@
 'use strict';
 
-const { builtins } = require('./builtins.js');
+const os = process.getBuiltinModule('node:os');
 const { BusyError, describe, isClaimGone, LostError, UnavailableError } = require('./errors.js');
 const { leaseEnd, Session } = require('./session.js');
 const { atMost, inBackground } = require('./time.js');
@@ -24,8 +24,6 @@ const LEAVE_MILLIS = 1_000;
 /** How long `close` waits for the work under a hold to stop, and how long it or a later release takes at most. */
 const GRACE_MILLIS = 1_000;
 const CLOSE_MILLIS = 5_000;
-/** @type {typeof Symbol.asyncDispose} */
-const ASYNC_DISPOSE = Symbol.asyncDispose ?? Symbol.for('nodejs.asyncDispose');
 
 /**
  * The holds of closed clients whose work has not ended.
@@ -57,9 +55,8 @@ class Claim {
     #ending;
     /** @type {Promise<void> | undefined} the end of an earlier session, for which an aborted call does not wait */
     #givingBack;
-    #onEnd = () => {};
-    /** @type {Promise<void>} */
-    #ended = new Promise(resolve => this.#onEnd = resolve);
+    /** @type {PromiseWithResolvers<void>} */
+    #ended = Promise.withResolvers();
 
     /**
      * @param {ClientState} client
@@ -102,7 +99,7 @@ class Claim {
         }
         const release = () => this.#release();
         const check = () => this.#check();
-        return { token: this.#token, signal: this.#lost.signal, check, release, [ASYNC_DISPOSE]: release };
+        return { token: this.#token, signal: this.#lost.signal, check, release, [Symbol.asyncDispose]: release };
     }
 
     /**
@@ -115,12 +112,12 @@ class Claim {
             this.#waiting.abort(error);
         } else if (!this.#isReleased) {
             this.#lose(error.message);
-            await atMost(GRACE_MILLIS, this.#ended);
+            await atMost(GRACE_MILLIS, this.#ended.promise);
             if (!this.#ending) {
                 return this.#releaseAtExit();
             }
         }
-        return this.#ended;
+        return this.#ended.promise;
     }
 
     /** When the process has nothing left to do, no work runs under this hold. */
@@ -142,7 +139,7 @@ class Claim {
     async #ask(wait) {
         const { name, ttl, fields } = this.#request;
         const { pool } = this.#client;
-        const holder = `${builtins.os.hostname()}:${process.pid}`;
+        const holder = `${os.hostname()}:${process.pid}`;
         wait.signal.throwIfAborted();
         for (this.#session = pool.take(ttl); ; this.#session = new Session(pool.cluster, ttl)) {
             try {
@@ -265,7 +262,7 @@ class Claim {
             waiters.released(this.#request);
         }
         claims.delete(this);
-        this.#onEnd();
+        this.#ended.resolve();
     }
 
     /** Keeps the session for the next claim only if the server has confirmed the end of this one. */
@@ -299,4 +296,4 @@ class Claim {
     }
 }
 
-module.exports = { ASYNC_DISPOSE, Claim, CLOSE_MILLIS };
+module.exports = { Claim, CLOSE_MILLIS };

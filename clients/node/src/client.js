@@ -1,6 +1,6 @@
 'use strict';
 
-const { ASYNC_DISPOSE, Claim, CLOSE_MILLIS } = require('./claim.js');
+const { Claim, CLOSE_MILLIS } = require('./claim.js');
 const { Cluster } = require('./cluster.js');
 const { LockerError } = require('./errors.js');
 const { Node } = require('./node.js');
@@ -98,7 +98,7 @@ class Client {
         }));
     }
 
-    [ASYNC_DISPOSE]() {
+    [Symbol.asyncDispose]() {
         return this.close();
     }
 

@@ -1,13 +1,9 @@
 'use strict';
 
-// The entry point for `require`. The package is CommonJS, because Jest and Node 18 cannot `require` an ES module. Both
-// entry points share the same classes.
-Object.assign(require('./builtins.js').builtins, {
-    http: require('node:http'),
-    https: require('node:https'),
-    os: require('node:os'),
-    tls: require('node:tls'),
-    url: require('node:url'),
-});
+// The entry point for both `require` and `import`. The package is CommonJS, because Jest at its defaults cannot
+// `require` an ES module. It gets Node's own modules from `process.getBuiltinModule`, because a bundle that is an ES
+// module has no `require`.
+const { Client } = require('./client.js');
+const { BusyError, LockerError, LostError, RefusedError, UnavailableError } = require('./errors.js');
 
-module.exports = require('./exports.js');
+module.exports = { BusyError, Client, LockerError, LostError, RefusedError, UnavailableError };

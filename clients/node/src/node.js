@@ -1,6 +1,9 @@
 'use strict';
 
-const { builtins } = require('./builtins.js');
+const http = process.getBuiltinModule('node:http');
+const https = process.getBuiltinModule('node:https');
+const { createSecureContext, TLSSocket } = process.getBuiltinModule('node:tls');
+const { urlToHttpOptions } = process.getBuiltinModule('node:url');
 const { UnavailableError } = require('./errors.js');
 const { sleep } = require('./time.js');
 
@@ -51,11 +54,10 @@ class Node {
         if (tls && !secure) {
             throw new TypeError(`TLS settings need an https URL. url=${url}`);
         }
-        const { http, https } = builtins;
-        ({ hostname: this.#hostname, port: this.#port } = builtins.url.urlToHttpOptions(new URL(url)));
+        ({ hostname: this.#hostname, port: this.#port } = urlToHttpOptions(new URL(url)));
         this.#protocol = secure ? https : http;
         this.#agent = secure
-            ? new https.Agent({ ...KEEP_ALIVE, secureContext: builtins.tls.createSecureContext(tls) })
+            ? new https.Agent({ ...KEEP_ALIVE, secureContext: createSecureContext(tls) })
             : new http.Agent(KEEP_ALIVE);
         this.#agent.on('free', () => this.#admit());
     }
@@ -178,7 +180,7 @@ class Node {
  * @param {import('node:http').ClientRequest} request
  */
 function explain(error, request) {
-    if (request.socket instanceof builtins.tls.TLSSocket && request.socket.authorizationError) {
+    if (request.socket instanceof TLSSocket && request.socket.authorizationError) {
         return new UntrustedError(error.message);
     }
     if (error.rawPacket?.toString('hex', 3, 9) === HTTP2_SETTINGS_FRAME) {

@@ -69,8 +69,8 @@ class ObservedLock {
  */
 function lockTest(title, body) {
     test(title, async () => {
-        const client = new Client(URLS, { failoverTimeoutMillis: PATIENCE });
-        await body(client, new ObservedLock()).finally(() => client.close());
+        await using client = new Client(URLS, { failoverTimeoutMillis: PATIENCE });
+        await body(client, new ObservedLock());
     });
 }
 
@@ -248,17 +248,13 @@ lockTest('long waits keep no other lock from its queue', async (client, lock) =>
 });
 
 lockTest('readers behind a repeating writer all enter between two of its turns', async (client, lock) => {
-    const other = new Client(URLS, { failoverTimeoutMillis: PATIENCE });
+    await using other = new Client(URLS, { failoverTimeoutMillis: PATIENCE });
     const first = await other.acquire(lock.name, LONG);
-    try {
-        const readers = many(() => client.withLock(lock.name, () => {}, { ...LONG, shared: true }));
-        await lock.awaitWaiters(MANY);
-        const second = other.withLock(lock.name, () => Promise.all(readers), LONG);
-        await lock.awaitWaiters(MANY + 1);
-        await Promise.all([first.release(), second]);
-    } finally {
-        await other.close();
-    }
+    const readers = many(() => client.withLock(lock.name, () => {}, { ...LONG, shared: true }));
+    await lock.awaitWaiters(MANY);
+    const second = other.withLock(lock.name, () => Promise.all(readers), LONG);
+    await lock.awaitWaiters(MANY + 1);
+    await Promise.all([first.release(), second]);
 });
 
 lockTest('the name of a gateway\'s error is no name of a lock', async (_, lock) => {
