@@ -61,4 +61,4 @@ class ConnectionBudget {
     }
 }
 
-module.exports = { ConnectionBudget };
+exports.ConnectionBudget = ConnectionBudget;

@@ -296,4 +296,5 @@ class Claim {
     }
 }
 
-module.exports = { Claim, CLOSE_MILLIS };
+exports.Claim = Claim;
+exports.CLOSE_MILLIS = CLOSE_MILLIS;

@@ -145,4 +145,4 @@ function checkRange(option, value, min, max) {
     }
 }
 
-module.exports = { Client };
+exports.Client = Client;

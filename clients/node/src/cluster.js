@@ -259,4 +259,4 @@ function list(failures) {
     return `failures=${JSON.stringify([...failures].map(([node, error]) => `${node.url}: ${describe(error)}`))}`;
 }
 
-module.exports = { Cluster };
+exports.Cluster = Cluster;

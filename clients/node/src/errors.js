@@ -54,6 +54,11 @@ function describe(error) {
     return Array.isArray(errors) ? errors.map(describe).join(', ') : String(message ?? error);
 }
 
-module.exports = {
-    BusyError, busyError, describe, isClaimGone, LockerError, LostError, RefusedError, UnavailableError,
-};
+exports.BusyError = BusyError;
+exports.busyError = busyError;
+exports.describe = describe;
+exports.isClaimGone = isClaimGone;
+exports.LockerError = LockerError;
+exports.LostError = LostError;
+exports.RefusedError = RefusedError;
+exports.UnavailableError = UnavailableError;

@@ -191,4 +191,7 @@ function explain(error, request) {
         : error;
 }
 
-module.exports = { CLUSTER_ID, Node, UntrustedError, WrongPortError };
+exports.CLUSTER_ID = CLUSTER_ID;
+exports.Node = Node;
+exports.UntrustedError = UntrustedError;
+exports.WrongPortError = WrongPortError;

@@ -93,4 +93,4 @@ function close(session) {
     return session.close(performance.now() + CLOSE_MILLIS);
 }
 
-module.exports = { SessionPool };
+exports.SessionPool = SessionPool;

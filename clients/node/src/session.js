@@ -160,4 +160,6 @@ class Session {
     }
 }
 
-module.exports = { leaseEnd, RECALL_MILLIS, Session };
+exports.leaseEnd = leaseEnd;
+exports.RECALL_MILLIS = RECALL_MILLIS;
+exports.Session = Session;

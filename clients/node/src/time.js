@@ -60,4 +60,7 @@ function atMost(millis, promise, signal) {
     return sleep(millis, { signal, alarm });
 }
 
-module.exports = { atMost, inBackground, jitter, sleep };
+exports.atMost = atMost;
+exports.inBackground = inBackground;
+exports.jitter = jitter;
+exports.sleep = sleep;

@@ -28,4 +28,4 @@ class HighestTokens {
     }
 }
 
-module.exports = { HighestTokens };
+exports.HighestTokens = HighestTokens;
