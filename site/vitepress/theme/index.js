@@ -8,6 +8,7 @@ import './style.css';
 const MIN_SCALE = 0.8;
 
 let mermaidLoaded;
+let lastRun = Promise.resolve();
 
 function loadMermaid() {
     mermaidLoaded ??= new Promise((onload, onerror) => {
@@ -16,14 +17,24 @@ function loadMermaid() {
     return mermaidLoaded;
 }
 
+/**
+ * Draws the page's diagrams that are not drawn yet. One run numbers them all, because Mermaid's default ids come from
+ * the clock, and two diagrams with the same id are drawn over each other.
+ */
+async function drawAll() {
+    await loadMermaid();
+    globalThis.mermaid.initialize({ deterministicIds: true });
+    await globalThis.mermaid.run({ querySelector: '.diagram' });
+}
+
 const MermaidDiagram = {
     props: ['source'],
     render() {
         return h('pre', { class: 'diagram' }, this.source);
     },
     async mounted() {
-        await loadMermaid();
-        await globalThis.mermaid.run({ nodes: [this.$el] });
+        lastRun = lastRun.then(drawAll, drawAll);
+        await lastRun;
         const drawing = this.$el.querySelector('svg');
         drawing.style.minWidth = `${MIN_SCALE * drawing.viewBox.baseVal.width}px`;
     },
