@@ -15,6 +15,10 @@
 
   <properties>
     <module.name>io.locker.spring</module.name>
+    <!-- Spring parses these class files itself, and refuses newer ones than it knows. Old versions of Boot must read
+      them, either to run or to print the starter's refusal. -->
+    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <!-- The version that this Spring Data Redis is built for. -->
     <boot-jedis.version>6.0.0</boot-jedis.version>
     <!-- Spring Data MongoDB of the same release train, and the driver that Spring Boot manages. -->

@@ -160,7 +160,7 @@ final class LazyStore implements StoreBackend, BatchingStore {
 
     @Override
     public void close() {
-        CompletableFuture<?> _ = markClosed().thenAccept(StoreBackend::close);
+        CompletableFuture<?> unused = markClosed().thenAccept(StoreBackend::close);
     }
 
     private Optional<StoreBackend> ifOpen() {
@@ -172,7 +172,7 @@ final class LazyStore implements StoreBackend, BatchingStore {
     @Override
     public void suspend() {
         if (contextStopped.getAsBoolean()) {
-            CompletableFuture<?> _ = lastAttempt(true).thenAccept(StoreBackend::close);
+            CompletableFuture<?> unused = lastAttempt(true).thenAccept(StoreBackend::close);
         } else {
             ifOpen().ifPresent(StoreBackend::suspend);
         }

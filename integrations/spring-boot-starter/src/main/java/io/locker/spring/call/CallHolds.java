@@ -248,7 +248,7 @@ public final class CallHolds {
             awaited = wait.name();
             if (occupiesConnection) {
                 poolDeadlocks.connectedThreadWaits(wait.name());
-                CompletableFuture<?> _ =
+                CompletableFuture<?> unused =
                         wait.ended().thenRun(() -> poolDeadlocks.connectedThreadStopsWaiting(wait.name()));
             }
         });

@@ -72,7 +72,7 @@ public record LockBatch(List<LockRequest> requests, AcquireOptions options) {
     }
 
     private static <T> CompletableFuture<T> cancelledBy(CompletableFuture<?> unwanted, CompletableFuture<T> acquire) {
-        CompletableFuture<?> _ = unwanted.thenRun(() -> acquire.cancel(false));
+        CompletableFuture<?> unused = unwanted.thenRun(() -> acquire.cancel(false));
         return acquire;
     }
 

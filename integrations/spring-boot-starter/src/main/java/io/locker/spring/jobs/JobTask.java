@@ -50,7 +50,7 @@ public abstract class JobTask implements SchedulingAwareRunnable, JobScheduler {
     @Override
     public final void schedule(RunOffer offer, Duration delay) {
         try {
-            ScheduledFuture<?> _ = scheduler.schedule(
+            ScheduledFuture<?> unused = scheduler.schedule(
                     new CallOutOfTurn(offer), job.timetable().now().plus(delay));
         } catch (RejectedExecutionException shuttingDown) {
             // The run is left to the other instances.

@@ -79,7 +79,7 @@ public final class ReactiveJobStyle extends ReactiveStyle {
         CompletableFuture<Boolean> idle = new CompletableFuture<>();
         CompletableFuture<Optional<Throwable>> outcome = new CompletableFuture<>();
         CompletableFuture<Object> ended = new CompletableFuture<>();
-        CompletableFuture<?> _ = outcome.thenAcceptBothAsync(
+        CompletableFuture<?> unused = outcome.thenAcceptBothAsync(
                 idle, (failure, done) -> end(run, failure.orElse(null), ended), Stages.forCaller());
         recorded.add(keyOf(run.hold()));
         run.detach();

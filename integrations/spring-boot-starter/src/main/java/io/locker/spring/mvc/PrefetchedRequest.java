@@ -85,7 +85,7 @@ final class PrefetchedRequest extends HttpServletRequestWrapper {
     void lendTo(ServletRequestAttributes attributes) {
         HttpServletRequest own = attributes.getRequest();
         CURRENT_REQUEST.set(attributes, this);
-        CompletableFuture<?> _ = body.replayed.thenRun(() -> {
+        CompletableFuture<?> unused = body.replayed.thenRun(() -> {
             if (reader == null) { // the container, which has given out its stream, would refuse a reader
                 CURRENT_REQUEST.set(attributes, own);
             }

@@ -55,7 +55,7 @@ final class Coroutines extends AbstractCoroutineContextElement implements Thread
                             scope.holds().map(ScopedHold::lost).toList())
                     .doOnTerminate(() -> coroutines.threads.forEach(InterruptScope::interrupt))
                     .subscribe();
-            CompletableFuture<?> _ = scope.idle().thenRun(watch::dispose);
+            CompletableFuture<?> unused = scope.idle().thenRun(watch::dispose);
         }
         return coroutines;
     }

@@ -118,7 +118,7 @@ final class HoldScope {
         OPEN.decrementAndGet();
         idle.complete(true);
         // The client retries a release that has no answer.
-        CompletableFuture<?> _ = ReactiveThreads.offEventLoop(() -> CompletableFuture.allOf(
+        CompletableFuture<?> unused = ReactiveThreads.offEventLoop(() -> CompletableFuture.allOf(
                         releases.stream().map(Release::start).toArray(CompletableFuture<?>[]::new)))
                 .whenComplete((done, unanswered) -> released.complete(true));
         return released;
@@ -126,7 +126,7 @@ final class HoldScope {
 
     /** As {@link #leave()}, for a user that does not wait. */
     void leaveAtOnce() {
-        CompletableFuture<?> _ = leave();
+        CompletableFuture<?> unused = leave();
     }
 
     /** Adds a coroutine as a user until it ends, unless the scope has ended. */
@@ -134,7 +134,7 @@ final class HoldScope {
     void joinUntil(CompletableFuture<?> coroutine) {
         if (join()) {
             coroutines.add(coroutine);
-            CompletableFuture<?> _ = coroutine.thenRun(() -> {
+            CompletableFuture<?> unused = coroutine.thenRun(() -> {
                 coroutines.remove(coroutine);
                 leaveAtOnce();
             });

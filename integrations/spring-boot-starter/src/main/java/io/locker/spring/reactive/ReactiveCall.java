@@ -108,7 +108,7 @@ final class ReactiveCall {
                         ? scope.transaction()
                         : null;
         boolean isKept = transaction != null && !locks.acquired().isEmpty();
-        CompletableFuture<?> _ =
+        CompletableFuture<?> unused =
                 (transaction != null && isKept ? transaction : scope).released().thenRun(running::close);
         if (ofThread != null && !method.suspendsTransaction()) {
             ofThread.keep(method, starting);

@@ -39,7 +39,7 @@ final class ReactorHooks {
         if (USERS.add(context)) {
             Hooks.onLastOperator(KEY, publisher -> inThreadTransaction(inspect(publisher)));
             Schedulers.onScheduleHook(KEY, RunningTasks::onSchedule);
-            CompletableFuture<?> _ = context.closed().thenRun(() -> removeFor(context));
+            CompletableFuture<?> unused = context.closed().thenRun(() -> removeFor(context));
         }
     }
 

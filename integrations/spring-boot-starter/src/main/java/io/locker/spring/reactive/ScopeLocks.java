@@ -270,14 +270,14 @@ final class ScopeLocks {
         boolean mayDeadlock =
                 !first || scope.withEnclosing().count() > 1 || batch.requests().size() > 1;
         Consumer<Wait> waits = wait -> {
-            CompletableFuture<?> _ = wait.busy().thenRun(() -> busy.complete(true));
+            CompletableFuture<?> unused = wait.busy().thenRun(() -> busy.complete(true));
             if (mayDeadlock) {
                 DeadlockWatch.watch(batch, wait, () -> otherLocks(wait.name()), granted::completeExceptionally);
             }
         };
         CompletableFuture<List<Hold>> claim = ReactiveThreads.offEventLoop(
                 () -> (first ? batch : batch.waitingSince(start)).acquireAsync(waits, unwanted, this::inTrace));
-        CompletableFuture<?> _ = claim.handle(
+        CompletableFuture<?> unused = claim.handle(
                 (holds, failure) -> failure == null ? granted.complete(holds) : granted.completeExceptionally(failure));
         taken.addFirst(() -> {
             unwanted.complete(true);

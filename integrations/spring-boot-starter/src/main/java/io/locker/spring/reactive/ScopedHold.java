@@ -20,7 +20,7 @@ record ScopedHold(Hold hold, LockMode mode, int permits, Mono<Void> lost) {
 
     static ScopedHold of(Hold hold, int permits, Executor stages) {
         Sinks.Empty<Void> lost = Sinks.empty();
-        CompletableFuture<?> _ = hold.lost().thenRunAsync(lost::tryEmitEmpty, stages);
+        CompletableFuture<?> unused = hold.lost().thenRunAsync(lost::tryEmitEmpty, stages);
         return new ScopedHold(new MethodHold(hold), hold.mode(), permits, lost.asMono());
     }
 
