@@ -64,7 +64,7 @@
     <commons-codec.version>1.23.0</commons-codec.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-lang.version>3.22.0</commons-lang.version>
-    <disruptor.version>3.4.4</disruptor.version>
+    <disruptor.version>4.0.0</disruptor.version>
     <druid.version>1.2.28</druid.version>
     <embedded.redis.version>1.4.4</embedded.redis.version>
     <errorprone.annotations.version>2.54.0</errorprone.annotations.version>
@@ -87,7 +87,7 @@
     <jedis.version>8.0.2</jedis.version>
     <jetbrains-annotations.version>26.1.0</jetbrains-annotations.version>
     <jraft.version>1.4.1</jraft.version>
-    <json-schema.version>1.5.9</json-schema.version>
+    <json-schema.version>3.0.9</json-schema.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jsr305.version>3.0.2</jsr305.version>
     <junit.version>6.1.3</junit.version>
@@ -106,7 +106,7 @@
     <proto-loader.version>0.7.15</proto-loader.version>
     <protobuf.version>3.25.9</protobuf.version>
     <protobufjs.version>7.5.4</protobufjs.version>
-    <rocksdb.version>8.11.4</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <servlet.version>5.0.0</servlet.version>
     <selenium.version>4.55.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -362,7 +362,7 @@
         <exclusions>
           <!-- Schemas are JSON here. -->
           <exclusion>
-            <groupId>com.fasterxml.jackson.dataformat</groupId>
+            <groupId>tools.jackson.dataformat</groupId>
             <artifactId>jackson-dataformat-yaml</artifactId>
           </exclusion>
         </exclusions>

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.locker.server.http.HttpClients.Answer;
 import io.locker.server.http.HttpClients.Client;
 import io.locker.server.http.request.Route;
@@ -181,9 +182,9 @@ class OpenApiTest {
         whole.put("$schema", "https://json-schema.org/draft/2020-12/schema");
         whole.set("components", document.path("components"));
         whole.setAll((ObjectNode) schema.deepCopy());
-        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                .getSchema(whole)
-                .validate(instance);
+        return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                .getSchema(whole.toString(), InputFormat.JSON)
+                .validate(instance.toString(), InputFormat.JSON);
     }
 
     /** Records the schemas that an actual value uses. */

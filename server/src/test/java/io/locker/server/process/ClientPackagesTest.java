@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the installed Python and Node clients through the same scenarios, on three nodes and beside a Java client.
  *
  * <p>It installs both packages outside the checkout, and also runs their own tests. The full tier repeats that on the
- * oldest and newest interpreters, and adds Jest and two web applications.
+ * oldest and newest Python, and adds Jest and two web applications.
  */
 @OneAtATime
 @Timeout(300)
