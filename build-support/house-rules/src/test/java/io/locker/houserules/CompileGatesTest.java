@@ -98,10 +98,10 @@ class CompileGatesTest {
         }
     }
 
-    /** Returns what stands from that beginning to where the next module, or the next failure, begins. */
+    /** Returns what stands from that beginning to where the next module, the summary or the next failure begins. */
     private static String part(String output, String beginning) {
         Pattern part = Pattern.compile(
-                "^" + beginning + ".*?(?=^\\[INFO] Building |^\\[ERROR] Failed to execute goal |\\z)",
+                "^" + beginning + ".*?(?=^\\[INFO] (Building|Reactor Summary)|^\\[ERROR] Failed to execute goal |\\z)",
                 Pattern.MULTILINE | Pattern.DOTALL);
         Matcher matcher = part.matcher(output);
         return matcher.find() ? matcher.group() : "";
