@@ -95,7 +95,8 @@
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <lodash-camelcase.version>4.3.0</lodash-camelcase.version>
     <long-js.version>5.3.2</long-js.version>
-    <mariadb.version>4.0.0</mariadb.version>
+    <!-- As in Spring Boot. Version 4 demands TLS by default, and refuses certificates that 3.5 accepts. -->
+    <mariadb.version>3.5.11</mariadb.version>
     <metrics.version>4.2.40</metrics.version>
     <mongodb.version>5.17.0</mongodb.version>
     <mysql-connector.version>26.10.0</mysql-connector.version>
@@ -115,7 +116,8 @@
     <spotbugs.version>4.10.5</spotbugs.version>
     <sqlite.version>3.55.0.0</sqlite.version>
     <tomcat.version>11.0.30</tomcat.version>
-    <zookeeper.version>3.10.0</zookeeper.version>
+    <!-- Version 3.10 lacks the Netty that TLS needs. If Locker declared it, it would replace the application's. -->
+    <zookeeper.version>3.9.7</zookeeper.version>
     <!-- The one that this ZooKeeper brings. -->
     <zookeeper-netty.version>4.1.138.Final</zookeeper-netty.version>
 

@@ -42,7 +42,8 @@
     <newest-boot.version>4.2.1</newest-boot.version>
     <newest-servlet.version>6.1.0</newest-servlet.version>
 
-    <coroutines.version>1.11.0</coroutines.version>
+    <!-- Code that is compiled against 1.11 does not link with the versions of Spring Boot 3.5 to 4.1. -->
+    <coroutines.version>1.10.2</coroutines.version>
     <kotlin.version>2.5.0</kotlin.version>
     <shedlock.version>7.12.0</shedlock.version>
     <shedlock-suite.version>6.6.1</shedlock-suite.version>

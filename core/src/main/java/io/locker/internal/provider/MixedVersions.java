@@ -53,10 +53,7 @@ public final class MixedVersions {
         String missing = String.valueOf(error.getMessage());
         List<LockerJar> jars = jars();
         String rest = ADVICE + " missing=" + missing + " jars=" + jars;
-        // Java 17 names a missing field without its class.
-        if (differ(jars)
-                && (error instanceof NoSuchFieldError
-                        || missing.replace('/', '.').contains("io.locker."))) {
+        if (differ(jars) && missing.replace('/', '.').contains("io.locker.")) {
             throw BackendUnavailableException.lasting("Locker's jars have different versions;" + rest, error);
         }
         if (missing.matches(MISSING_FROM_LOCKER)) {

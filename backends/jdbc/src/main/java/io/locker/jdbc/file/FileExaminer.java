@@ -58,8 +58,8 @@ final class FileExaminer {
             case IN_MEMORY ->
                 checkup.finding(
                         Check.DURABILITY,
-                        "This file system is erased when the machine restarts, so attached values and job history will be"
-                                + " lost." + field,
+                        "This file system is erased when the machine restarts, so attached values and job history"
+                                + " will be lost." + field,
                         Guarantee.DURABLE,
                         "Use a directory on a local disk.");
             case LOCAL -> checkup.sound(Check.DURABILITY, "The directory is on a local file system." + field);
