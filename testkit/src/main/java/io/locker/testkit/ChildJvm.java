@@ -8,7 +8,8 @@ import java.util.List;
 public final class ChildJvm {
     /**
      * Options for a cheap start: the JVM uses only its quick compiler and the serial collector, and verifies no
-     * classes. They also silence the JVM's warnings, because it warns when verification is off.
+     * classes. They also silence the JVM's warnings, because it warns when verification is off, and when a library
+     * loads native code or uses {@code sun.misc.Unsafe}.
      */
     public static final List<String> QUICK_START = List.of(
             "-XX:TieredStopAtLevel=1",
@@ -17,7 +18,9 @@ public final class ChildJvm {
             "-XX:-UsePerfData",
             "-XX:-PrintWarnings",
             "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-BytecodeVerificationRemote");
+            "-XX:-BytecodeVerificationRemote",
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow");
 
     private ChildJvm() {}
 

@@ -59,7 +59,6 @@ final class RestoreTest {
     private static TestProcess.Result restore(Path file, NodeAddress self, List<NodeAddress> nodes, Path data)
             throws IOException, InterruptedException {
         List<String> command = ChildJvm.command();
-        command.add("--sun-misc-unsafe-memory-access=allow"); // as the launcher does
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), ServerMain.class.getName()));
         command.addAll(List.of("restore", file.toString(), "--cluster", "second", "--data", data.toString()));
         command.addAll(List.of("--host", self.host(), "--peer-port", Integer.toString(self.peerPort())));

@@ -54,8 +54,6 @@ final class FileStoreProcess implements AutoCloseable {
     static FileStoreProcess begin(List<String> before, Path directory, Duration requestTimeout) {
         List<String> command = new ArrayList<>(before);
         command.addAll(ChildJvm.command());
-        // Else the virtual machine warns that the driver loads a native library.
-        command.add("--enable-native-access=ALL-UNNAMED");
         command.addAll(List.of(
                 "-Xmx64m",
                 "-cp",
