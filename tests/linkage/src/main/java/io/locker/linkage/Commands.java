@@ -40,6 +40,8 @@ final class Commands {
     static Path compile(String directory, List<Path> jars) throws IOException {
         Path classes = Files.createDirectories(Linkage.WORK.resolve("programs").resolve(directory));
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-parameters", "-nowarn", "-d", "" + classes));
+        // The oldest Spring Boot cannot parse the class files of Java 25.
+        arguments.addAll(List.of("--release", "17"));
         arguments.addAll(List.of("-cp", path(jars), "-sourcepath", "" + Linkage.SOURCES.resolve("common")));
         try (Stream<Path> files = Files.list(Linkage.SOURCES.resolve(directory))) {
             files.map(Path::toString).filter(file -> file.endsWith(".java")).forEach(arguments::add);
