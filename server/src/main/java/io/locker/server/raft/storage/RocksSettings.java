@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
 import java.util.concurrent.locks.ReentrantLock;
+import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
@@ -20,6 +21,9 @@ public final class RocksSettings {
     private static final long WAL_BYTES = 256L << 20;
     private static final long BUFFER_BYTES = 32L << 20;
     private static final int BUFFERS = 3;
+
+    /** The format of the table files. It is fixed, so that an update of RocksDB does not change what a node stores. */
+    private static final int TABLE_FORMAT = 5;
 
     private static final ReentrantLock MUTEX = new ReentrantLock();
 
@@ -62,5 +66,8 @@ public final class RocksSettings {
         buffers.setMinWriteBufferNumberToMerge(1);
         buffers.setMaxWriteBufferNumber(BUFFERS);
         StorageOptionsFactory.registerRocksDBColumnFamilyOptions(RocksDBLogStorage.class, buffers);
+        BlockBasedTableConfig tables = StorageOptionsFactory.getDefaultRocksDBTableConfig();
+        tables.setFormatVersion(TABLE_FORMAT);
+        StorageOptionsFactory.registerRocksDBTableFormatConfig(RocksDBLogStorage.class, tables);
     }
 }
