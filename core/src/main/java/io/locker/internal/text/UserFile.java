@@ -1,7 +1,6 @@
 package io.locker.internal.text;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -130,8 +129,7 @@ public final class UserFile {
     }
 
     private static byte[] readUpToLimit(Path file) throws IOException {
-        // The filter reads in a plain loop. In Java 21, the file's own readNBytes seeks, which fails on a pipe.
-        try (InputStream in = new FilterInputStream(Files.newInputStream(file)) {}) {
+        try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
                 throw tooLarge();
