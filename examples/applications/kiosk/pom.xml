@@ -79,4 +79,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>boot3</id>
+      <activation>
+        <property>
+          <name>boot3</name>
+        </property>
+      </activation>
+      <properties>
+        <!-- The compiler of Boot 3's Kotlin does not start on Java 25. -->
+        <kotlin.version>2.2.21</kotlin.version>
+      </properties>
+    </profile>
+  </profiles>
 </project>
