@@ -145,6 +145,9 @@ public final class LockerCommand implements Callable<Integer> {
 
     /** The version and the commit from the jar's manifest. */
     static final class Version implements IVersionProvider {
+        /** The ordinal number of this release. Unlike a commit, it lets a script tell which release is newer. */
+        private static final int RELEASE = 11;
+
         @Override
         public String[] getVersion() {
             String version = LockerCommand.class.getPackage().getImplementationVersion();
@@ -155,7 +158,8 @@ public final class LockerCommand implements Callable<Integer> {
                     .orElse("");
             // Scripts read the second and the last word of this one line.
             return new String[] {
-                "locker " + (version == null ? "development" : version) + " (Java " + Runtime.version() + ")" + commit
+                "locker " + (version == null ? "development" : version) + " (Java " + Runtime.version()
+                        + ", Locker version " + RELEASE + ")" + commit
             };
         }
     }

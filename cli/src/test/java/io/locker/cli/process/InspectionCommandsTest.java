@@ -241,7 +241,7 @@ final class InspectionCommandsTest extends CommandTest {
         void printsTheVersion() {
             TestProcess version = locker("--version");
             assertThat(version.exitCode()).isZero();
-            assertThat(version.out()).matches("locker \\S+ \\(Java \\S+\\)( commit \\S+)?\\R");
+            assertThat(version.out()).matches("locker \\S+ \\(Java \\S+, Locker version \\d+\\)( commit \\S+)?\\R");
         }
 
         @Test
