@@ -6,7 +6,6 @@ import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.api.LockInfo;
-import io.locker.api.LockLostException;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.Loss;
@@ -128,11 +127,11 @@ final class ClientLock implements DistributedLock {
             if (loss == null || e instanceof LockException || e instanceof Error) {
                 throw e;
             }
-            throw new LockLostException(loss, null, e);
+            throw LossCheck.report(loss, null, e);
         }
         Loss loss = releaseAndFindLoss(hold);
         if (loss != null) {
-            throw new LockLostException(loss, result, null);
+            throw LossCheck.report(loss, result, null);
         }
         return result;
     }

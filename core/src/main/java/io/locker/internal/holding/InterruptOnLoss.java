@@ -53,6 +53,15 @@ public final class InterruptOnLoss {
         }
     }
 
+    /** Interrupts this thread again if work that it is now running has lost a hold. */
+    static void repeatForCurrentThread() {
+        for (InterruptOnLoss work = INNERMOST.get(Thread.currentThread()); work != null; work = work.enclosing) {
+            if (work.lost) {
+                work.scope.interrupt();
+            }
+        }
+    }
+
     private void interrupt() {
         lost = true;
         scope.interrupt();
@@ -67,11 +76,7 @@ public final class InterruptOnLoss {
             INNERMOST.put(Thread.currentThread(), enclosing);
         }
         if (lost) {
-            for (InterruptOnLoss outer = enclosing; outer != null; outer = outer.enclosing) {
-                if (outer.lost) {
-                    outer.scope.interrupt();
-                }
-            }
+            repeatForCurrentThread();
         }
     }
 }

@@ -39,6 +39,15 @@ public final class LossCheck {
                 };
     }
 
+    /**
+     * Returns the exception that replaces the outcome of the work. It may hide an interrupt that was meant for
+     * enclosing work on this thread, so that work is interrupted again if it has lost a hold too.
+     */
+    public static LockLostException report(Loss loss, @Nullable Object result, @Nullable Throwable failure) {
+        InterruptOnLoss.repeatForCurrentThread();
+        return new LockLostException(loss, result, failure);
+    }
+
     /** Notes the state of the holds; call it before releasing them. */
     public static LossCheck atEndOfWork(List<Hold> holds) {
         return atEndOfWork(holds, TimeSource.system());
@@ -58,7 +67,7 @@ public final class LossCheck {
         }
         return snapshots.stream()
                 .flatMap(end -> lossOf(end.hold()).filter(end::wasHitBy).stream())
-                .<Throwable>map(loss -> new LockLostException(loss, result, failure))
+                .<Throwable>map(loss -> report(loss, result, failure))
                 .findFirst()
                 .or(() -> Optional.ofNullable(failure));
     }

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,6 +111,58 @@ class InterruptOnLossTest {
                 .isInstanceOf(LockLostException.class)
                 .hasCauseInstanceOf(InterruptedException.class);
         assertThat(Thread.interrupted()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "runNow", "runOncePer", "runOnceFor"})
+    void anOuterBodyKeepsItsInterruptIfTheNewsOfTheInnerLossIsLate(String way) throws Exception {
+        CompletableFuture<Void> callbacksResume = blockCallbacks();
+        AtomicBoolean isInterrupted = new AtomicBoolean();
+        try (Locker other = Locker.open(address)) {
+            assertThatThrownBy(() -> other.lock("outer").run(outer -> {
+                        assertThatThrownBy(() -> run(way, inner -> {
+                                    operator.lock("a").breakHolds("a test");
+                                    lose(outer);
+                                    waitForInterrupt();
+                                }))
+                                .isInstanceOf(LockLostException.class)
+                                .hasCauseInstanceOf(InterruptedException.class);
+                        isInterrupted.set(Thread.currentThread().isInterrupted());
+                    }))
+                    .isInstanceOf(LockLostException.class)
+                    .hasNoCause();
+        } finally {
+            callbacksResume.complete(null);
+        }
+        assertThat(isInterrupted).isTrue();
+        assertThat(Thread.interrupted()).isFalse();
+    }
+
+    /** Keeps the callback thread of {@link #locker} busy until the returned future completes. */
+    private CompletableFuture<Void> blockCallbacks() throws InterruptedException {
+        CompletableFuture<Void> blocked = new CompletableFuture<>();
+        CompletableFuture<Void> resume = new CompletableFuture<>();
+        Hold hold = locker.lock("blocker").acquire();
+        CompletableFuture<?> _ = hold.lost().thenRun(() -> {
+            blocked.complete(null);
+            resume.join();
+        });
+        operator.lock("blocker").breakHolds("a test");
+        blocked.join();
+        return resume;
+    }
+
+    @Test
+    void aBodyThatHasHandledItsInterruptCanCleanUpUnderAnotherLock() {
+        assertThatThrownBy(() -> locker.lock("outer").run(outer -> {
+                    lose(outer);
+                    assertThatThrownBy(InterruptOnLossTest::waitForInterrupt).isInstanceOf(InterruptedException.class);
+                    locker.lock("inner").run(Hold::check);
+                    locker.lock("inner").run(Hold::close);
+                    assertThat(Thread.interrupted()).isFalse();
+                }))
+                .isInstanceOf(LockLostException.class)
+                .hasNoCause();
     }
 
     @Test
