@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,14 +28,21 @@ import org.junit.jupiter.api.Test;
 /** A batch has the same results as its single writes. */
 abstract class StoreBatchTests extends StoreContractPart {
     private static final Taken EMPTY_INBOX = new Taken(List.of(), true);
+    private static final AtomicInteger TESTS = new AtomicInteger();
+
+    /**
+     * A batch may leave out a name that is being written elsewhere, and on PostgreSQL even in another schema. So tests
+     * that run at the same time must not share a name.
+     */
+    private final String prefix = "rows/" + TESTS.incrementAndGet() + "/ä";
 
     @BeforeEach
     void requireBatches() {
         assumeTrue(store() instanceof BatchingStore batching && batching.maxBatch() > 1, "The store has no batches.");
     }
 
-    private static LockName row(int number) {
-        return new LockName("rows/ä" + number);
+    private LockName row(int number) {
+        return new LockName(prefix + number);
     }
 
     private static Write take(LockName name, String document) {
