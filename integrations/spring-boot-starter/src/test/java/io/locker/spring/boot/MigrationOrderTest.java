@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.flyway.FlywayAutoConfiguration;
 import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
@@ -52,6 +53,7 @@ class MigrationOrderTest {
     }
 
     @Test
+    @ResourceLock("liquibase") // It keeps its state in singletons.
     void liquibaseCreatesTheSchemaAsAnotherUser() throws Exception {
         Path changes = Files.writeString(folder.resolve("changes.sql"), """
                 --liquibase formatted sql
