@@ -18,6 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
+import org.openqa.selenium.ElementClickInterceptedException;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -41,6 +42,21 @@ public final class Chromium implements AutoCloseable {
             "--disable-sync",
             "--no-first-run",
             "--no-proxy-server");
+
+    /** Notes whether the next click reaches a match of the selector, and hides it from the page if it does not. */
+    private static final String WATCH_CLICK = """
+            const selector = arguments[0];
+            window.pendingClick?.abort();
+            window.pendingClick = new AbortController();
+            addEventListener('click', event => {
+                if (event.target.closest(selector)) {
+                    window.pendingClick = null;
+                } else {
+                    event.preventDefault();
+                    event.stopImmediatePropagation();
+                }
+            }, { capture: true, once: true, signal: window.pendingClick.signal });
+            """;
 
     private final ChromeDriverService service;
     private final RemoteWebDriver driver;
@@ -180,16 +196,20 @@ public final class Chromium implements AutoCloseable {
         await(selector + " is " + List.of(texts), () -> texts(selector).equals(List.of(texts)));
     }
 
-    /** Waits for a visible match, and clicks it. */
+    /**
+     * Waits for a visible match, and clicks it. The driver clicks at a position, from which an update of the page may
+     * have moved the match. Such a click has no effect, and is repeated.
+     */
     public void click(String selector) {
         await("a click on " + selector, () -> {
             try {
                 if (texts(selector).isEmpty()) {
                     return false;
                 }
+                driver.executeScript(WATCH_CLICK, selector);
                 driver.findElement(By.cssSelector(selector)).click();
-                return true;
-            } catch (StaleElementReferenceException replacedByAnUpdate) {
+                return Boolean.parseBoolean(evaluate("return !window.pendingClick"));
+            } catch (StaleElementReferenceException | ElementClickInterceptedException changedByAnUpdate) {
                 return false;
             }
         });
