@@ -29,6 +29,10 @@ import org.junit.jupiter.api.Timeout;
 final class SmallHeapTest {
     private static final int AT_ONCE = 500;
     private static final int OF_ONE_SESSION = 5_000;
+
+    /** Longer than a node with this heap waits before it counts its table again. */
+    private static final Duration BETWEEN_COUNTS = Duration.ofMillis(500);
+
     private static final LockerOptions PATIENT =
             LockerOptions.defaults().withLease(Duration.ofMinutes(5)).withRequestTimeout(Await.SOON);
 
@@ -39,7 +43,7 @@ final class SmallHeapTest {
         lockers.forEach(Locker::close);
     }
 
-    /** Acquires locks until one is refused. Uses several sessions, because each has a limit. */
+    /** Acquires locks until the node is full. Uses several sessions, because each has a limit. */
     private List<Hold> takeAll(String url) throws Exception {
         List<Hold> holds = new ArrayList<>();
         while (true) {
@@ -47,10 +51,21 @@ final class SmallHeapTest {
             lockers.add(locker);
             for (int i = 0; i < OF_ONE_SESSION; i += AT_ONCE) {
                 if (!take(locker, lockers.size() + "/orders/of/today/" + i, holds)) {
+                    takeTheRest(locker, holds);
                     return holds;
                 }
             }
         }
+    }
+
+    /** Between two counts of its table, a node refuses by an upper estimate. Only a refusal after a count is final. */
+    private static void takeTheRest(Locker locker, List<Hold> holds) throws Exception {
+        int before;
+        do {
+            before = holds.size();
+            Await.letPass(BETWEEN_COUNTS);
+            take(locker, "rest/of/today/" + before, holds);
+        } while (holds.size() > before);
     }
 
     private static boolean take(Locker locker, String names, List<Hold> holds) throws Exception {
