@@ -6,6 +6,7 @@ import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.api.LockInfo;
+import io.locker.api.LockLostException;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.Loss;
@@ -123,17 +124,25 @@ final class ClientLock implements DistributedLock {
         try {
             result = InterruptOnLoss.run(List.of(hold), () -> body.run(hold));
         } catch (Throwable e) {
-            Loss loss = releaseAndFindLoss(hold);
+            Loss loss = endBody(hold);
             if (loss == null || e instanceof LockException || e instanceof Error) {
                 throw e;
             }
-            throw LossCheck.report(loss, null, e);
+            throw new LockLostException(loss, null, e);
         }
-        Loss loss = releaseAndFindLoss(hold);
+        Loss loss = endBody(hold);
         if (loss != null) {
-            throw LossCheck.report(loss, result, null);
+            throw new LockLostException(loss, result, null);
         }
         return result;
+    }
+
+    private @Nullable Loss endBody(AcquiredHold hold) {
+        Loss loss = releaseAndFindLoss(hold);
+        if (loss != null) {
+            InterruptOnLoss.repeatForCurrentThread();
+        }
+        return loss;
     }
 
     /** Returns the loss that may have hit the body, even if only the release discovers it; null if there is none. */

@@ -53,8 +53,11 @@ public final class InterruptOnLoss {
         }
     }
 
-    /** Interrupts this thread again if work that it is now running has lost a hold. */
-    static void repeatForCurrentThread() {
+    /**
+     * Interrupts this thread again if work that it is now running has lost a hold. Call it when inner work has ended
+     * with a loss, because that work may have taken the interrupt for its own.
+     */
+    public static void repeatForCurrentThread() {
         for (InterruptOnLoss work = INNERMOST.get(Thread.currentThread()); work != null; work = work.enclosing) {
             if (work.lost) {
                 work.scope.interrupt();

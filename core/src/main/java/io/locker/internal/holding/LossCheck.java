@@ -39,15 +39,6 @@ public final class LossCheck {
                 };
     }
 
-    /**
-     * Returns the exception that replaces the outcome of the work. It may hide an interrupt that was meant for
-     * enclosing work on this thread, so that work is interrupted again if it has lost a hold too.
-     */
-    public static LockLostException report(Loss loss, @Nullable Object result, @Nullable Throwable failure) {
-        InterruptOnLoss.repeatForCurrentThread();
-        return new LockLostException(loss, result, failure);
-    }
-
     /** Notes the state of the holds; call it before releasing them. */
     public static LossCheck atEndOfWork(List<Hold> holds) {
         return atEndOfWork(holds, TimeSource.system());
@@ -60,16 +51,23 @@ public final class LossCheck {
                 .toList());
     }
 
-    /** Returns the loss, which carries the work's result or failure, or else the work's own failure. */
+    /**
+     * Returns the loss, which carries the work's result or failure, or else the work's own failure. After a loss,
+     * enclosing work on this thread is {@linkplain InterruptOnLoss#repeatForCurrentThread() interrupted again} if it
+     * has lost a hold too.
+     */
     public Optional<Throwable> failureOf(@Nullable Object result, @Nullable Throwable failure) {
-        if (failure instanceof LockLostException || failure instanceof Error) {
-            return Optional.of(failure);
-        }
-        return snapshots.stream()
+        Optional<Loss> loss = snapshots.stream()
                 .flatMap(end -> lossOf(end.hold()).filter(end::wasHitBy).stream())
-                .<Throwable>map(loss -> report(loss, result, failure))
-                .findFirst()
-                .or(() -> Optional.ofNullable(failure));
+                .findFirst();
+        if (loss.isEmpty()) {
+            return Optional.ofNullable(failure);
+        }
+        InterruptOnLoss.repeatForCurrentThread();
+        return Optional.of(
+                failure instanceof LockLostException || failure instanceof Error
+                        ? failure
+                        : new LockLostException(loss.get(), result, failure));
     }
 
     private static Optional<Loss> lossOf(Hold hold) {

@@ -115,7 +115,33 @@ class InterruptOnLossTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"run", "runNow", "runOncePer", "runOnceFor"})
-    void anOuterBodyKeepsItsInterruptIfTheNewsOfTheInnerLossIsLate(String way) throws Exception {
+    void anOuterBodyKeepsTheInterruptThatALostInnerOneThrows(String way) throws Exception {
+        assertOuterBodyStaysInterrupted(way, _ -> waitForInterrupt());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "runNow", "runOncePer", "runOnceFor"})
+    void anOuterBodyKeepsTheInterruptAtWhichALostInnerOneReturns(String way) throws Exception {
+        assertOuterBodyStaysInterrupted(way, _ -> handleInterrupt());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "runNow", "runOncePer", "runOnceFor"})
+    void anOuterBodyKeepsTheInterruptAtWhichALostInnerOneChecks(String way) throws Exception {
+        assertOuterBodyStaysInterrupted(way, inner -> {
+            handleInterrupt();
+            Await.until("the client knows of the loss", () -> !inner.isValid());
+            inner.check();
+        });
+    }
+
+    private static void handleInterrupt() {
+        assertThatThrownBy(InterruptOnLossTest::waitForInterrupt).isInstanceOf(InterruptedException.class);
+    }
+
+    /** Breaks two nested locks, and runs the rest of the inner body, whose hold's callbacks come too late. */
+    private void assertOuterBodyStaysInterrupted(String way, LockedAction<InterruptedException> rest)
+            throws InterruptedException {
         CompletableFuture<Void> callbacksResume = blockCallbacks();
         AtomicBoolean isInterrupted = new AtomicBoolean();
         try (Locker other = Locker.open(address)) {
@@ -123,10 +149,9 @@ class InterruptOnLossTest {
                         assertThatThrownBy(() -> run(way, inner -> {
                                     operator.lock("a").breakHolds("a test");
                                     lose(outer);
-                                    waitForInterrupt();
+                                    rest.run(inner);
                                 }))
-                                .isInstanceOf(LockLostException.class)
-                                .hasCauseInstanceOf(InterruptedException.class);
+                                .isInstanceOf(LockLostException.class);
                         isInterrupted.set(Thread.currentThread().isInterrupted());
                     }))
                     .isInstanceOf(LockLostException.class)
@@ -156,7 +181,7 @@ class InterruptOnLossTest {
     void aBodyThatHasHandledItsInterruptCanCleanUpUnderAnotherLock() {
         assertThatThrownBy(() -> locker.lock("outer").run(outer -> {
                     lose(outer);
-                    assertThatThrownBy(InterruptOnLossTest::waitForInterrupt).isInstanceOf(InterruptedException.class);
+                    handleInterrupt();
                     locker.lock("inner").run(Hold::check);
                     locker.lock("inner").run(Hold::close);
                     assertThat(Thread.interrupted()).isFalse();
