@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ final class MonitorTest {
     private final FakeSource source = new FakeSource().set("a", "holder", "waiter");
     private final VirtualTime time = new VirtualTime();
     private final AtomicInteger rounds = new AtomicInteger();
+    private final AtomicLong nextRoundAt = new AtomicLong();
     private final Monitor monitor = new Monitor(source, Monitor.INTERVAL, new RoundCounter());
 
     /** The reader sets one timer after each round. */
@@ -32,6 +34,7 @@ final class MonitorTest {
         @Override
         public Timer at(long atNanos, Runnable task) {
             Timer timer = time.at(atNanos, task);
+            nextRoundAt.set(atNanos);
             rounds.incrementAndGet();
             return timer;
         }
@@ -118,8 +121,8 @@ final class MonitorTest {
         monitor.keepObserving();
         Await.until("the first round", () -> rounds.get() > 0);
         source.locksRead.set(0);
+        assertThat(Duration.ofNanos(nextRoundAt.get() - time.nanos())).isEqualTo(Monitor.INTERVAL.multipliedBy(2));
 
-        time.advance(Monitor.INTERVAL);
         unattendedRound();
 
         assertThat(rounds).hasValue(2);
