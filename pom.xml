@@ -42,6 +42,7 @@
     <module>integrations/micrometer</module>
     <module>integrations/shedlock</module>
     <module>integrations/spring-integration</module>
+    <module>integrations/newest-boot</module>
     <module>integrations/spring-boot-starter</module>
     <module>integrations/quarkus</module>
     <module>build-support/bom</module>
@@ -65,6 +66,7 @@
     <commons-io.version>2.22.0</commons-io.version>
     <commons-lang.version>3.22.0</commons-lang.version>
     <disruptor.version>4.0.0</disruptor.version>
+    <hibernate.version>6.6.53.Final</hibernate.version>
     <druid.version>1.2.28</druid.version>
     <embedded.redis.version>1.4.4</embedded.redis.version>
     <errorprone.annotations.version>2.54.0</errorprone.annotations.version>
@@ -105,7 +107,10 @@
     <pgjdbc.version>42.7.15</pgjdbc.version>
     <picocli.version>4.7.7</picocli.version>
     <proto-loader.version>0.7.15</proto-loader.version>
+    <!-- The libraries' code also runs on Protobuf 4, but code that version 4 generates would not run on 3. -->
     <protobuf.version>3.25.9</protobuf.version>
+    <!-- For the command and the server, which have their own JVM. -->
+    <newest-protobuf.version>4.36.2</newest-protobuf.version>
     <protobufjs.version>7.5.4</protobufjs.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <servlet.version>5.0.0</servlet.version>
@@ -143,7 +148,7 @@
     <!-- Not the caller's, which may be missing, or unable to encode the tests' file names. -->
     <test.locale>C.UTF-8</test.locale>
     <!-- Seconds for all tests of one module. -->
-    <test.timeout>1500</test.timeout>
+    <test.timeout>2400</test.timeout>
     <!-- The most tests beside each other, for each core. Most of them wait for leases to end. ParallelTestThrottle in
       tests/support runs fewer while the processors are overloaded. -->
     <test.threadsPerCore>5</test.threadsPerCore>

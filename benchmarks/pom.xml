@@ -22,7 +22,7 @@
 
     <!-- Whom Locker is compared with, and what they need. -->
     <redisson.version>4.9.0</redisson.version>
-    <spring-integration.version>6.5.10</spring-integration.version>
+    <spring-integration.version>7.2.1</spring-integration.version>
     <shedlock.version>7.12.0</shedlock.version>
     <shedlock-mongo.version>7.9.0</shedlock-mongo.version>
     <shedlock-dynamodb.version>4.42.0</shedlock-dynamodb.version>
@@ -31,8 +31,8 @@
     <curator.version>5.9.0</curator.version>
     <hazelcast.version>5.4.0</hazelcast.version>
     <reactor.version>3.9.1</reactor.version>
-    <micrometer.version>1.15.7</micrometer.version>
-    <boot.version>3.5.16</boot.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <boot.version>4.2.1</boot.version>
   </properties>
 
   <dependencyManagement>
@@ -53,6 +53,11 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-observation</artifactId>
         <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-autoconfigure</artifactId>
+        <version>${boot.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -150,6 +155,11 @@
       <groupId>org.mariadb.jdbc</groupId>
       <artifactId>mariadb-java-client</artifactId>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <!-- Spring loads these annotations at run time. -->
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
       <!-- Starts the servers. -->

@@ -16,6 +16,7 @@
   <properties>
     <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.cli</module.name>
+    <protobuf.version>${newest-protobuf.version}</protobuf.version>
     <!-- Each test starts some processes. -->
     <test.threadsPerCore>2</test.threadsPerCore>
     <signals.class>io/locker/cli/run/JdkSignals</signals.class>

@@ -16,23 +16,9 @@
   <properties>
     <test.notInBare>ci</test.notInBare>
     <module.name>io.locker.core</module.name>
-    <kotlin-annotation.version>2.5.0</kotlin-annotation.version>
   </properties>
 
   <dependencies>
-    <!-- For one annotation on DistributedLock.run, which only Kotlin's compiler reads. -->
-    <dependency>
-      <groupId>org.jetbrains.kotlin</groupId>
-      <artifactId>kotlin-stdlib</artifactId>
-      <version>${kotlin-annotation.version}</version>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

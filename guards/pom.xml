@@ -24,10 +24,16 @@
       <groupId>io.locker</groupId>
       <artifactId>locker-core</artifactId>
     </dependency>
-    <!-- Optional: who uses the one class that needs it has it already, and nobody else gets it. -->
+    <!-- Optional: one class needs each of these. Who uses it has the library already, and nobody else gets it. -->
     <dependency>
       <groupId>jakarta.servlet</groupId>
       <artifactId>jakarta.servlet-api</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-core</artifactId>
+      <version>${hibernate.version}</version>
       <optional>true</optional>
     </dependency>
     <dependency>

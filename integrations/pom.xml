@@ -18,11 +18,10 @@
     <test.secondRuns>1</test.secondRuns>
     <doclint.packages>${module.name}</doclint.packages>
 
-    <!-- The oldest Spring Boot that the starter supports, and the versions that go with it. -->
+    <!-- The oldest supported Spring Boot, against which all is compiled, and the versions that go with it. -->
     <boot.version>3.5.16</boot.version>
     <aspectj.version>1.9.27</aspectj.version>
     <flyway.version>11.7.2</flyway.version>
-    <hibernate.version>6.6.53.Final</hibernate.version>
     <jakarta-annotation.version>2.1.1</jakarta-annotation.version>
     <jakarta-servlet.version>6.0.0</jakarta-servlet.version>
     <liquibase.version>4.31.1</liquibase.version>
@@ -36,9 +35,8 @@
     <spring-data.version>3.5.7</spring-data.version>
     <spring-retry.version>2.0.13</spring-retry.version>
     <spring-security.version>6.5.7</spring-security.version>
-    <!-- Only for the health indicator, whose interface has another package in Boot 4. -->
-    <boot4.version>4.2.1</boot4.version>
-    <!-- For the profile newest-boot. -->
+
+    <!-- The newest Spring Boot, on which the tests run, and its Servlet API. -->
     <newest-boot.version>4.2.1</newest-boot.version>
     <newest-servlet.version>6.1.0</newest-servlet.version>
 

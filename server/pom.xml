@@ -16,6 +16,7 @@
   <properties>
     <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.server</module.name>
+    <protobuf.version>${newest-protobuf.version}</protobuf.version>
     <test.alone>test</test.alone>
     <!-- Nodes compute more than clients that wait. -->
     <test.threadsPerCore>2</test.threadsPerCore>

@@ -19,22 +19,23 @@
     <maven.install.skip>true</maven.install.skip>
     <!-- As in an application, the libraries disagree on versions, and the nearest one wins. -->
     <enforcer.skip>true</enforcer.skip>
-    <newest-boot.version>4.2.1</newest-boot.version>
-    <newest-spring.version>7.1.1</newest-spring.version>
     <!-- The versions that Spring Boot 3.5 manages. -->
     <oldest-spring-amqp.version>3.2.12</oldest-spring-amqp.version>
     <oldest-spring-kafka.version>3.3.16</oldest-spring-kafka.version>
     <activemq.version>6.4.1</activemq.version>
     <jackson3.version>3.3.1</jackson3.version>
-    <newest-r2dbc-mariadb.version>1.4.2</newest-r2dbc-mariadb.version>
-    <newest-r2dbc-postgresql.version>1.1.4.RELEASE</newest-r2dbc-postgresql.version>
-    <micronaut.version>4.10.37</micronaut.version>
-    <micronaut-data.version>4.14.4</micronaut-data.version>
-    <micronaut-sql.version>6.3.4</micronaut-sql.version>
+    <micronaut.version>5.3.4</micronaut.version>
+    <micronaut-data.version>5.2.5</micronaut-data.version>
+    <micronaut-sql.version>7.2.1</micronaut-sql.version>
   </properties>
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>io.micronaut</groupId>
+        <artifactId>micronaut-aop</artifactId>
+        <version>${micronaut.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.micronaut</groupId>
         <artifactId>micronaut-context</artifactId>
@@ -49,6 +50,11 @@
         <groupId>io.micronaut</groupId>
         <artifactId>micronaut-runtime</artifactId>
         <version>${micronaut.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micronaut.sql</groupId>
+        <artifactId>micronaut-jdbc</artifactId>
+        <version>${micronaut-sql.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -92,8 +98,25 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-r2dbc</artifactId>
+      <artifactId>spring-boot-jdbc-test</artifactId>
       <version>${newest-boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-webmvc-test</artifactId>
+      <version>${newest-boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.servlet</groupId>
+      <artifactId>jakarta.servlet-api</artifactId>
+      <version>${newest-servlet.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -106,23 +129,6 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <version>${jackson3.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.mariadb</groupId>
-      <artifactId>r2dbc-mariadb</artifactId>
-      <version>${newest-r2dbc-mariadb.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.postgresql</groupId>
-      <artifactId>r2dbc-postgresql</artifactId>
-      <version>${newest-r2dbc-postgresql.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.mariadb.jdbc</groupId>
-      <artifactId>mariadb-java-client</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -20,7 +20,7 @@
     <context-propagation.version>1.1.3</context-propagation.version>
     <hibernate-validator.version>8.0.3.Final</hibernate-validator.version>
     <logback.version>1.5.21</logback.version>
-    <resilience4j.version>2.3.0</resilience4j.version>
+    <resilience4j.version>2.4.0</resilience4j.version>
     <spring-kafka.version>3.3.11</spring-kafka.version>
   </properties>
 

@@ -16,6 +16,8 @@
   <properties>
     <module.name>io.locker.micrometer</module.name>
     <micrometer-tracing.version>1.5.7</micrometer-tracing.version>
+    <newest-micrometer.version>1.18.0</newest-micrometer.version>
+    <newest-micrometer-tracing.version>1.8.0</newest-micrometer-tracing.version>
     <opentelemetry.version>1.49.0</opentelemetry.version>
     <opentelemetry-agent.version>2.34.0</opentelemetry-agent.version>
   </properties>
@@ -71,4 +73,52 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- Runs the tests again with the Micrometer of the newest Spring Boot. -->
+      <id>newest-boot</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>newest-boot</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <reportNameSuffix>newest-boot</reportNameSuffix>
+                  <classpathDependencyExcludes>
+                    <exclude>io.micrometer</exclude>
+                    <exclude>io.opentelemetry</exclude>
+                    <exclude>io.zipkin*</exclude>
+                  </classpathDependencyExcludes>
+                  <additionalClasspathDependencies>
+                    <dependency>
+                      <groupId>io.micrometer</groupId>
+                      <artifactId>micrometer-core</artifactId>
+                      <version>${newest-micrometer.version}</version>
+                    </dependency>
+                    <dependency>
+                      <groupId>io.micrometer</groupId>
+                      <artifactId>micrometer-tracing-bridge-brave</artifactId>
+                      <version>${newest-micrometer-tracing.version}</version>
+                    </dependency>
+                    <dependency>
+                      <groupId>io.micrometer</groupId>
+                      <artifactId>micrometer-tracing-bridge-otel</artifactId>
+                      <version>${newest-micrometer-tracing.version}</version>
+                    </dependency>
+                  </additionalClasspathDependencies>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

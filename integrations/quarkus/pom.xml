@@ -16,7 +16,8 @@
   <properties>
     <module.name>io.locker.quarkus</module.name>
 
-    <!-- The versions of Quarkus 3.33. -->
+    <!-- The oldest supported Quarkus, against which the module is compiled, and the versions that go with it. -->
+    <quarkus.version>3.33.2</quarkus.version>
     <agroal.version>3.0.1</agroal.version>
     <cdi.version>4.1.0</cdi.version>
     <jboss-logging.version>3.6.2.Final</jboss-logging.version>
@@ -28,8 +29,14 @@
     <smallrye-common.version>2.15.0</smallrye-common.version>
     <smallrye-config.version>3.16.0</smallrye-config.version>
 
+    <!-- The newest Quarkus, on which the tests run, and the versions that go with it. -->
+    <newest-quarkus.version>4.0.2</newest-quarkus.version>
+    <newest-agroal.version>3.2.1</newest-agroal.version>
+    <newest-cdi.version>5.0.0</newest-cdi.version>
+    <newest-smallrye-common.version>2.20.0</newest-smallrye-common.version>
+    <newest-smallrye-config.version>4.2.2</newest-smallrye-config.version>
+
     <osgi-versioning.version>1.1.2</osgi-versioning.version>
-    <quarkus.version>3.33.2</quarkus.version>
   </properties>
 
   <dependencies>
@@ -66,6 +73,13 @@
       <groupId>io.smallrye.config</groupId>
       <artifactId>smallrye-config-core</artifactId>
       <version>${smallrye-config.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <!-- Only for the second-level cache of an application that has Hibernate. -->
+    <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-core</artifactId>
+      <version>${hibernate.version}</version>
       <scope>provided</scope>
     </dependency>
     <!-- Only for @LockedJob. -->
@@ -194,4 +208,108 @@
       </exclusions>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The tests run on the newest Quarkus. The oldest runs in tests/linkage and examples/applications. -->
+          <classpathDependencyExcludes>
+            <exclude>io.agroal</exclude>
+            <exclude>io.quarkus</exclude>
+            <exclude>io.smallrye.*</exclude>
+            <exclude>jakarta.annotation</exclude>
+            <exclude>jakarta.el</exclude>
+            <exclude>jakarta.enterprise</exclude>
+            <exclude>jakarta.interceptor</exclude>
+            <exclude>org.eclipse.microprofile.config</exclude>
+          </classpathDependencyExcludes>
+          <additionalClasspathDependencies>
+            <dependency>
+              <groupId>io.quarkus</groupId>
+              <artifactId>quarkus-core</artifactId>
+              <version>${newest-quarkus.version}</version>
+              <exclusions>
+                <exclusion>
+                  <groupId>*</groupId>
+                  <artifactId>*</artifactId>
+                </exclusion>
+              </exclusions>
+            </dependency>
+            <dependency>
+              <groupId>io.quarkus</groupId>
+              <artifactId>quarkus-scheduler-api</artifactId>
+              <version>${newest-quarkus.version}</version>
+              <exclusions>
+                <exclusion>
+                  <groupId>*</groupId>
+                  <artifactId>*</artifactId>
+                </exclusion>
+              </exclusions>
+            </dependency>
+            <dependency>
+              <groupId>io.quarkus</groupId>
+              <artifactId>quarkus-scheduler-common</artifactId>
+              <version>${newest-quarkus.version}</version>
+              <exclusions>
+                <exclusion>
+                  <groupId>*</groupId>
+                  <artifactId>*</artifactId>
+                </exclusion>
+              </exclusions>
+            </dependency>
+            <dependency>
+              <groupId>io.agroal</groupId>
+              <artifactId>agroal-narayana</artifactId>
+              <version>${newest-agroal.version}</version>
+              <exclusions>
+                <exclusion>
+                  <groupId>*</groupId>
+                  <artifactId>*</artifactId>
+                </exclusion>
+              </exclusions>
+            </dependency>
+            <dependency>
+              <groupId>io.agroal</groupId>
+              <artifactId>agroal-pool</artifactId>
+              <version>${newest-agroal.version}</version>
+            </dependency>
+            <dependency>
+              <groupId>io.smallrye.common</groupId>
+              <artifactId>smallrye-common-net</artifactId>
+              <version>${newest-smallrye-common.version}</version>
+              <exclusions>
+                <exclusion>
+                  <groupId>*</groupId>
+                  <artifactId>*</artifactId>
+                </exclusion>
+              </exclusions>
+            </dependency>
+            <dependency>
+              <groupId>io.smallrye.config</groupId>
+              <artifactId>smallrye-config-core</artifactId>
+              <version>${newest-smallrye-config.version}</version>
+              <exclusions>
+                <exclusion>
+                  <groupId>jakarta.annotation</groupId>
+                  <artifactId>*</artifactId>
+                </exclusion>
+                <exclusion>
+                  <groupId>org.jboss.logging</groupId>
+                  <artifactId>*</artifactId>
+                </exclusion>
+              </exclusions>
+            </dependency>
+            <dependency>
+              <groupId>jakarta.cdi</groupId>
+              <artifactId>jakarta.cdi-api</artifactId>
+              <version>${newest-cdi.version}</version>
+            </dependency>
+          </additionalClasspathDependencies>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

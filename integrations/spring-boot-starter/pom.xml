@@ -15,10 +15,6 @@
 
   <properties>
     <module.name>io.locker.spring</module.name>
-    <!-- Spring parses these class files itself, and refuses newer ones than it knows. Old versions of Boot must read
-      them, either to run or to print the starter's refusal. -->
-    <maven.compiler.release>17</maven.compiler.release>
-    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <!-- The version that this Spring Data Redis is built for. -->
     <boot-jedis.version>6.0.0</boot-jedis.version>
     <!-- Spring Data MongoDB of the same release train, and the driver that Spring Boot manages. -->
@@ -147,10 +143,11 @@
       <version>${boot.version}</version>
       <scope>provided</scope>
     </dependency>
+    <!-- Boot 4 has the interface of a health indicator in this module, and in another package. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-health</artifactId>
-      <version>${boot4.version}</version>
+      <version>${newest-boot.version}</version>
       <scope>provided</scope>
       <exclusions>
         <exclusion>
@@ -342,6 +339,20 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
       <scope>provided</scope>
+    </dependency>
+    <!-- Only for the order of the build. Surefire adds its libraries. -->
+    <dependency>
+      <groupId>io.locker</groupId>
+      <artifactId>locker-newest-boot</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.locker</groupId>
@@ -576,10 +587,97 @@
     </dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The tests run on the newest Boot. They reach a class that it has moved through BootClass. -->
+            <id>default-test</id>
+            <configuration>
+              <classpathDependencyExcludes>
+                <exclude>com.fasterxml</exclude>
+                <exclude>com.ongres.*</exclude>
+                <exclude>com.opencsv</exclude>
+                <exclude>com.sun.istack</exclude>
+                <exclude>commons-logging</exclude>
+                <exclude>io.lettuce</exclude>
+                <exclude>io.micrometer</exclude>
+                <exclude>io.netty</exclude>
+                <exclude>io.projectreactor</exclude>
+                <exclude>io.projectreactor.netty</exclude>
+                <exclude>jakarta.*</exclude>
+                <exclude>net.bytebuddy</exclude>
+                <exclude>org.antlr</exclude>
+                <exclude>org.apache.commons</exclude>
+                <exclude>org.apache.tomcat.embed</exclude>
+                <exclude>org.eclipse.angus</exclude>
+                <exclude>org.eclipse.jetty*</exclude>
+                <exclude>org.flywaydb</exclude>
+                <exclude>org.glassfish.jaxb</exclude>
+                <exclude>org.hibernate.*</exclude>
+                <exclude>org.jboss.logging</exclude>
+                <exclude>org.json</exclude>
+                <exclude>org.liquibase</exclude>
+                <exclude>org.mariadb</exclude>
+                <exclude>org.mongodb</exclude>
+                <exclude>org.mybatis</exclude>
+                <exclude>org.postgresql:r2dbc-postgresql</exclude>
+                <exclude>org.springframework</exclude>
+                <exclude>org.springframework.boot</exclude>
+                <exclude>org.springframework.data</exclude>
+                <exclude>org.springframework.security</exclude>
+                <exclude>org.yaml</exclude>
+                <exclude>redis.clients*</exclude>
+              </classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <dependency>
+                  <groupId>io.locker</groupId>
+                  <artifactId>locker-newest-boot</artifactId>
+                  <version>${project.version}</version>
+                  <type>pom</type>
+                  <!-- The module has these already. -->
+                  <exclusions>
+                    <exclusion>
+                      <groupId>io.locker</groupId>
+                      <artifactId>*</artifactId>
+                    </exclusion>
+                    <exclusion>
+                      <groupId>com.fasterxml.jackson.core</groupId>
+                      <artifactId>*</artifactId>
+                    </exclusion>
+                    <exclusion>
+                      <groupId>com.google.code.gson</groupId>
+                      <artifactId>*</artifactId>
+                    </exclusion>
+                    <exclusion>
+                      <groupId>com.google.errorprone</groupId>
+                      <artifactId>*</artifactId>
+                    </exclusion>
+                    <exclusion>
+                      <groupId>org.reactivestreams</groupId>
+                      <artifactId>*</artifactId>
+                    </exclusion>
+                    <exclusion>
+                      <groupId>org.slf4j</groupId>
+                      <artifactId>*</artifactId>
+                    </exclusion>
+                  </exclusions>
+                </dependency>
+              </additionalClasspathDependencies>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <profile>
-      <!-- Runs the tests of jobs, MVC, MyBatis and JPA again with the newest Boot, whose Hibernate has another SPI. -->
-      <id>newest-boot</id>
+      <!-- Runs the tests of jobs, MVC, MyBatis and JPA again on the oldest Boot, whose Hibernate has another SPI. -->
+      <id>oldest-boot</id>
       <build>
         <plugins>
           <plugin>
@@ -587,7 +685,7 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>
               <execution>
-                <id>newest-boot</id>
+                <id>oldest-boot</id>
                 <goals>
                   <goal>test</goal>
                 </goals>
@@ -597,51 +695,12 @@
                     <include>**/LockedMvc*Test.java</include>
                     <include>**/LockedMyBatisTest.java</include>
                     <include>**/LockedJobScheduleTest.java</include>
+                    <include>**/LockerAutoConfigurationTest.java</include>
                   </includes>
-                  <reportNameSuffix>newest-boot</reportNameSuffix>
+                  <reportNameSuffix>oldest-boot</reportNameSuffix>
                   <classpathDependencyExcludes>
-                    <exclude>org.springframework</exclude>
-                    <exclude>org.springframework.boot</exclude>
-                    <exclude>org.springframework.data</exclude>
-                    <exclude>org.hibernate.*</exclude>
-                    <exclude>jakarta.persistence</exclude>
-                    <exclude>jakarta.servlet</exclude>
-                    <exclude>org.apache.tomcat.embed</exclude>
-                    <exclude>org.jboss.logging</exclude>
+                    <exclude>org.springframework.boot:spring-boot-health</exclude>
                   </classpathDependencyExcludes>
-                  <additionalClasspathDependencies>
-                    <dependency>
-                      <groupId>org.springframework.boot</groupId>
-                      <artifactId>spring-boot-starter-data-jpa</artifactId>
-                      <version>${newest-boot.version}</version>
-                      <exclusions>
-                        <exclusion>
-                          <groupId>org.springframework.boot</groupId>
-                          <artifactId>spring-boot-starter-logging</artifactId>
-                        </exclusion>
-                      </exclusions>
-                    </dependency>
-                    <dependency>
-                      <groupId>org.springframework.boot</groupId>
-                      <artifactId>spring-boot-webmvc</artifactId>
-                      <version>${newest-boot.version}</version>
-                    </dependency>
-                    <dependency>
-                      <groupId>org.springframework.boot</groupId>
-                      <artifactId>spring-boot-test</artifactId>
-                      <version>${newest-boot.version}</version>
-                    </dependency>
-                    <dependency>
-                      <groupId>jakarta.servlet</groupId>
-                      <artifactId>jakarta.servlet-api</artifactId>
-                      <version>${newest-servlet.version}</version>
-                    </dependency>
-                    <dependency>
-                      <groupId>org.apache.tomcat.embed</groupId>
-                      <artifactId>tomcat-embed-core</artifactId>
-                      <version>${tomcat.version}</version>
-                    </dependency>
-                  </additionalClasspathDependencies>
                 </configuration>
               </execution>
             </executions>

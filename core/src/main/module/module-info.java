@@ -25,6 +25,7 @@ module io.locker.core {
     exports io.locker.internal.store;
     exports io.locker.internal.text;
     exports io.locker.internal.tls;
+    exports io.locker.internal.work;
     exports io.locker.jobs;
     exports io.locker.jobs.history;
     exports io.locker.jobs.scheduling;

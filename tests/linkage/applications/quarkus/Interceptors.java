@@ -9,8 +9,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.Transactional;
-import jakarta.validation.ConstraintViolationException;
-import jakarta.validation.constraints.NotNull;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +17,7 @@ import org.eclipse.microprofile.faulttolerance.Retry;
 import org.eclipse.microprofile.faulttolerance.Timeout;
 import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
 
-/** Fault tolerance and validation enclose the lock, and the lock encloses the transaction. */
+/** Fault tolerance encloses the lock, and the lock encloses the transaction. */
 @ApplicationScoped
 public class Interceptors implements Main.Style {
     private final List<Object> tokens = new ArrayList<>();
@@ -48,9 +46,6 @@ public class Interceptors implements Main.Style {
     @Locked("taken")
     @Timeout(100)
     void timesOut() {}
-
-    @Locked("{name}")
-    void validated(@NotNull String name, @NotNull String other) {}
 
     @Locked("retried")
     @Retry(maxRetries = 2, jitter = 0)
@@ -95,8 +90,6 @@ public class Interceptors implements Main.Style {
         try (Hold busy = locker.lock("taken").acquire()) {
             Expect.equal("later", fallsBack());
             Expect.failure(TimeoutException.class, this::timesOut);
-            Expect.failure(ConstraintViolationException.class, () -> validated("taken", null));
-            Expect.failure(ConstraintViolationException.class, () -> validated(null, "other"));
         }
         Expect.equal("holds=3 transactions=3", distinctOf(this::retried));
         Expect.equal("free", Expect.stateOf(locker, "retried"));

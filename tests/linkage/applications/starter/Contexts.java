@@ -3,7 +3,6 @@ package program;
 import io.locker.spring.boot.LockerAutoConfiguration;
 import java.util.HashMap;
 import java.util.Map;
-import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.annotation.AnnotatedBeanDefinitionReader;
 import org.springframework.context.support.GenericApplicationContext;
@@ -11,8 +10,6 @@ import org.springframework.core.env.MapPropertySource;
 
 /** Starts contexts that have the starter's auto-configuration, and none of Boot's. */
 final class Contexts {
-    static final boolean BEFORE_BOOT_34 = SpringBootVersion.getVersion().matches("3\\.[23]\\..*");
-
     private Contexts() {}
 
     @ImportAutoConfiguration(LockerAutoConfiguration.class)

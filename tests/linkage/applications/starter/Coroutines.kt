@@ -41,7 +41,7 @@ private val firstRun = CompletableFuture<String>()
 /** A job that is a suspending function. */
 @Configuration(proxyBeanMethods = false)
 @EnableScheduling
-class SuspendingJob : Style.SinceBoot34 {
+class SuspendingJob : Style {
     @Component
     open class Service(private val locker: Locker) {
         @Scheduled(fixedDelayString = "PT1H")

@@ -13,12 +13,7 @@ public final class Main {
         List<Class<?>> standalone = new ArrayList<>();
         for (String name : styles) {
             Class<?> style = Class.forName("program." + name);
-            if (Contexts.BEFORE_BOOT_34 && Style.SinceBoot34.class.isAssignableFrom(style)) {
-                Exception refusal = Expect.failure(IllegalStateException.class, () -> Contexts.start(style));
-                Expect.equal(true, refusal.getMessage().startsWith("@LockedJob cannot be applied"));
-            } else {
-                (Standalone.class.isAssignableFrom(style) ? standalone : beans).add(style);
-            }
+            (Standalone.class.isAssignableFrom(style) ? standalone : beans).add(style);
         }
         // The context starts first, so that its jobs' first ticks come while the other styles run.
         try (GenericApplicationContext shared = beans.isEmpty() ? null : Contexts.start(beans.toArray(Class[]::new))) {

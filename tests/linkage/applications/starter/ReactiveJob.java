@@ -14,7 +14,7 @@ import reactor.core.publisher.Mono;
 /** A job that returns a {@code Mono}. */
 @Configuration(proxyBeanMethods = false)
 @EnableScheduling
-class ReactiveJob implements Style.SinceBoot34 {
+class ReactiveJob implements Style {
     private static final CompletableFuture<String> RUN = new CompletableFuture<>();
 
     @Component

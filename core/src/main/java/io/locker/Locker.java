@@ -143,7 +143,7 @@ public final class Locker implements AutoCloseable {
         Objects.requireNonNull(options, "options");
         BackendUri parsed = BackendUri.parse(uri);
         OpenRequest request = new OpenRequest(parsed, options.requestTimeout(), options.time());
-        return using(Startup.open(request, BackendProviderLookup.forScheme(parsed)::open), options);
+        return open(request, BackendProviderLookup.forScheme(parsed), options, () -> false);
     }
 
     /**
@@ -178,7 +178,15 @@ public final class Locker implements AutoCloseable {
         }
         PasswordSupplier supplier = PasswordSupplier.prefetch(password, options.requestTimeout(), options.time());
         OpenRequest request = new OpenRequest(parsed, options.requestTimeout(), options.time(), supplier);
-        return using(Startup.open(request, provider::open), options, supplier::isRenewing);
+        return open(request, provider, options, supplier::isRenewing);
+    }
+
+    /** A provider fails unless it reaches its backend. */
+    private static Locker open(
+            OpenRequest request, BackendProvider provider, LockerOptions options, BooleanSupplier renewsPassword) {
+        Locker locker = using(Startup.open(request, provider::open), options, renewsPassword);
+        locker.client.markReached();
+        return locker;
     }
 
     /**
@@ -615,6 +623,10 @@ public final class Locker implements AutoCloseable {
      * {@link Loss.Reason#CLOSED}, and waiting callers get a {@link BackendUnavailableException}. Each of the three
      * steps gives up when the backend has made no progress for one request timeout. A lock with a minimum hold time
      * stays taken until that time has elapsed. A second call does nothing.
+     *
+     * <p>Work that Locker runs, such as the body of {@code run}, of a job, of a leader or of a shard, is interrupted,
+     * and keeps its lock until it has ended or has reached its {@code maxHold}. This method waits for such work for at
+     * most one request timeout, unless the work itself calls it. The client then finishes closing in the background.
      */
     @Override
     public void close() {
@@ -622,10 +634,11 @@ public final class Locker implements AutoCloseable {
     }
 
     /**
-     * Closes this client without releasing its locks, for a shutdown during which work under a lock is still running.
-     * Holds are lost with {@link Loss.Reason#CLOSED}, and waiting callers get a {@link BackendUnavailableException}.
-     * The locks stay taken until their leases expire, as after a crash, which gives the work that long to stop. The
-     * backend is closed in the background when the longest lease has passed. Does nothing if this client is closed.
+     * Closes this client without releasing its locks, for a shutdown during which work under a hold from
+     * {@code acquire} is still running. Holds are lost with {@link Loss.Reason#CLOSED}, and waiting callers get a
+     * {@link BackendUnavailableException}. The locks stay taken until their leases expire, as after a crash, which
+     * gives the work that long to stop. The backend is closed in the background when the longest lease has passed. Does
+     * nothing if this client is closed.
      */
     public void abandon() {
         client.abandon();

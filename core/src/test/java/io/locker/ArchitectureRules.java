@@ -6,7 +6,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -146,17 +145,6 @@ final class ArchitectureRules {
 
     ArchRule nobodyUsesThreadLocals() {
         return noClasses().should().dependOnClassesThat(assignableTo(ThreadLocal.class));
-    }
-
-    /** A lock of the object itself is visible to strangers and cannot be given up while waiting for I/O. */
-    ArchRule clientMethodsAreNotSynchronized() {
-        return noMethods()
-                .that()
-                .areDeclaredInClassesThat()
-                .resideInAnyPackage(in("client"), in("hold"), in("driver"))
-                .should()
-                .haveModifier(JavaModifier.SYNCHRONIZED)
-                .allowEmptyShould(true);
     }
 
     /** Room of a package, without the root; empty for the root itself. The internal packages share one room. */

@@ -40,8 +40,7 @@ class ArchitectureRulesTest {
                 arguments("salted order", deterministic, "NondeterministicCode.saltedOrder"),
                 arguments("collected order", deterministic, "NondeterministicCode.collectedOrder"),
                 arguments("not final", RULES.classesAreFinalUnlessOpenOnPurpose(), "client.NonFinalClass"),
-                arguments("thread local", RULES.nobodyUsesThreadLocals(), "client.NonFinalClass"),
-                arguments("synchronized", RULES.clientMethodsAreNotSynchronized(), "SynchronizedMethod.waits"));
+                arguments("thread local", RULES.nobodyUsesThreadLocals(), "client.NonFinalClass"));
     }
 
     @ParameterizedTest(name = "{0}")

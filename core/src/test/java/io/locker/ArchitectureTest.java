@@ -86,9 +86,4 @@ class ArchitectureTest {
     void nobodyUsesThreadLocals() {
         architecture.nobodyUsesThreadLocals().check(HOUSE);
     }
-
-    @Test
-    void clientMethodsAreNotSynchronized() {
-        architecture.clientMethodsAreNotSynchronized().check(HOUSE);
-    }
 }

@@ -134,6 +134,8 @@ class NullArgumentsTest {
         DistributedLock.Body<String> body = hold -> "done";
         samples.add((DistributedLock.LockedAction<RuntimeException>) hold -> {});
         samples.add((DistributedLock.LockedSupplier<String, RuntimeException>) hold -> "done");
+        samples.add((MultiLock.LockedAction<RuntimeException>) holds -> {});
+        samples.add((MultiLock.LockedSupplier<String, RuntimeException>) holds -> "done");
         Runnable act = () -> {};
         samples.addAll(List.of(TimeUnit.SECONDS, WorkerOptions.defaults()));
         samples.addAll(

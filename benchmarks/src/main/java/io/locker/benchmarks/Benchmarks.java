@@ -16,6 +16,7 @@ import io.locker.benchmarks.merged.MergeTrial;
 import io.locker.benchmarks.peers.FirstLockTrial;
 import io.locker.benchmarks.peers.LibrariesTrial;
 import io.locker.benchmarks.peers.MultiLockTrial;
+import io.locker.benchmarks.transactions.TransactionsTrial;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -54,8 +55,9 @@ public final class Benchmarks {
         kinds.put("growth", new Kind("the cost of each operation at two sizes", GrowthTrial::new));
         kinds.put("guard", new Kind("an uncontended guard, compared with another version", GuardTrial::new));
         kinds.put("orders", new Kind("large orders on PostgreSQL, compared with row locks", OrdersTrial::new));
+        kinds.put("transactions", new Kind("a guarded transaction, compared with other locks", TransactionsTrial::new));
         kinds.put("faults", new Kind("fault tolerance, compared with Redisson and Curator", FaultMatrixTrial::new));
-        kinds.put("forgetting", new Kind("second holders after failovers and restarts of Redis", ForgettingTrial::new));
+        kinds.put("forgetting", new Kind("second holders after failovers and restarts", ForgettingTrial::new));
         return kinds;
     }
 
@@ -121,7 +123,7 @@ public final class Benchmarks {
     private static String usage() {
         StringBuilder text = new StringBuilder("Specify a benchmark:\n");
         KINDS.forEach((name, kind) -> text.append("  ")
-                .append(String.format("%-11s ", name))
+                .append(String.format("%-12s ", name))
                 .append(kind.shows())
                 .append('\n'));
         return text.append("Settings have the form --seconds=10. Add --help to a benchmark's name to list them.")

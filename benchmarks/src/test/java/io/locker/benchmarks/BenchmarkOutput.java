@@ -23,8 +23,8 @@ final class BenchmarkOutput {
 
     /** Returns the settings that name a directory. Some benchmarks have only servers, which use a temporary one. */
     static List<String> placesOf(String name) {
-        boolean onlyServers =
-                List.of("failover", "multi-locks", "orders", "features").contains(name);
+        boolean onlyServers = List.of("failover", "multi-locks", "orders", "transactions", "features")
+                .contains(name);
         return onlyServers ? List.of("--results=") : List.of("--results=", "--directory=");
     }
 }

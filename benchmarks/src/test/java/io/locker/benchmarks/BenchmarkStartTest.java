@@ -15,7 +15,8 @@ class BenchmarkStartTest {
 
     @Test
     void aFirstLockIsMeasured() throws Exception {
-        assertThat(BenchmarkOutput.of(temp, "first-lock", "--rounds=1", "--peers=locker-h2"))
-                .containsPattern("locker-h2.u0009COLD.u0009FIRST_LOCK_MILLIS.u0009[1-9]");
+        assertThat(BenchmarkOutput.of(temp, "first-lock", "--rounds=1", "--peers=locker-h2,spring-h2"))
+                .containsPattern("locker-h2.u0009COLD.u0009FIRST_LOCK_MILLIS.u0009[1-9]")
+                .containsPattern("spring-h2.u0009COLD.u0009FIRST_LOCK_MILLIS.u0009[1-9]");
     }
 }

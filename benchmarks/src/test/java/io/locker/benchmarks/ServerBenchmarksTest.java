@@ -58,6 +58,18 @@ class ServerBenchmarksTest {
     }
 
     @Test
+    void aGuardedTransactionIsMeasuredBesideItsPeers() throws Exception {
+        assertThat(BenchmarkOutput.of(
+                        temp,
+                        "transactions",
+                        "--setups=postgresql,mariadb,redis",
+                        "--rounds=1",
+                        "--millis=1",
+                        "--warmup-millis=1"))
+                .contains("`pg_advisory_xact_lock`", "`GET_LOCK`", "Redisson's `RLock`", "with `guard = true`");
+    }
+
+    @Test
     void theHoldsLostInAFailoverAreCounted() throws Exception {
         assertThat(BenchmarkOutput.of(temp, "failover", "--clients=2", "--sessions=6", "--locks=60", "--kills=1"))
                 .contains("2 clients hold 60 locks in 6 sessions")

@@ -42,7 +42,7 @@ public final class Main {
 
     private static int dispatch(String... words) throws InterruptedException {
         List<String> all = List.of(words);
-        boolean isRun = !all.isEmpty() && all.get(0).equals("run");
+        boolean isRun = !all.isEmpty() && all.getFirst().equals("run");
         if (isRun && (all.contains("--") || !(all.contains("--help") || all.contains("-h")))) {
             return RunCommand.run(all.subList(1, all.size()));
         }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AcquireOptions {
     private static final Duration LONGEST = Duration.ofDays(3650);
-    private static final AcquireOptions DEFAULTS =
-            new AcquireOptions(null, null, null, Duration.ZERO, new ClaimSettings(true, Waiting.queue(), "", "", ""));
+    private static final AcquireOptions DEFAULTS = new AcquireOptions(
+            null, null, null, Duration.ZERO, new ClaimSettings(true, Waiting.queue(), "", "", "", Failures.USUAL));
 
     private final @Nullable Duration within;
     private final @Nullable Duration lease;
@@ -32,7 +32,13 @@ public final class AcquireOptions {
     private final Duration holdAtLeast;
     private final ClaimSettings settings;
 
-    private record ClaimSettings(boolean renewal, Waiting waiting, String purpose, String actor, String nameTemplate) {}
+    private record ClaimSettings(
+            boolean renewal, Waiting waiting, String purpose, String actor, String nameTemplate, Failures failures) {}
+
+    /** The settings that concern a loss or a failover. */
+    private record Failures(boolean interruptOnLoss, boolean waitOutPause, boolean leaseLengthensPause) {
+        static final Failures USUAL = new Failures(true, false, true);
+    }
 
     private AcquireOptions(
             @Nullable Duration within,
@@ -134,8 +140,8 @@ public final class AcquireOptions {
      * @return a modified copy
      */
     public AcquireOptions withoutRenewal() {
-        return with(
-                new ClaimSettings(false, settings.waiting, settings.purpose, settings.actor, settings.nameTemplate));
+        return with(new ClaimSettings(
+                false, settings.waiting, settings.purpose, settings.actor, settings.nameTemplate, settings.failures));
     }
 
     /**
@@ -146,8 +152,8 @@ public final class AcquireOptions {
      */
     public AcquireOptions waiting(Waiting waiting) {
         Objects.requireNonNull(waiting, "waiting");
-        return with(
-                new ClaimSettings(settings.renewal, waiting, settings.purpose, settings.actor, settings.nameTemplate));
+        return with(new ClaimSettings(
+                settings.renewal, waiting, settings.purpose, settings.actor, settings.nameTemplate, settings.failures));
     }
 
     /**
@@ -159,7 +165,12 @@ public final class AcquireOptions {
      */
     public AcquireOptions purpose(String purpose) {
         return with(new ClaimSettings(
-                settings.renewal, settings.waiting, line("purpose", purpose), settings.actor, settings.nameTemplate));
+                settings.renewal,
+                settings.waiting,
+                line("purpose", purpose),
+                settings.actor,
+                settings.nameTemplate,
+                settings.failures));
     }
 
     /**
@@ -179,7 +190,12 @@ public final class AcquireOptions {
      */
     public AcquireOptions actor(String actor) {
         return with(new ClaimSettings(
-                settings.renewal, settings.waiting, settings.purpose, line("actor", actor), settings.nameTemplate));
+                settings.renewal,
+                settings.waiting,
+                settings.purpose,
+                line("actor", actor),
+                settings.nameTemplate,
+                settings.failures));
     }
 
     /**
@@ -196,7 +212,48 @@ public final class AcquireOptions {
                 settings.waiting,
                 settings.purpose,
                 settings.actor,
-                line("nameTemplate", nameTemplate)));
+                line("nameTemplate", nameTemplate),
+                settings.failures));
+    }
+
+    /**
+     * Sets whether a loss interrupts the body of {@code run}, {@code supply}, {@code call} or a job. Turn this off if
+     * the body uses a {@link java.nio.channels.FileChannel} that other threads share, because an interrupt closes the
+     * channel for all of them. The caller still gets a {@link LockLostException} when the body has ended.
+     *
+     * <p>A client whose store is an H2 file never interrupts at a loss, because H2 has such a channel.
+     *
+     * @param interrupt false to let the body run on; the default is true
+     * @return a modified copy
+     */
+    public AcquireOptions interruptOnLoss(boolean interrupt) {
+        return with(new Failures(interrupt, settings.failures.waitOutPause, settings.failures.leaseLengthensPause));
+    }
+
+    /**
+     * Sets whether the call waits until a pause of grants is over, which a store makes after a failover. This suits
+     * scheduled work, which nobody repeats. The limit of the wait then concerns only other holders: if nothing but the
+     * pause has kept the lock from the caller, the call begins again when the pause ends. Prefer {@code acquire} with a
+     * limit of zero to {@code tryAcquire}, which an interrupt does not end.
+     *
+     * @param waits true to wait; by default, such a call throws {@link BackendUnavailableException}
+     * @return a modified copy
+     */
+    public AcquireOptions waitOutPause(boolean waits) {
+        return with(new Failures(settings.failures.interruptOnLoss, waits, settings.failures.leaseLengthensPause));
+    }
+
+    /**
+     * Sets whether a pause of grants after a failover lasts for this hold's lease. Such a pause stops all locks of the
+     * store, so that holders whom it has forgotten can stop. Turn this off for a long lease whose work would not stop
+     * at a loss anyway. The hold then counts like one with the client's lease, and a failover can give it a second
+     * holder.
+     *
+     * @param lengthens false to leave the lease out; the default is true
+     * @return a modified copy
+     */
+    public AcquireOptions leaseLengthensPause(boolean lengthens) {
+        return with(new Failures(settings.failures.interruptOnLoss, settings.failures.waitOutPause, lengthens));
     }
 
     private static String line(String what, String text) {
@@ -208,6 +265,11 @@ public final class AcquireOptions {
                     + " or unpaired surrogates. option=" + what + " length=" + text.length());
         }
         return text;
+    }
+
+    private AcquireOptions with(Failures changed) {
+        return with(new ClaimSettings(
+                settings.renewal, settings.waiting, settings.purpose, settings.actor, settings.nameTemplate, changed));
     }
 
     private AcquireOptions with(ClaimSettings changed) {
@@ -303,5 +365,32 @@ public final class AcquireOptions {
      */
     public String nameTemplate() {
         return settings.nameTemplate;
+    }
+
+    /**
+     * Returns whether a loss interrupts the body.
+     *
+     * @return true unless the interrupt was turned off
+     */
+    public boolean interruptOnLoss() {
+        return settings.failures.interruptOnLoss;
+    }
+
+    /**
+     * Returns whether the call waits until a pause of grants is over.
+     *
+     * @return false unless that was turned on
+     */
+    public boolean waitOutPause() {
+        return settings.failures.waitOutPause;
+    }
+
+    /**
+     * Returns whether a pause of grants lasts for this hold's lease.
+     *
+     * @return true unless that was turned off
+     */
+    public boolean leaseLengthensPause() {
+        return settings.failures.leaseLengthensPause;
     }
 }

@@ -42,9 +42,9 @@ public interface Candidate extends AutoCloseable {
 
     /**
      * Leaves the election, and resigns if this candidate is the leader. Waits for the body to end and for the lock to
-     * be released, for at most one lease plus one request timeout; a body that runs longer no longer prevents other
-     * candidates from leading. Does not wait if called from the body. If the lock is granted concurrently, it is
-     * released in the background. Never throws; a second call only waits.
+     * be released, for at most one lease plus one request timeout; a body that runs longer keeps the lock until it
+     * ends. Does not wait if called from the body. If the lock is granted concurrently, it is released in the
+     * background. Never throws; a second call only waits.
      */
     @Override
     void close();

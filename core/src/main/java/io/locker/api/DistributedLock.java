@@ -8,7 +8,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
-import kotlin.internal.LowPriorityInOverloadResolution;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,8 +104,8 @@ public interface DistributedLock {
      *     the holder
      * @throws BackendUnavailableException if the backend could not be used; nothing is held. The client retries a
      *     {@linkplain BackendUnavailableException#mayPass() transient} failure until the wait ends, and queues again if
-     *     its session was lost. An unlimited wait fails on a transient failure only if this client has never opened a
-     *     session
+     *     its session was lost. An unlimited wait fails on a transient failure only if this client has never reached
+     *     its backend, not even when it was opened
      * @throws OutcomeUnknownException if the backend did not answer a request that it may have applied. The caller
      *     holds nothing, and may retry; the client withdraws the claim when the backend responds again
      * @throws DeadlockException if the options name an actor, and waiting would complete a cycle; nothing was changed
@@ -159,8 +158,8 @@ public interface DistributedLock {
     }
 
     /**
-     * Acquires the lock asynchronously. Cancelling the future withdraws the claim from the queue. If the lock is
-     * granted after the future was cancelled, it is released.
+     * Acquires the lock asynchronously. If the program ends the future, as with {@code cancel} or {@code orTimeout},
+     * the claim is withdrawn, and a lock that is granted too late is released.
      *
      * <p><b>A stage of the future must not block</b>, for example in {@link #acquire()}. The client completes all its
      * futures on one thread, so a stage deadlocks if it waits for a lock that has been granted to another future. The
@@ -234,7 +233,8 @@ public interface DistributedLock {
      * normal program logic. Each former holder's hold is reported as lost with {@link Loss.Reason#BROKEN}, and its
      * token is lower than the next holder's.
      *
-     * @param reason the explanation that former holders see; not empty, and without unpaired surrogates
+     * @param reason the explanation that former holders see; not blank, and without control characters or unpaired
+     *     surrogates
      * @return the state of the lock before it was broken
      * @throws BackendUnavailableException if the backend could not be used; nothing was changed
      * @throws OutcomeUnknownException if the outcome is unknown; the lock may have been broken
@@ -246,7 +246,8 @@ public interface DistributedLock {
      * backend checks the token and ends the grants in one atomic step, so a repeated call does not affect the next
      * holder. All grants of a shared lock end together.
      *
-     * @param reason the explanation for the old holder; not blank, and without unpaired surrogates
+     * @param reason the explanation for the old holder; not blank, and without control characters or unpaired
+     *     surrogates
      * @param token the {@linkplain LockInfo.Holder#token() token} that {@link #inspect()} reported
      * @return the state of the lock before it was broken, or empty if it is not held with this token. If the client had
      *     to repeat its request, the result may be empty because the first attempt broke the lock
@@ -319,11 +320,7 @@ public interface DistributedLock {
      * Runs an action while holding the lock, with the default options. Unlike {@code call}, this method does not
      * declare {@code Exception} unless the body does.
      *
-     * <p>In Kotlin, <code>lock.run { }</code> is the scope function, which takes no lock. A type argument selects this
-     * method: <code>lock.run&lt;Exception&gt; { hold -&gt; }</code>.
-     *
-     * <p>Without Kotlin's annotation {@code LowPriorityInOverloadResolution}, this method would hide the scope
-     * function. Java programs do not need Kotlin's library for the annotation.
+     * <p>Kotlin cannot infer the type of the exception, so write <code>lock.run&lt;Exception&gt; { hold -&gt; }</code>.
      *
      * @param body the work, which runs on the calling thread, and is interrupted if the hold is lost
      * @param <X> the checked exception of the body, if any
@@ -332,7 +329,6 @@ public interface DistributedLock {
      * @throws LockLostException if the hold was lost before the body ended; the thread does not stay interrupted
      * @throws LockException if {@link #acquire(AcquireOptions)} fails; the body has not run
      */
-    @LowPriorityInOverloadResolution
     default <X extends Exception> void run(LockedAction<X> body) throws X, InterruptedException {
         run(AcquireOptions.defaults(), body);
     }

@@ -1,9 +1,12 @@
 package io.locker.api;
 
+import io.locker.api.DistributedLock.LockedAction;
+import io.locker.api.DistributedLock.LockedSupplier;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A semaphore whose permits are held like locks, with a lease, a fencing token and a queue. The permits of a holder
@@ -95,5 +98,91 @@ public interface DistributedSemaphore {
         } catch (LockTimeoutException e) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Runs an action while holding permits, with the default options.
+     *
+     * @param permits the number of permits, from 1 to the limit
+     * @param body the work, which runs on the calling thread, and is interrupted if a hold is lost
+     * @param <X> the checked exception of the body, if any
+     * @throws X if the body throws it; nothing is held
+     * @throws InterruptedException if interrupted while waiting; the body has not run
+     * @throws LockLostException if a hold was lost before the body ended; the thread does not stay interrupted
+     * @throws LockException if the acquire fails; the body has not run
+     */
+    default <X extends Exception> void run(int permits, LockedAction<X> body) throws X, InterruptedException {
+        run(permits, AcquireOptions.defaults(), body);
+    }
+
+    /**
+     * Runs an action while holding permits.
+     *
+     * @param permits the number of permits, from 1 to the limit
+     * @param options the options for acquiring and holding permits
+     * @param body the work, which runs on the calling thread, and is interrupted if a hold is lost
+     * @param <X> the checked exception of the body, if any
+     * @throws X if the body throws it; nothing is held
+     * @throws InterruptedException if interrupted while waiting; the body has not run
+     * @throws LockLostException if a hold was lost before the body ended; the thread does not stay interrupted
+     * @throws LockException if the acquire fails; the body has not run
+     */
+    default <X extends Exception> void run(int permits, AcquireOptions options, LockedAction<X> body)
+            throws X, InterruptedException {
+        Objects.requireNonNull(body, "body");
+        this.<Boolean, X>supply(permits, options, hold -> {
+            body.run(hold);
+            return true;
+        });
+    }
+
+    /**
+     * Computes a result while holding permits, with the default options.
+     *
+     * @param permits the number of permits, from 1 to the limit
+     * @param body the work, which runs on the calling thread, and is interrupted if a hold is lost
+     * @param <R> the type of the result
+     * @param <X> the checked exception of the body, if any
+     * @return the result of the body
+     * @throws X if the body throws it; nothing is held
+     * @throws InterruptedException if interrupted while waiting; the body has not run
+     * @throws LockLostException if a hold was lost before the body ended; the thread does not stay interrupted
+     * @throws LockException if the acquire fails; the body has not run
+     */
+    default <R extends @Nullable Object, X extends Exception> R supply(int permits, LockedSupplier<R, X> body)
+            throws X, InterruptedException {
+        return supply(permits, AcquireOptions.defaults(), body);
+    }
+
+    /**
+     * Computes a result while holding permits.
+     *
+     * @param permits the number of permits, from 1 to the limit
+     * @param options the options for acquiring and holding permits
+     * @param body the work, which runs on the calling thread, and is interrupted if a hold is lost
+     * @param <R> the type of the result
+     * @param <X> the checked exception of the body, if any
+     * @return the result of the body
+     * @throws X if the body throws it; nothing is held
+     * @throws InterruptedException if interrupted while waiting; the body has not run
+     * @throws LockLostException if a hold was lost before the body ended; the thread does not stay interrupted
+     * @throws LockException if the acquire fails; the body has not run
+     */
+    <R extends @Nullable Object, X extends Exception> R supply(
+            int permits, AcquireOptions options, LockedSupplier<R, X> body) throws X, InterruptedException;
+
+    /**
+     * Runs an action while holding one permit, with the default options. In Kotlin, this method hides the scope
+     * function <code>run { }</code>, which would take no permit.
+     *
+     * @param body the work, which runs on the calling thread, and is interrupted if a hold is lost
+     * @param <X> the checked exception of the body, if any
+     * @throws X if the body throws it; nothing is held
+     * @throws InterruptedException if interrupted while waiting; the body has not run
+     * @throws LockLostException if a hold was lost before the body ended; the thread does not stay interrupted
+     * @throws LockException if the acquire fails; the body has not run
+     */
+    default <X extends Exception> void run(LockedAction<X> body) throws X, InterruptedException {
+        run(1, body);
     }
 }

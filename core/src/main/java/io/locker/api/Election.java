@@ -131,8 +131,8 @@ public interface Election {
          * Does the work of the leader. The candidate leads until this method returns or throws. If the leadership
          * {@linkplain Leadership#end() ends} earlier, the calling thread is interrupted.
          *
-         * <p>If the candidate resigned, handed over or left, the next leader starts when this method returns, or after
-         * one lease at the latest. If the leadership was lost, the next leader may have started already.
+         * <p>If the candidate resigned, handed over or left, the next leader starts when this method returns. If the
+         * leadership was lost, the next leader may have started already.
          *
          * @param leadership the current leadership, which provides the token
          * @throws Exception if the work fails; the exception is logged, and the next candidate leads

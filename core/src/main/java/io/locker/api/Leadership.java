@@ -17,8 +17,8 @@ public interface Leadership {
 
     /**
      * Returns the underlying hold, for guards and for calling {@link Hold#check()} between the steps of a long task.
-     * After the candidate gives up the leadership, the hold stays valid until the body ends, for at most one lease, so
-     * that the body can finish its last step.
+     * After the candidate gives up the leadership, the hold stays valid until the body ends, so that the body can
+     * finish its last step.
      *
      * @return the hold. It belongs to the election: releasing it {@linkplain #resign() resigns}, and methods that would
      *     change it throw {@link IllegalStateException}
@@ -58,17 +58,16 @@ public interface Leadership {
     LeadershipEnd awaitEnd() throws InterruptedException;
 
     /**
-     * Gives up the leadership. The next candidate leads when the body ends, or after one lease at the latest. This
-     * candidate rejoins at the end of the queue. Does not wait, and does nothing if the leadership has already ended.
+     * Gives up the leadership. The next candidate leads when the body has ended. This candidate rejoins at the end of
+     * the queue. Does not wait, and does nothing if the leadership has already ended.
      */
     void resign();
 
     /**
      * Gives up the leadership in favor of a waiting candidate. Each of the other candidates yields to the successor
      * once. If the successor has left in the meantime, the next in line leads. If it has died, the hand-over is delayed
-     * until its lease expires. If this leader's body does not end within one lease, the next in line leads, as after
-     * {@link #resign()}. Close this candidate before the client is closed or the process exits, because the successor
-     * is recorded only after the body has ended.
+     * until its lease expires. The hand-over waits until this leader's body has ended. Close this candidate before the
+     * client is closed or the process exits, because the successor is recorded only after the body has ended.
      *
      * <p>Checks with one request to the backend that the candidate is waiting, and does not wait for it to take over.
      *

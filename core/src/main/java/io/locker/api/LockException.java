@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 public abstract sealed class LockException extends RuntimeException
         permits LockTimeoutException,
                 LockLostException,
+                CommittedDespiteLossException,
                 BackendUnavailableException,
                 OutcomeUnknownException,
                 LimitReachedException,

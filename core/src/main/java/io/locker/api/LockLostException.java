@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Thrown when a hold was lost while it was in use. Work done since the loss may overlap with the next holder's work,
  * except at resources that check the {@linkplain Loss#token() token}.
+ *
+ * <p>From an annotated method that has its own transaction, it means that this transaction was rolled back, or never
+ * began. After a commit, such a method returns, or throws a {@link CommittedDespiteLossException}.
  */
 public final class LockLostException extends LockException {
     private static final long serialVersionUID = 1L;

@@ -43,4 +43,10 @@ public interface LockObserver {
     default CandidateObserver joined(LockName election) {
         return status -> {};
     }
+
+    /**
+     * Called when a database's guard, while it checks a hold of this client, has ended the session of an earlier holder
+     * that was frozen inside its transaction. Runs on the thread that the client reserves for observers.
+     */
+    default void frozenTransactionEnded() {}
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A set of locks that are acquired together: either all of them or none.
@@ -67,8 +68,9 @@ public interface MultiLock {
     }
 
     /**
-     * Acquires all locks asynchronously. Cancelling the future ends the wait, and releases the locks that were taken. A
-     * stage of the future must not block, as {@link DistributedLock#acquireAsync(AcquireOptions)} explains.
+     * Acquires all locks asynchronously. If the program ends the future in any way, the wait ends, and the locks that
+     * were taken are released. A stage of the future must not block, as
+     * {@link DistributedLock#acquireAsync(AcquireOptions)} explains.
      *
      * @param options the maximum total wait, and the options for the holds
      * @return a future of the holds; completes exceptionally with the exception that {@link #acquire(AcquireOptions)}
@@ -99,5 +101,106 @@ public interface MultiLock {
         } catch (LockTimeoutException e) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Runs an action while holding all locks, with the default options.
+     *
+     * @param body the work, which runs on the calling thread, and is interrupted if a hold is lost
+     * @param <X> the checked exception of the body, if any
+     * @throws X if the body throws it; nothing is held
+     * @throws InterruptedException if interrupted while waiting; the body has not run
+     * @throws LockLostException if a hold was lost before the body ended; the thread does not stay interrupted
+     * @throws LockException if the acquire fails; the body has not run
+     */
+    default <X extends Exception> void run(LockedAction<X> body) throws X, InterruptedException {
+        run(AcquireOptions.defaults(), body);
+    }
+
+    /**
+     * Runs an action while holding all locks.
+     *
+     * @param options the options for acquiring and holding all locks
+     * @param body the work, which runs on the calling thread, and is interrupted if a hold is lost
+     * @param <X> the checked exception of the body, if any
+     * @throws X if the body throws it; nothing is held
+     * @throws InterruptedException if interrupted while waiting; the body has not run
+     * @throws LockLostException if a hold was lost before the body ended; the thread does not stay interrupted
+     * @throws LockException if the acquire fails; the body has not run
+     */
+    default <X extends Exception> void run(AcquireOptions options, LockedAction<X> body)
+            throws X, InterruptedException {
+        Objects.requireNonNull(body, "body");
+        this.<Boolean, X>supply(options, hold -> {
+            body.run(hold);
+            return true;
+        });
+    }
+
+    /**
+     * Computes a result while holding all locks, with the default options.
+     *
+     * @param body the work, which runs on the calling thread, and is interrupted if a hold is lost
+     * @param <R> the type of the result
+     * @param <X> the checked exception of the body, if any
+     * @return the result of the body
+     * @throws X if the body throws it; nothing is held
+     * @throws InterruptedException if interrupted while waiting; the body has not run
+     * @throws LockLostException if a hold was lost before the body ended; the thread does not stay interrupted
+     * @throws LockException if the acquire fails; the body has not run
+     */
+    default <R extends @Nullable Object, X extends Exception> R supply(LockedSupplier<R, X> body)
+            throws X, InterruptedException {
+        return supply(AcquireOptions.defaults(), body);
+    }
+
+    /**
+     * Computes a result while holding all locks.
+     *
+     * @param options the options for acquiring and holding all locks
+     * @param body the work, which runs on the calling thread, and is interrupted if a hold is lost
+     * @param <R> the type of the result
+     * @param <X> the checked exception of the body, if any
+     * @return the result of the body
+     * @throws X if the body throws it; nothing is held
+     * @throws InterruptedException if interrupted while waiting; the body has not run
+     * @throws LockLostException if a hold was lost before the body ended; the thread does not stay interrupted
+     * @throws LockException if the acquire fails; the body has not run
+     */
+    <R extends @Nullable Object, X extends Exception> R supply(AcquireOptions options, LockedSupplier<R, X> body)
+            throws X, InterruptedException;
+
+    /**
+     * An action that runs while all locks are held and returns no result.
+     *
+     * @param <X> the checked exception that it throws
+     */
+    @FunctionalInterface
+    interface LockedAction<X extends Exception> {
+        /**
+         * Runs the action while the locks are held.
+         *
+         * @param holds the holds, which are released afterwards
+         * @throws X if the work fails
+         */
+        void run(MultiHold holds) throws X;
+    }
+
+    /**
+     * A computation that runs while all locks are held and returns a result.
+     *
+     * @param <R> the type of the result
+     * @param <X> the checked exception that it throws
+     */
+    @FunctionalInterface
+    interface LockedSupplier<R extends @Nullable Object, X extends Exception> {
+        /**
+         * Computes the result while the locks are held.
+         *
+         * @param holds the holds, which are released afterwards
+         * @return the result
+         * @throws X if the work fails
+         */
+        R compute(MultiHold holds) throws X;
     }
 }

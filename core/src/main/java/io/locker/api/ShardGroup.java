@@ -37,11 +37,22 @@ public interface ShardGroup {
     ShardGroup withLease(Duration lease);
 
     /**
-     * Joins the group in the background. The member uses at most two daemon threads. It keeps trying through failures
-     * of the backend, and logs them to {@code io.locker.shards}.
+     * Joins the group in the background, and runs a body for each shard that the member owns. The member keeps trying
+     * through failures of the backend, and logs them to {@code io.locker.shards}. Its threads are daemons.
      *
      * @param member the name that others see: 1 to 150 characters, not blank, without control characters; need not be
      *     unique, but while another client has a member of this name, the new one waits up to a lease before it joins
+     * @param body the work on one shard
+     * @return the member, to be closed before the client
+     * @throws IllegalArgumentException if the name is invalid
+     * @throws IllegalStateException if the client is closed
+     */
+    ShardMember join(String member, Body body);
+
+    /**
+     * Joins the group like {@link #join(String, Body)}, for a program that does the work on threads of its own.
+     *
+     * @param member the name that others see
      * @param listener the listener that starts and stops the work on each shard
      * @return the member, to be closed before the client
      * @throws IllegalArgumentException if the name is invalid
@@ -57,4 +68,22 @@ public interface ShardGroup {
      * @throws BackendUnavailableException if the backend did not respond; a retry is safe
      */
     Map<String, String> owners();
+
+    /** The work on one shard. */
+    @FunctionalInterface
+    interface Body {
+        /**
+         * Works on a shard, on a new thread. The thread is interrupted when the shard must move or is lost, and when
+         * the member leaves. A shard moves only when this method has ended; if the shard was lost, its next owner may
+         * have started already. If this method returns earlier, the member releases the shard, and may acquire it
+         * again.
+         *
+         * <p>If this method throws, the member backs off as after a failure of {@link ShardListener#gained}. It counts
+         * as having started successfully once it has run for 30 seconds.
+         *
+         * @param shard the shard that the member now owns
+         * @throws Exception if the work fails; the member logs it, and releases the shard for another attempt
+         */
+        void work(OwnedShard shard) throws Exception;
+    }
 }

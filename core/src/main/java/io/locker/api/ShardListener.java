@@ -1,14 +1,14 @@
 package io.locker.api;
 
 /**
- * A listener that is notified when a member gains or loses a shard. A member makes one call at a time, on a thread of
- * its own. Each call of {@link #gained} is followed by exactly one call of {@link #lost} for that shard.
+ * A listener that is notified when a member gains or loses a shard. Each call of {@link #gained} is followed by exactly
+ * one call of {@link #lost} for that shard, and the member releases the shard only when that call has returned.
  *
- * <p>A call must return within 30 seconds or one lease, whichever is longer. Otherwise the member releases all its
- * shards, and stays out of the group until the call returns.
+ * <p>A member usually makes one call at a time, on a thread of its own. After a loss, it calls {@link #lost} for all
+ * lost shards at once, each on another thread, so a listener must be thread-safe.
  *
- * <p>A member that is cut off loses all its shards at once, but calls {@link #lost} for one after the other. So the
- * work on each shard should watch {@link Hold#remaining()}, and stop by itself before the lease ends.
+ * <p>A call must return within 30 seconds or one lease, whichever is longer. Otherwise the member stops all its other
+ * shards at once, and stays out of the group until the call returns.
  */
 public interface ShardListener {
     /**

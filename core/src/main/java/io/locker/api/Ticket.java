@@ -35,9 +35,9 @@ public interface Ticket extends AutoCloseable {
     List<LockInfo.Holder> holdersInFront();
 
     /**
-     * Returns a future that completes with the hold when the lock is granted. Cancelling it is equivalent to
-     * {@link #cancel()}. It completes exceptionally with a {@link LockException} if the session ends while waiting, and
-     * with {@link java.util.concurrent.CancellationException} when cancelled.
+     * Returns a future that completes with the hold when the lock is granted. Cancelling or completing it is equivalent
+     * to {@link #cancel()}. It completes exceptionally with a {@link LockException} if the session ends while waiting,
+     * and with {@link java.util.concurrent.CancellationException} when cancelled.
      *
      * @return the same future each time
      */

@@ -1,9 +1,16 @@
 package io.locker.client;
 
+import io.locker.api.LockException;
+import io.locker.api.LockInfo;
 import io.locker.api.LockName;
+import io.locker.api.LockTimeoutException;
+import io.locker.driver.ClaimHandle;
+import io.locker.driver.ClientContext;
+import io.locker.hold.ClaimWaits;
 import io.locker.hold.HoldContext;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,4 +30,22 @@ record AcquireContext(
         @Nullable WaiterBacklog backlog,
         TimeoutSnapshots timeouts,
         long deadHolderCheckNanos,
-        Predicate<LockName> usesKeptGrant) {}
+        Predicate<LockName> usesKeptGrant) {
+
+    /** Returns the exception for a wait that has ended without a grant of its last claim. May query the backend. */
+    LockException timeout(LockName name, @Nullable ClaimHandle sent, Supplier<LockInfo> lock, long startedAt) {
+        ClientContext client = holds.client();
+        if (sent != null) {
+            // A queued claim does not fail with a write that the store refuses.
+            backend.refusedGrants()
+                    .onFailure(
+                            ClaimWaits.recentFailure(client, sent.driver()),
+                            client.time().nanos());
+        }
+        TimeoutSnapshots.Snapshot seen = timeouts.of(name, lock);
+        return backend.refusedGrants()
+                .explainTimeout(seen.lock(), startedAt - client.requestTimeout().toNanos())
+                .map(LockException.class::cast)
+                .orElseGet(() -> new LockTimeoutException(seen.lock(), seen.localHolder()));
+    }
+}

@@ -107,6 +107,15 @@ record AcquireParameters(
         return new AcquireParameters(name, demand, options, waitMode, keeping, isCandidate, true);
     }
 
+    /** Returns a copy whose template is the name of an election or a shard group, or as much of it as fits. */
+    AcquireParameters ofGroup(LockName group) {
+        String whole = group.value();
+        int length = Math.min(whole.length(), 200);
+        String template = whole.substring(0, Character.isHighSurrogate(whole.charAt(length - 1)) ? length - 1 : length);
+        return new AcquireParameters(
+                name, demand, options.nameTemplate(template), waitMode, keeping, isCandidate, isOfJob);
+    }
+
     /** Describes this acquire to observers. */
     ObservedClaim observed() {
         String template = options.nameTemplate();
@@ -141,6 +150,11 @@ record AcquireParameters(
         }
         Duration left = Duration.ofNanos(Math.max(1, longestWait() - nanos));
         return new AcquireParameters(name, demand, options.waitAtMost(left), waitMode, keeping, isCandidate, isOfJob);
+    }
+
+    /** Returns a copy whose maximum wait also covers a delay before its start. */
+    AcquireParameters prolongedBy(Duration delay) {
+        return after(-delay.toNanos());
     }
 
     /**

@@ -37,7 +37,7 @@ final class ClaimLimit {
         if (names.size() > free) {
             throw new LimitReachedException("The multi-lock would give the client too many locks, so it took none; use"
                     + " fewer names, release other locks, or raise LockerOptions.withMaxClaims. name="
-                    + names.get(0).value() + " names=" + names.size() + " inUse=" + (max - free) + " limit=" + max);
+                    + names.getFirst().value() + " names=" + names.size() + " inUse=" + (max - free) + " limit=" + max);
         }
     }
 

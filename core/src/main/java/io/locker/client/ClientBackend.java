@@ -20,6 +20,7 @@ import io.locker.internal.failure.SlowStart;
 import io.locker.internal.store.ValueSwap;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
+import io.locker.spi.Backend;
 import io.locker.statemachine.StateMachineLimits;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -39,6 +40,7 @@ final class ClientBackend {
     private static final String LOGGER = "io.locker.holds";
 
     private final ClientContext client;
+    private final Backend opened;
     private final PartitionRouter router;
     private final SessionPool sessions;
     private final SlowStart.@Nullable Phase firstCalls;
@@ -52,7 +54,12 @@ final class ClientBackend {
     private volatile boolean hasRead;
 
     ClientBackend(
-            ClientContext client, PartitionRouter router, SessionPool sessions, SlowStart.@Nullable Phase firstCalls) {
+            ClientContext client,
+            Backend opened,
+            PartitionRouter router,
+            SessionPool sessions,
+            SlowStart.@Nullable Phase firstCalls) {
+        this.opened = opened;
         this.client = client;
         this.router = router;
         this.sessions = sessions;
@@ -89,11 +96,32 @@ final class ClientBackend {
 
     /** Returns the live session for claims on a lock, opening one if necessary. */
     SessionDriver openSession(LockName name, Duration lease) {
-        SessionDriver session = sessions.open(router.of(name), lease);
+        return openSession(name, lease, lease);
+    }
+
+    /** Returns the live session for claims on a lock with the given options, opening one if necessary. */
+    SessionDriver openSession(LockName name, AcquireOptions options) {
+        Duration lease = client.leaseOf(options);
+        boolean counts = options.leaseLengthensPause() || lease.compareTo(client.lease()) <= 0;
+        return openSession(name, lease, counts ? lease : client.lease());
+    }
+
+    private SessionDriver openSession(LockName name, Duration lease, Duration grantPause) {
+        SessionDriver session = sessions.open(router.of(name), lease, grantPause);
+        markReached();
+        return session;
+    }
+
+    /** Reads how long the backend of a lock still grants nothing. */
+    Duration remainingPause(LockName name) {
+        return repeatIfCold(() -> router.of(name).remainingPause(name));
+    }
+
+    /** Notes that the backend has responded. */
+    void markReached() {
         if (!reached) {
             reached = true;
         }
-        return session;
     }
 
     boolean hasLockTable() {
@@ -196,7 +224,7 @@ final class ClientBackend {
      * request timeouts, so progress counts before any session is open.
      */
     boolean wasReached() {
-        if (!reached && router.hasBegunToJoin()) {
+        if (!reached && (hasRead || opened.wasReached() || router.hasBegunToJoin())) {
             reached = true;
         }
         return reached && client.policies().retriesOutages();

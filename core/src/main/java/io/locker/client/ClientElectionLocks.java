@@ -24,7 +24,8 @@ record ClientElectionLocks(ClientContext client, ClientBackend backend, Acquirer
     public Turn enqueue(LockName name, AcquireOptions options) {
         AcquireAttempt attempt = acquirer.attempt(
                 new AcquireParameters(name, Demand.of(LockMode.UPDATE), options, LockOperation.WaitMode.QUEUE)
-                        .asCandidate());
+                        .asCandidate()
+                        .ofGroup(name));
         CompletableFuture<Hold> granted = new CompletableFuture<>();
         attempt.whenDone(Runnable::run, (hold, failure) -> {
             if (failure == null && hold.isPresent()) {

@@ -3,6 +3,7 @@ package io.locker.client;
 import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
+import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
 import io.locker.hold.ClientHold;
@@ -11,8 +12,10 @@ import io.locker.hold.LeakDetectingHold;
 import io.locker.internal.store.ValueSwap;
 import io.locker.jobs.history.JobBacklog;
 import io.locker.jobs.history.JobClient;
+import io.locker.protocol.LockOperation;
 import io.locker.spi.Capabilities;
 import io.locker.spi.TimeSource;
+import io.locker.statemachine.Demand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +26,20 @@ record ClientJobLocks(LockClient client, ClientBackend backend, JobBacklog backl
     @Override
     public DistributedLock lock(LockName name) {
         return client.lockOfJob(name);
+    }
+
+    @Override
+    public Optional<Hold> tryShare(LockName name, String purpose) {
+        Optional<ClientHold> hold = client.acquirer()
+                .unobserved(new AcquireParameters(
+                        name,
+                        Demand.of(LockMode.SHARED),
+                        AcquireOptions.defaults().purpose(purpose),
+                        LockOperation.WaitMode.TRY))
+                .start()
+                .join();
+        hold.ifPresent(held -> held.heldGrant().logLoss(false));
+        return hold.map(Hold.class::cast);
     }
 
     @Override
@@ -88,7 +105,7 @@ record ClientJobLocks(LockClient client, ClientBackend backend, JobBacklog backl
     @Override
     public void logLossOf(Hold hold, boolean logged) {
         if (hold instanceof LeakDetectingHold owned && owned.delegate() instanceof ClientHold own) {
-            own.logLoss(logged);
+            own.heldGrant().logLoss(logged);
         }
     }
 

@@ -4,23 +4,20 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
-import io.locker.api.LockException;
 import io.locker.api.LockInfo;
-import io.locker.api.LockLostException;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
-import io.locker.api.Loss;
 import io.locker.api.Ticket;
+import io.locker.driver.ClientContext;
 import io.locker.driver.ClientThreads;
 import io.locker.driver.RecentBreaks;
 import io.locker.hold.AcquireOptionValidation;
-import io.locker.hold.AcquiredHold;
 import io.locker.hold.ClaimWaits;
 import io.locker.hold.UnicodeValidation;
-import io.locker.internal.holding.InterruptOnLoss;
-import io.locker.internal.holding.LossCheck;
+import io.locker.internal.store.PausableLock;
+import io.locker.internal.work.InterruptSwitch;
+import io.locker.internal.work.WorkRunner;
 import io.locker.protocol.LockOperation;
-import io.locker.spi.TimeSource;
 import io.locker.statemachine.Demand;
 import io.locker.views.JucLock;
 import java.time.Duration;
@@ -30,14 +27,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
-import org.jspecify.annotations.Nullable;
+import java.util.function.UnaryOperator;
 
 /** A lock in one mode. */
-final class ClientLock implements DistributedLock {
+final class ClientLock implements DistributedLock, InterruptSwitch, PausableLock {
     private final Services services;
     private final LockName name;
     private final LockMode mode;
-    private final boolean isOfJob;
+    private final UnaryOperator<AcquireParameters> label;
 
     /** What the locks of one client share. */
     record Services(
@@ -45,20 +42,29 @@ final class ClientLock implements DistributedLock {
             BlockingAcquirer blocking,
             ClientBackend backend,
             HoldBreaker breaker,
-            ClientThreads threads,
-            TimeSource time) {}
+            ClientContext client) {
+
+        ClientThreads threads() {
+            return client.threads();
+        }
+    }
 
     ClientLock(Services services, LockName name, LockMode mode) {
-        this(services, name, mode, false);
+        this(services, name, mode, UnaryOperator.identity());
     }
 
     /** Returns an exclusive lock whose claims observers see as those of a job. */
     static ClientLock ofJob(Services services, LockName name) {
-        return new ClientLock(services, name, LockMode.EXCLUSIVE, true);
+        return new ClientLock(services, name, LockMode.EXCLUSIVE, AcquireParameters::ofJob);
     }
 
-    private ClientLock(Services services, LockName name, LockMode mode, boolean isOfJob) {
-        this.isOfJob = isOfJob;
+    /** Returns a lock whose claims observers see under the name of a shard group. */
+    static ClientLock ofGroup(Services services, LockName group, LockName name, LockMode mode) {
+        return new ClientLock(services, name, mode, request -> request.ofGroup(group));
+    }
+
+    private ClientLock(Services services, LockName name, LockMode mode, UnaryOperator<AcquireParameters> label) {
+        this.label = label;
         this.services = services;
         this.name = name;
         this.mode = mode;
@@ -91,11 +97,11 @@ final class ClientLock implements DistributedLock {
     private AcquireParameters target(AcquireOptions options, LockOperation.WaitMode waitMode) {
         AcquireParameters target = new AcquireParameters(
                 name, Demand.of(mode), AcquireOptionValidation.check(options, waitMode), waitMode);
-        return isOfJob ? target.ofJob() : target;
+        return label.apply(target);
     }
 
     @Override
-    public AcquiredHold acquire(AcquireOptions options) throws InterruptedException {
+    public Hold acquire(AcquireOptions options) throws InterruptedException {
         ClaimWaits.throwIfInterrupted();
         return services.blocking.acquire(target(options, LockOperation.WaitMode.QUEUE));
     }
@@ -119,54 +125,23 @@ final class ClientLock implements DistributedLock {
     public <R> R call(AcquireOptions options, Body<R> body) throws Exception {
         Objects.requireNonNull(options, "options");
         Objects.requireNonNull(body, "body");
-        AcquiredHold hold = acquire(options);
-        R result;
-        try {
-            result = InterruptOnLoss.run(List.of(hold), () -> body.run(hold));
-        } catch (Throwable e) {
-            Loss loss = endBody(hold);
-            if (loss == null || e instanceof LockException || e instanceof Error) {
-                throw e;
-            }
-            throw new LockLostException(loss, null, e);
-        }
-        Loss loss = endBody(hold);
-        if (loss != null) {
-            throw new LockLostException(loss, result, null);
-        }
-        return result;
+        Hold hold = acquire(options);
+        return WorkRunner.runAndRelease(List.of(hold), options.interruptOnLoss(), () -> body.run(hold), hold::close);
     }
 
-    private @Nullable Loss endBody(AcquiredHold hold) {
-        Loss loss = releaseAndFindLoss(hold);
-        if (loss != null) {
-            InterruptOnLoss.repeatForCurrentThread();
-        }
-        return loss;
-    }
-
-    /** Returns the loss that may have hit the body, even if only the release discovers it; null if there is none. */
-    private @Nullable Loss releaseAndFindLoss(AcquiredHold hold) {
-        long endedAt = services.time.nanos();
-        Duration remaining = hold.remaining();
-        Loss known = lossOf(hold);
-        hold.close();
-        if (known != null || remaining.isZero()) {
-            return known;
-        }
-        Loss late = lossOf(hold);
-        long since = services.time.nanos() - endedAt;
-        return late != null && LossCheck.mayHaveHitTheWork(late, remaining, since) ? late : null;
-    }
-
-    /** A body that has released its hold has not lost it. */
-    private static @Nullable Loss lossOf(AcquiredHold hold) {
-        return hold.isValid() || hold.wasReleased() ? null : hold.loss();
+    @Override
+    public void turnOffInterruptOnLoss() {
+        services.client.turnOffInterruptOnLoss();
     }
 
     @Override
     public LockInfo inspect() {
         return services.backend.inspect(name);
+    }
+
+    @Override
+    public Duration remainingPause() {
+        return services.backend.remainingPause(name);
     }
 
     @Override
@@ -186,16 +161,20 @@ final class ClientLock implements DistributedLock {
             throw new IllegalArgumentException(
                     "The reason for breaking a lock must not be blank. name=" + name.value());
         }
+        if (reason.chars().anyMatch(Character::isISOControl)) {
+            throw new IllegalArgumentException("The reason for breaking a lock must be one line, without control"
+                    + " characters. name=" + name.value());
+        }
     }
 
     @Override
     public Lock asJucLock() {
-        return new JucLock(this, AcquireOptions.defaults(), services.threads::isCallbackThread);
+        return new JucLock(this, AcquireOptions.defaults(), services.threads()::isCallbackThread);
     }
 
     @Override
     public Lock asJucLock(AcquireOptions options) {
-        return new JucLock(this, checkViewOptions(name, options), services.threads::isCallbackThread);
+        return new JucLock(this, checkViewOptions(name, options), services.threads()::isCallbackThread);
     }
 
     /** Returns the options if a {@link Lock}, whose methods determine how to wait, can honor them. */
@@ -212,7 +191,7 @@ final class ClientLock implements DistributedLock {
     @Override
     public ReadWriteLock asJucReadWriteLock() {
         ClientLock exclusive = new ClientLock(services, name, LockMode.EXCLUSIVE);
-        return new JucLock(exclusive, AcquireOptions.defaults(), services.threads::isCallbackThread).withReadLock();
+        return new JucLock(exclusive, AcquireOptions.defaults(), services.threads()::isCallbackThread).withReadLock();
     }
 
     @Override

@@ -12,12 +12,16 @@ import io.locker.hold.ClientHold;
 import io.locker.hold.ClientMultiHold;
 import io.locker.internal.concurrent.CallerTrace;
 import io.locker.internal.holding.MultiLockTerms;
+import io.locker.internal.holding.PendingHold;
+import io.locker.internal.work.WorkRunner;
 import io.locker.protocol.LockOperation.WaitMode;
 import io.locker.statemachine.Demand;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Several locks, which a {@link MultiAcquire} takes in the same way on every backend. */
 final class ClientMultiLock implements MultiLockTerms.Adjustable {
@@ -46,7 +50,7 @@ final class ClientMultiLock implements MultiLockTerms.Adjustable {
 
     private MultiAcquire acquiring(AcquireOptions options, WaitMode waitMode) {
         AcquireParameters first = new AcquireParameters(
-                names.get(0),
+                names.getFirst(),
                 terms.limit() == 0 ? Demand.of(terms.mode()) : Demand.permits(terms.permits(), terms.limit()),
                 AcquireOptionValidation.check(options, waitMode),
                 waitMode);
@@ -77,7 +81,7 @@ final class ClientMultiLock implements MultiLockTerms.Adjustable {
     @Override
     public CompletableFuture<MultiHold> acquireAsync(AcquireOptions options, MultiLockTerms.Trace trace) {
         MultiAcquire acquire = acquiring(options, WaitMode.QUEUE);
-        PendingMultiHold promise = new PendingMultiHold(acquire);
+        PendingHold<MultiHold> promise = new PendingHold<>(acquire::cancel, new CompletableFuture<>());
         Thread asking = Thread.currentThread();
         ClientThreads threads = client.threads();
         CompletableFuture<?> _ = acquire.startInBackground(trace)
@@ -87,23 +91,31 @@ final class ClientMultiLock implements MultiLockTerms.Adjustable {
                                 deliver(promise, holds.get(), asking);
                             } else if (failure == null) {
                                 threads.timeOut(promise, acquire::timeout);
-                            } else if (promise.acceptResult()) {
-                                promise.completeExceptionally(failure);
+                            } else {
+                                promise.fail(failure);
                             }
                         },
                         CallerTrace.on(threads.callbacks()));
         return promise;
     }
 
-    private void deliver(PendingMultiHold promise, List<ClientHold> holds, Thread asking) {
-        MultiHold all = new ClientMultiHold(client, holds, asking);
-        if (!promise.acceptResult() || !promise.complete(all)) {
+    private void deliver(PendingHold<MultiHold> promise, List<ClientHold> holds, Thread asking) {
+        if (!promise.deliver(() -> new ClientMultiHold(client, holds, asking))) {
             CompletableFuture<?> _ = BatchRelease.giveBack(client, holds, true);
         }
     }
 
     @Override
+    public <R extends @Nullable Object, X extends Exception> R supply(AcquireOptions options, LockedSupplier<R, X> body)
+            throws X, InterruptedException {
+        Objects.requireNonNull(body, "body");
+        MultiHold all = acquire(options);
+        return WorkRunner.<R, X>runAndRelease(
+                all.holds(), options.interruptOnLoss(), () -> body.compute(all), all::close);
+    }
+
+    @Override
     public String toString() {
-        return "MultiLock[first=" + names.get(0).value() + " names=" + names.size() + "]";
+        return "MultiLock[first=" + names.getFirst().value() + " names=" + names.size() + "]";
     }
 }

@@ -1,16 +1,21 @@
 package io.locker.client;
 
 import io.locker.api.AcquireOptions;
+import io.locker.api.DistributedLock.LockedSupplier;
 import io.locker.api.DistributedSemaphore;
 import io.locker.api.Hold;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.hold.AcquireOptionValidation;
 import io.locker.hold.ClaimWaits;
+import io.locker.internal.work.WorkRunner;
 import io.locker.protocol.LockOperation;
 import io.locker.statemachine.Demand;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** A semaphore on a store. */
 final class ClientSemaphore implements DistributedSemaphore {
@@ -56,6 +61,15 @@ final class ClientSemaphore implements DistributedSemaphore {
     @Override
     public CompletableFuture<Hold> acquireAsync(int permits, AcquireOptions options) {
         return acquirer.acquireAsync(request(permits, options, LockOperation.WaitMode.QUEUE));
+    }
+
+    @Override
+    public <R extends @Nullable Object, X extends Exception> R supply(
+            int permits, AcquireOptions options, LockedSupplier<R, X> body) throws X, InterruptedException {
+        Objects.requireNonNull(body, "body");
+        Hold hold = acquire(permits, options);
+        return WorkRunner.<R, X>runAndRelease(
+                List.of(hold), options.interruptOnLoss(), () -> body.compute(hold), hold::close);
     }
 
     @Override

@@ -14,8 +14,8 @@ import java.util.List;
 /** Connects shard groups to a client. */
 record ClientShardLocks(ClientContext client, ClientLock.Services services) implements ShardClient {
     @Override
-    public DistributedLock lock(LockName name, LockMode mode) {
-        return new ClientLock(services, name, mode);
+    public DistributedLock lock(LockName group, LockName name, LockMode mode) {
+        return ClientLock.ofGroup(services, group, name, mode);
     }
 
     @Override

@@ -83,7 +83,7 @@ final class HoldBreaker {
 
     /** During a recall the lock may go to an earlier waiter, and the break is not meant for that one. */
     private boolean hasPassedOn(LockName name, LockInfo before) {
-        String keeper = before.holders().get(0).session();
+        String keeper = before.holders().getFirst().session();
         return backend.inspect(name).holders().stream()
                 .noneMatch(holder -> holder.isKept() && holder.session().equals(keeper));
     }

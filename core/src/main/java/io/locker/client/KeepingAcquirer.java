@@ -2,7 +2,6 @@ package io.locker.client;
 
 import io.locker.api.Hold;
 import io.locker.driver.ClientContext;
-import io.locker.hold.AcquiredHold;
 import io.locker.hold.ClientHold;
 import io.locker.hold.LeakDetectingHold;
 import java.util.Objects;
@@ -31,7 +30,7 @@ final class KeepingAcquirer implements BlockingAcquirer {
     }
 
     @Override
-    public AcquiredHold acquire(AcquireParameters request) throws InterruptedException {
+    public Hold acquire(AcquireParameters request) throws InterruptedException {
         return Objects.requireNonNull(acquire(request, AcquireAttempt::awaitHold));
     }
 
@@ -41,8 +40,7 @@ final class KeepingAcquirer implements BlockingAcquirer {
     }
 
     /** Acquires; null if the lock is busy. */
-    private <X extends Exception> @Nullable AcquiredHold acquire(AcquireParameters target, Awaiter<X> awaiter)
-            throws X {
+    private <X extends Exception> @Nullable Hold acquire(AcquireParameters target, Awaiter<X> awaiter) throws X {
         long askedAt = client.time().nanos();
         KeptLockHeuristic usage = selector.usage(target, askedAt);
         if (usage == null) {
@@ -56,7 +54,7 @@ final class KeepingAcquirer implements BlockingAcquirer {
             if (kept.needsFirstGrant()) {
                 return kept.acquireFirstGrant(target, awaiter);
             }
-            AcquiredHold hold = kept.take(target, askedAt);
+            Hold hold = kept.take(target, askedAt);
             if (hold != null) {
                 return hold;
             }
@@ -66,7 +64,7 @@ final class KeepingAcquirer implements BlockingAcquirer {
         return acquireOrdinary(rest, awaiter, usage, askedAt);
     }
 
-    private <X extends Exception> @Nullable AcquiredHold acquireOrdinary(
+    private <X extends Exception> @Nullable Hold acquireOrdinary(
             AcquireParameters target, Awaiter<X> awaiter, KeptLockHeuristic usage, long askedAt) throws X {
         boolean wasFree = false;
         usage.ordinaryAcquireBegan();
@@ -82,7 +80,7 @@ final class KeepingAcquirer implements BlockingAcquirer {
         }
     }
 
-    private static @Nullable AcquiredHold owned(@Nullable ClientHold hold) {
+    private static @Nullable Hold owned(@Nullable ClientHold hold) {
         return hold == null ? null : LeakDetectingHold.of(hold);
     }
 }

@@ -8,10 +8,12 @@ import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.Loss;
 import io.locker.api.Release;
-import io.locker.hold.AcquiredHold;
 import io.locker.hold.ClientHold;
 import io.locker.hold.LeakDetectingHold;
 import io.locker.internal.holding.HoldOrigin;
+import io.locker.internal.work.LossWatch;
+import io.locker.internal.work.WatchedHold;
+import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Losses, attached values and changes of mode are thus implemented only once, in the ordinary hold.
  */
-final class KeptHold implements AcquiredHold, HoldOrigin.Known {
+final class KeptHold implements Hold, HoldOrigin.Known, WatchedHold {
 
     private final KeptLock lock;
     private final ClientHold grant;
@@ -108,15 +110,31 @@ final class KeptHold implements AcquiredHold, HoldOrigin.Known {
     }
 
     @Override
-    public @Nullable Loss loss() {
-        LeakDetectingHold own = toOrdinary();
-        return own == null ? null : own.loss();
+    public void addWatch(LossWatch watch) {
+        grant.heldGrant().addWatch(watch);
     }
 
     @Override
-    public boolean wasReleased() {
-        LeakDetectingHold own = ordinary;
-        return own == null ? released : own.wasReleased();
+    public void removeWatch(LossWatch watch) {
+        grant.heldGrant().removeWatch(watch);
+    }
+
+    /** A hold that has given the grant back cannot lose it. */
+    @Override
+    public @Nullable Loss knownLoss() {
+        return released || isValid() || toOrdinary() == null
+                ? null
+                : grant.heldGrant().knownLoss();
+    }
+
+    @Override
+    public TimeSource time() {
+        return grant.heldGrant().time();
+    }
+
+    @Override
+    public boolean mayInterrupt() {
+        return grant.heldGrant().mayInterrupt();
     }
 
     @Override
@@ -132,6 +150,16 @@ final class KeptHold implements AcquiredHold, HoldOrigin.Known {
     @Override
     public long requestLimitNanos() {
         return grant.requestLimitNanos();
+    }
+
+    @Override
+    public long heldNanos() {
+        return time().nanos() - takenAt;
+    }
+
+    @Override
+    public long leaseNanos() {
+        return grant.leaseNanos();
     }
 
     @Override
@@ -234,7 +262,7 @@ final class KeptHold implements AcquiredHold, HoldOrigin.Known {
     public CompletableFuture<Release> releaseAsync() {
         lock.release(this);
         Hold own = ordinary;
-        return own == null ? grant.later(() -> Release.RELEASED) : own.releaseAsync();
+        return own == null ? lock.releasedLater() : own.releaseAsync();
     }
 
     @Override

@@ -2,9 +2,10 @@ package io.locker.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.AcquireOptions;
+import io.locker.api.Hold;
 import io.locker.api.Loss;
+import io.locker.api.Release;
 import io.locker.driver.ClientContext;
-import io.locker.hold.AcquiredHold;
 import io.locker.hold.ClientHold;
 import io.locker.hold.LeakDetectingHold;
 import io.locker.protocol.KeptGrant;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +53,7 @@ final class KeptLock {
 
     private final Keeping keeping = new Keeping(this::end, new CompletableFuture<>());
     private final Semaphore turn = new Semaphore(1, true);
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
     private volatile long sliceEnd;
     private volatile boolean ended;
     private volatile @Nullable ClientHold grant;
@@ -81,15 +81,12 @@ final class KeptLock {
     }
 
     private void endWhenDue() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (time.nanos() - period.due() >= 0) {
                 end();
             } else if (!ended) {
                 time.at(period.due(), this::endWhenDue);
             }
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -103,12 +100,9 @@ final class KeptLock {
     }
 
     boolean isInUse() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return borrower != null
                     || (endedInUse && Objects.requireNonNull(grant).isHeld());
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -145,8 +139,8 @@ final class KeptLock {
     }
 
     /** Asks the backend, for a caller that has the turn; null if the lock is busy. */
-    <X extends Exception> @Nullable AcquiredHold acquireFirstGrant(
-            AcquireParameters target, KeepingAcquirer.Awaiter<X> awaiter) throws X {
+    <X extends Exception> @Nullable Hold acquireFirstGrant(AcquireParameters target, KeepingAcquirer.Awaiter<X> awaiter)
+            throws X {
         KeptHold borrowed = null;
         try {
             ClientHold granted =
@@ -165,8 +159,7 @@ final class KeptLock {
 
     /** Keeps the first grant and begins a hold on it; null if the grant remains an ordinary hold of the caller. */
     private @Nullable KeptHold beginFirstHold(ClientHold granted) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             KeptHold borrowed = tryKeep(granted) ? beginHold(first, keeping.firstReturn()) : null;
             if (borrowed == null) {
                 grant = granted;
@@ -174,22 +167,17 @@ final class KeptLock {
                 period.end();
             }
             return borrowed;
-        } finally {
-            mutex.unlock();
         }
     }
 
     private boolean tryKeep(ClientHold granted) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             boolean kept = granted.attached().isEmpty()
                     && period.granted(granted.token().value());
             if (kept) {
                 grant = granted;
             }
             return kept;
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -208,8 +196,7 @@ final class KeptLock {
 
     private @Nullable KeptHold beginHold(
             AcquireParameters target, @Nullable CompletableFuture<Optional<Loss.Reason>> returned) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             ClientHold lent = grant;
             if (lent == null || client.isClosed()) {
                 return null;
@@ -222,8 +209,6 @@ final class KeptLock {
             borrower = new KeptHold(this, lent, token, now, returned);
             borrower.acquiredWith(target.options());
             return borrower;
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -231,8 +216,7 @@ final class KeptLock {
     void release(KeptHold hold) {
         ClientHold lent = hold.grant();
         boolean needsTokens;
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (borrower != hold) {
                 return;
             }
@@ -244,8 +228,6 @@ final class KeptLock {
             hold.markReleased();
             period.release();
             needsTokens = period.phase() == Phase.WANTED;
-        } finally {
-            mutex.unlock();
         }
         if (needsTokens) {
             client.threads().returnKeptGrant(() -> replaceGrant(lent));
@@ -276,24 +258,25 @@ final class KeptLock {
         attempt.start();
     }
 
+    /** Returns the future of a release that needs no request. Like every other, it completes on the callback thread. */
+    CompletableFuture<Release> releasedLater() {
+        return client.threads().later(() -> Release.RELEASED);
+    }
+
     /** Runs an action under the mutex if the hold still borrows the grant, and returns whether it did. */
     boolean ifBorrowedBy(KeptHold hold, Runnable act) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             boolean borrows = borrower == hold;
             if (borrows) {
                 act.run();
             }
             return borrows;
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Ends the period. Does not block. */
     void end() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (ended) {
                 return;
             }
@@ -308,8 +291,6 @@ final class KeptLock {
                 last.becomeOrdinary();
             }
             turn.release(Integer.MAX_VALUE / 2); // the waiting threads find that the period has ended
-        } finally {
-            mutex.unlock();
         }
     }
 

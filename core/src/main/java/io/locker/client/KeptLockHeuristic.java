@@ -3,7 +3,6 @@ package io.locker.client;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.AcquireOptions;
 import io.locker.protocol.KeptGrant;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +15,7 @@ final class KeptLockHeuristic {
     /** How long the client does not keep a lock that other clients have requested, in nanoseconds. */
     static final long COOLDOWN = 5_000_000_000L;
 
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
     private volatile @Nullable KeptLock kept;
 
     @GuardedBy("mutex")
@@ -55,39 +54,30 @@ final class KeptLockHeuristic {
     /** Returns the current period, or begins one if the lock is worth keeping. */
     @Nullable
     KeptLock keepIfWorthIt(long now, Supplier<KeptLock> period) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (current() == null && streak >= STREAK && now - grantedAt < KeptGrant.IDLE && now - cooldownEnd >= 0) {
                 streak = 0;
                 kept = period.get();
             }
             return current();
-        } finally {
-            mutex.unlock();
         }
     }
 
     void ordinaryAcquireBegan() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             ordinaryAcquires++;
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** A prompt acquire got the lock quickly, and did not queue at the backend. */
     void ordinaryAcquireEnded(AcquireOptions options, boolean prompt, long now) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             boolean continues = now - grantedAt < KeptGrant.IDLE && KeptLock.canShareGrant(options, lastOptions);
             int before = continues ? Math.min(streak, STREAK) : 0;
             streak = prompt && current() == null ? before + 1 : 0;
             ordinaryAcquires--;
             lastOptions = options;
             grantedAt = now;
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -96,27 +86,21 @@ final class KeptLockHeuristic {
      * ends, this client's kept and ordinary claims queue behind each other, which must not cause a cooldown.
      */
     void contended(boolean grantIsKept, long now) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             boolean keeping = current() != null;
             if (grantIsKept ? keeping && ordinaryAcquires == 0 : !keeping) {
                 cooldownEnd = now + COOLDOWN;
             }
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Whether forgetting this changes no decision. */
     boolean isStale(long now) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             KeptLock latest = kept;
             return (latest == null || (latest.hasEnded() && !latest.isInUse()))
                     && now - grantedAt >= KeptGrant.IDLE
                     && now - cooldownEnd >= 0;
-        } finally {
-            mutex.unlock();
         }
     }
 }

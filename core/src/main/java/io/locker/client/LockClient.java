@@ -31,6 +31,7 @@ import io.locker.hold.LockFailureTranslator;
 import io.locker.hold.UnicodeValidation;
 import io.locker.internal.holding.HoldOrigin;
 import io.locker.internal.holding.MultiLockTerms;
+import io.locker.internal.work.InterruptSwitch;
 import io.locker.jobs.LockJob;
 import io.locker.jobs.history.JobBacklog;
 import io.locker.merging.MergePointRegistry;
@@ -90,17 +91,18 @@ public final class LockClient implements AutoCloseable {
         jobBacklog = new JobBacklog(context.time(), context.threads().workers());
         sessions = new SessionPool(context);
         router = routing.apply(context);
-        backend = new ClientBackend(context, router, sessions, settings.firstCalls());
+        backend = new ClientBackend(context, opened, router, sessions, settings.firstCalls());
         quietPollInterval =
                 opened instanceof StoreBackend store ? store.profile().quietPollInterval() : Duration.ZERO;
         keptLocks = new KeptLockSelector(context, settings.keepsLocks());
+        reporter = new ClaimReporter(context);
         holds = new HoldContext(
                 context,
                 sessions,
-                new HoldOrigin(opened, backend::inspect),
+                new HoldOrigin(
+                        opened, backend::inspect, () -> reporter.notifyObservers(LockObserver::frozenTransactionEnded)),
                 new LocalDeadlockDetector(),
                 (name, grant) -> keptLocks.contended(name, grant.isKept()));
-        reporter = new ClaimReporter(context);
         boolean hasTable = router.any().hasLockTable();
         Set<AcquireAttempt> paused = ConcurrentHashMap.newKeySet();
         AcquireContext acquires = new AcquireContext(
@@ -118,13 +120,24 @@ public final class LockClient implements AutoCloseable {
                 keptLocks.isEnabled() ? new KeepingAcquirer(context, acquirer, reporter, keptLocks) : acquirer,
                 backend,
                 new HoldBreaker(context, backend, acquirer),
-                context.threads(),
-                context.time());
+                context);
+        if (opened instanceof InterruptSwitch.Store store && store.isClosedByInterrupt()) {
+            context.turnOffInterruptOnLoss();
+        }
         ClaimWaits.register(sessions);
+    }
+
+    /** Notes that opening the backend has reached it, so that a wait without a time limit outlasts any outage. */
+    public void markReached() {
+        backend.markReached();
     }
 
     ClientContext context() {
         return context;
+    }
+
+    Acquirer acquirer() {
+        return acquirer;
     }
 
     /** For tests. */
@@ -280,6 +293,7 @@ public final class LockClient implements AutoCloseable {
         if (!router.any().listWithStatus(prefix, action)) {
             StatusListing.forEach(this, context.threads().workers(), prefix, action);
         }
+        backend.markReached();
     }
 
     /** Ends idle sessions, and returns whether the client has closed its connections to a store. */
@@ -330,8 +344,20 @@ public final class LockClient implements AutoCloseable {
         List<SessionDriver> open = stopAcquiring(releaseBy);
         List<ClientHold> held = open.stream().flatMap(ClientHold::of).toList();
         for (ClientHold hold : held) {
+            if (!hold.heldGrant().work().isEmpty()) {
+                hold.heldGrant().logLoss(false); // the next holder does not begin beside this work
+            }
             hold.lose(Loss.Reason.CLOSED, "");
         }
+        // Work that begins from now on finds its hold lost.
+        if (held.stream().allMatch(hold -> hold.heldGrant().work().isEmpty())) {
+            endSessions(open, held, releaseBy);
+        } else {
+            WorkAtClose.closeAfterWork(context, open, held, () -> endSessions(open, List.of(), context.deadline()));
+        }
+    }
+
+    private void endSessions(List<SessionDriver> open, List<ClientHold> held, CallDeadline releaseBy) {
         // Ending the session would free these locks before their minimum hold time.
         List<ClientHold> lingering =
                 held.stream().filter(hold -> hold.lingerMicros() > 0).toList();

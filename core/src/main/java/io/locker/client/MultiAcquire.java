@@ -86,6 +86,8 @@ final class MultiAcquire {
         AcquireOptions options = request.options();
         ofPart = AcquireOptions.defaults() // without hold times, which count from the grant of the whole
                 .lease(client.leaseOf(options))
+                .leaseLengthensPause(options.leaseLengthensPause())
+                .waitOutPause(options.waitOutPause())
                 .waiting(options.waiting())
                 .purpose(options.purpose())
                 .actor(options.actor())
@@ -273,13 +275,28 @@ final class MultiAcquire {
         List<AcquireAttempt> attempts = tries.stream().map(acquirer::tentative).toList();
         register(attempts);
         TryBatch batch = new TryBatch(attempts);
-        Runnable send = () -> batch.send(client.deadline());
+        boolean isFirst = progress.held() == 0;
+        Runnable send = () -> {
+            batch.send(client::deadline);
+            endWithWait(attempts, isFirst);
+        };
         if (inBackground) {
             acquirer.starterOf(attempts).submit(client.threads()::sendBatch, send, OptionalLong.of(time.nanos()));
         } else {
             send.run();
         }
         return after(batch.ended(), () -> onTried(tries, attempts));
+    }
+
+    /**
+     * Keeps a silent backend from stretching a short wait to the request timeout. The first request has that time, as
+     * for a single lock, so that a slow backend can still grant free locks.
+     */
+    private void endWithWait(List<AcquireAttempt> tries, boolean isFirst) {
+        long spare = client.requestTimeout().toNanos() - AcquireAttempt.GRACE - timeLeft();
+        if (request.waits() && spare > 0 && !isFirst) {
+            tries.forEach(attempt -> attempt.endAt(client.deadlineFrom(time.nanos() - spare)));
+        }
     }
 
     /** Keeps the grants before the first name that is busy or has failed, and gives back those after it. */
@@ -299,6 +316,9 @@ final class MultiAcquire {
         AcquireAttempt refused = attempts.get(granted);
         lacking = refused;
         if (!refused.hasFailed()) {
+            if (progress.held() == 0) {
+                acquirer.openingTries().onFirstNameBusy();
+            }
             CompletableFuture<Boolean> confirmed = giveBackFrom(progress.held(), inBackground);
             return after(confirmed, () -> confirmed.join() || timeLeft() > 0 ? proceed() : giveUp(null));
         }

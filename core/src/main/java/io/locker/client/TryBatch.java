@@ -6,6 +6,7 @@ import io.locker.driver.ClaimHandle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Tries of different locks, whose requests are sent together. */
 final class TryBatch {
@@ -24,8 +25,11 @@ final class TryBatch {
         return ended;
     }
 
-    /** Starts the tries. If one fails at once, as when no session can be opened, the later ones fail with it. */
-    void send(CallDeadline deadline) {
+    /**
+     * Starts the tries. If one fails at once, as when no session can be opened, the later ones fail with it. Their
+     * deadline is taken once the session is open, because the opening has a request timeout of its own.
+     */
+    void send(Supplier<CallDeadline> newDeadline) {
         List<ClaimHandle> sent = new ArrayList<>();
         RuntimeException failure = null;
         for (AcquireAttempt attempt : tries) {
@@ -41,6 +45,7 @@ final class TryBatch {
                 attempt.fail(failure);
             }
         }
+        CallDeadline deadline = newDeadline.get();
         ClaimBatch.drive(sent, ended::isDone, deadline::isTooLateToSend);
         tries.forEach(attempt -> attempt.endAt(deadline));
     }

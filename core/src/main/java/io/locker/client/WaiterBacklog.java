@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +21,7 @@ final class WaiterBacklog {
 
     private final ClientContext client;
     private final Set<AcquireAttempt> paused;
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     @GuardedBy("mutex")
     private final Map<LockName, Waiters> byName = new HashMap<>();
@@ -58,8 +57,7 @@ final class WaiterBacklog {
     }
 
     private boolean enter(AcquireAttempt attempt) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             Waiters waiters = byName.computeIfAbsent(attempt.name(), name -> new Waiters());
             if (waiters.sent >= WINDOW) {
                 waiters.deferred.add(attempt);
@@ -67,15 +65,12 @@ final class WaiterBacklog {
             }
             waiters.sent++;
             return true;
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Removes a finished attempt, and returns the one that takes its place in the store. */
     private @Nullable AcquireAttempt leave(AcquireAttempt attempt) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             Waiters waiters = byName.get(attempt.name());
             if (waiters == null || waiters.deferred.remove(attempt)) {
                 return null;
@@ -89,22 +84,17 @@ final class WaiterBacklog {
                 byName.remove(attempt.name());
             }
             return null;
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** An acquire never times out without asking the store, because the lock may be free. */
     private void resumeForFinalTry(AcquireAttempt attempt) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             Waiters waiters = byName.get(attempt.name());
             if (waiters == null || !waiters.deferred.remove(attempt)) {
                 return;
             }
             waiters.sent++;
-        } finally {
-            mutex.unlock();
         }
         resume(attempt);
     }

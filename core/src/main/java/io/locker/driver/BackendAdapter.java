@@ -10,6 +10,7 @@ import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -68,6 +69,9 @@ public interface BackendAdapter {
     /** Returns whether a session holds, awaits or is releasing a lock. */
     boolean hasClaimsOf(SessionDriver session);
 
+    /** Returns those claims. */
+    List<ClaimHandle> claimsOf(SessionDriver session);
+
     /** Returns whether a client without claims closes all its sessions here, and then sends nothing. */
     default boolean suspendsWhenIdle() {
         return false;
@@ -101,6 +105,11 @@ public interface BackendAdapter {
     /** Returns the means to watch sessions; empty if the backend ends dead ones by itself. */
     default Optional<SessionObserver> sessionObserver() {
         return Optional.empty();
+    }
+
+    /** Reads how long the backend still grants no lock; zero if it has not paused. */
+    default Duration remainingPause(LockName name) {
+        return Duration.ZERO;
     }
 
     /** Returns whether a new client knows that a session is alive only when it has seen its next heartbeat. */

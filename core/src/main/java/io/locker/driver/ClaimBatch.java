@@ -22,9 +22,9 @@ public final class ClaimBatch {
                     .add(claim);
         }
         List<List<ClaimHandle>> groups = List.copyOf(byAdapter.values());
-        groups.stream().skip(1).forEach(group -> group.get(0).driver().driveLater());
+        groups.stream().skip(1).forEach(group -> group.getFirst().driver().driveLater());
         if (!groups.isEmpty()) {
-            claims.get(0).session().adapter().driveAll(groups.get(0), satisfied, late);
+            claims.getFirst().session().adapter().driveAll(groups.getFirst(), satisfied, late);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.locker.driver;
 
+import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.protocol.ClaimPhase;
 import io.locker.protocol.ClaimUpdate;
@@ -131,6 +132,13 @@ public final class ClaimHandle {
         return pending;
     }
 
+    /** Fails the acquire of a claim whose withdrawal the backend has not confirmed. */
+    public void failWait(LockException why) {
+        if (!isAnswered()) {
+            owner.accept(this, new ClaimUpdate.Failed(id, why));
+        }
+    }
+
     /** Completes the pending changes with the update that has ended the hold. */
     public void endChanges(ClaimUpdate update) {
         complete(conversion, update);
@@ -167,8 +175,18 @@ public final class ClaimHandle {
     /** Returns the future that an update completes. A failure is attributed to a pending attachment first. */
     private @Nullable CompletableFuture<ClaimUpdate> changed(ClaimUpdate update) {
         CompletableFuture<ClaimUpdate> attaching = attachment;
-        boolean converts = update instanceof ClaimUpdate.Converted || update instanceof ClaimUpdate.Busy;
-        boolean attaches = attaching != null && !attaching.isDone();
-        return converts || (!attaches && !(update instanceof ClaimUpdate.Done)) ? conversion : attaching;
+        return switch (update) {
+            case ClaimUpdate.Converted _, ClaimUpdate.Busy _ -> conversion;
+            case ClaimUpdate.Done _ -> attaching;
+            case ClaimUpdate.Granted _,
+                    ClaimUpdate.Queued _,
+                    ClaimUpdate.Refused _,
+                    ClaimUpdate.Failed _,
+                    ClaimUpdate.Released _,
+                    ClaimUpdate.Withdrawn _,
+                    ClaimUpdate.Settled _,
+                    ClaimUpdate.Lost _,
+                    ClaimUpdate.Contended _ -> attaching == null || attaching.isDone() ? conversion : attaching;
+        };
     }
 }

@@ -22,6 +22,7 @@ public final class ClientContext {
     private final AtomicBoolean closed = new AtomicBoolean();
     private final BackendBugReporter bugs = new BackendBugReporter(this);
     private final RecentBreaks breaks = new RecentBreaks();
+    private volatile boolean interruptsOnLoss = true;
 
     /** Creates the context of an open client. Starts no thread. */
     public ClientContext(ClientSettings settings, Capabilities capabilities) {
@@ -91,6 +92,15 @@ public final class ClientContext {
 
     public ClientThreads threads() {
         return threads;
+    }
+
+    /** Returns false if an interrupt would close a database of this process. */
+    public boolean interruptsOnLoss() {
+        return interruptsOnLoss;
+    }
+
+    public void turnOffInterruptOnLoss() {
+        interruptsOnLoss = false;
     }
 
     public boolean isClosed() {

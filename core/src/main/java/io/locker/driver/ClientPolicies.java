@@ -15,6 +15,8 @@ import java.time.Duration;
  *     waits for a timer, so a test's clock would have to advance further for the same result
  * @param recentHoldAge until when a hold is too recent to be named as a blocker; zero on a test's clock, which says
  *     nothing about real age
+ * @param longestWaitForWork for how long, by the threads' clock, a closing client waits for running work, unless its
+ *     request timeout is shorter. A test's timeout may be minutes, because it is meant for a clock that costs no time
  * @param retriesOutages whether waits, releases and jobs outlast a failed request; if not, they end with it
  */
 public record ClientPolicies(
@@ -22,6 +24,7 @@ public record ClientPolicies(
         boolean mayKeepLocks,
         int maxUnbatchedLocks,
         Duration recentHoldAge,
+        Duration longestWaitForWork,
         boolean retriesOutages) {
 
     /** Chooses the policies of a new client. No I/O. */
@@ -31,7 +34,13 @@ public record ClientPolicies(
 
     static ClientPolicies of(TimeSource time, boolean retriesOutages) {
         return time.followsRealTime()
-                ? new ClientPolicies(time, true, 8, Duration.ofMillis(2_500), retriesOutages)
-                : new ClientPolicies(TimeSource.system(), false, Integer.MAX_VALUE, Duration.ZERO, retriesOutages);
+                ? new ClientPolicies(time, true, 8, Duration.ofMillis(2_500), Duration.ofDays(1), retriesOutages)
+                : new ClientPolicies(
+                        TimeSource.system(),
+                        false,
+                        Integer.MAX_VALUE,
+                        Duration.ZERO,
+                        Duration.ofSeconds(2),
+                        retriesOutages);
     }
 }

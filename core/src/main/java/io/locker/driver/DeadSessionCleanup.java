@@ -154,7 +154,7 @@ final class DeadSessionCleanup {
 
     private boolean clearNextPage() {
         List<LockName> page = store.names("", after, PAGE);
-        after = page.size() < PAGE ? "" : page.get(page.size() - 1).value();
+        after = page.size() < PAGE ? "" : page.getLast().value();
         return clear(page);
     }
 

@@ -2,11 +2,13 @@ package io.locker.driver;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.DurationText;
+import io.locker.internal.failure.GrantsPaused;
 import io.locker.protocol.DecodedRecord;
 import io.locker.spi.LockRecord;
 import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.Demand;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,10 +27,10 @@ record GrantPause(DecodedRecord lock, long readAt) {
         if (!lock.coming().holdersAdmit(id, demand)) {
             return null;
         }
-        return new BackendUnavailableException(
+        return GrantsPaused.error(
                 REASON + "; wait longer, or retry after the pause. name="
                         + lock.coming().name().value() + remaining(lock.record(), now - readAt),
-                null);
+                timeLeft(lock.record(), now - readAt));
     }
 
     /** Returns the message for the log. */
@@ -38,7 +40,12 @@ record GrantPause(DecodedRecord lock, long readAt) {
 
     /** Rounds up to seconds, so that a caller who waits this long finds the pause over. */
     private static String remaining(LockRecord record, long nanosAgo) {
-        long micros = Math.max(1, record.pausedUntil() - record.now() - nanosAgo / 1_000);
-        return " remaining=" + DurationText.of(Duration.ofSeconds((micros + 999_999) / 1_000_000));
+        long seconds = timeLeft(record, nanosAgo).plusNanos(999_999_999).toSeconds();
+        return " remaining=" + DurationText.of(Duration.ofSeconds(seconds));
+    }
+
+    /** Returns what is left of the pause in a record that was received some time ago. The result is positive. */
+    static Duration timeLeft(LockRecord record, long nanosAgo) {
+        return Duration.of(Math.max(1, record.pausedUntil() - record.now() - nanosAgo / 1_000), ChronoUnit.MICROS);
     }
 }

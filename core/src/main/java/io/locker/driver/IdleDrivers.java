@@ -5,7 +5,6 @@ import io.locker.api.LockName;
 import io.locker.spi.TimeSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class IdleDrivers {
     private final ClientContext client;
     private final long interval;
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
     private final RecentLocks recent = new RecentLocks();
 
     @GuardedBy("mutex")
@@ -31,11 +30,8 @@ final class IdleDrivers {
 
     /** Calls {@link StoreLockDriver#onIdleCheck} once, within one interval. */
     void add(StoreLockDriver driver) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             drivers.add(driver);
-        } finally {
-            mutex.unlock();
         }
         scheduleCheck();
     }
@@ -52,25 +48,19 @@ final class IdleDrivers {
     }
 
     private void scheduleCheck() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (timer == null && !client.isClosed()) {
                 timer = client.requestAfter(interval, this::check);
             }
-        } finally {
-            mutex.unlock();
         }
     }
 
     private void check() {
         List<StoreLockDriver> due;
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             due = drivers;
             drivers = new ArrayList<>();
             timer = null;
-        } finally {
-            mutex.unlock();
         }
         due.forEach(StoreLockDriver::onIdleCheck); // outside the mutex, because drivers call add under their own
         if (recent.trim(client.time().nanos() - interval)) {
@@ -79,13 +69,10 @@ final class IdleDrivers {
     }
 
     void close() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (timer != null) {
                 timer.cancel();
             }
-        } finally {
-            mutex.unlock();
         }
     }
 }

@@ -3,7 +3,6 @@ package io.locker.driver;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +13,7 @@ final class IdleStoreSuspender {
     private final ClientContext client;
     private final StoreBackend store;
     private final BooleanSupplier hasSessions;
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
     private volatile boolean used;
 
     @GuardedBy("mutex")
@@ -31,14 +30,11 @@ final class IdleStoreSuspender {
         if (used) {
             return;
         }
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             used = true;
             if (timer == null) {
                 scheduleCheck();
             }
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -51,8 +47,7 @@ final class IdleStoreSuspender {
 
     /** Suspends the store if it has no session and was not used since the last check, and returns whether it did. */
     boolean suspendIfIdle() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (timer != null) {
                 timer.cancel();
                 timer = null;
@@ -66,19 +61,14 @@ final class IdleStoreSuspender {
                 store.suspend();
             }
             return true;
-        } finally {
-            mutex.unlock();
         }
     }
 
     void close() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (timer != null) {
                 timer.cancel();
             }
-        } finally {
-            mutex.unlock();
         }
     }
 }

@@ -59,7 +59,7 @@ final class LivenessCheck {
     /** Implements {@link SessionObserver#observe}. A closed session is absent too, but leaves no claim behind. */
     Map<String, Liveness> observe(LockName name, Set<String> sessions) {
         Set<String> ended = deadAmong(sessions);
-        Set<String> claiming = sessions(reader.apply(List.of(name)).get(0));
+        Set<String> claiming = sessions(reader.apply(List.of(name)).getFirst());
         Map<String, Liveness> found = new HashMap<>();
         for (String session : sessions) {
             Liveness observed = store.observedLiveness(session);

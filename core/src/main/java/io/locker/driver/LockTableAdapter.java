@@ -306,4 +306,11 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     public boolean hasClaimsOf(SessionDriver session) {
         return guarded(() -> handles.values().stream().anyMatch(handle -> handle.belongsTo(session)));
     }
+
+    @Override
+    public final List<ClaimHandle> claimsOf(SessionDriver session) {
+        return guarded(() -> handles.values().stream()
+                .filter(handle -> handle.belongsTo(session))
+                .toList());
+    }
 }

@@ -21,7 +21,6 @@ import io.locker.tableclient.ReplicaIoRequest.SaveSnapshot;
 import java.lang.System.Logger.Level;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +33,7 @@ final class LogFollower {
     private final LogAdapter adapter;
     private final LogBackend log;
     private final CatchUpReporter catchUp = new CatchUpReporter();
-    private final ReentrantLock guard = new ReentrantLock();
+    private final Object guard = new Object();
 
     @GuardedBy("guard")
     private @Nullable Subscription subscription;
@@ -73,13 +72,13 @@ final class LogFollower {
 
     private void run(ReplicaIoRequest task) {
         try {
-            if (task instanceof Follow follow) {
-                follow(follow.from());
-            } else if (task instanceof SaveSnapshot save) {
-                log.save(save.snapshot());
-                withParticipant(LogParticipant::saved);
-            } else {
-                load((LoadSnapshot) task);
+            switch (task) {
+                case Follow follow -> follow(follow.from());
+                case SaveSnapshot save -> {
+                    log.save(save.snapshot());
+                    withParticipant(LogParticipant::saved);
+                }
+                case LoadSnapshot snapshot -> load(snapshot);
             }
         } catch (LockException e) {
             failed(task, e);
@@ -120,14 +119,11 @@ final class LogFollower {
 
     private void follow(long from) {
         Subscription begun = log.follow(from, new EntryListener());
-        guard.lock();
-        try {
+        synchronized (guard) {
             subscription = begun;
             if (closed) {
                 begun.close();
             }
-        } finally {
-            guard.unlock();
         }
         hasFollowed = true;
         withParticipant(LogParticipant::followed);
@@ -135,12 +131,9 @@ final class LogFollower {
 
     void endDelivery() {
         Subscription over;
-        guard.lock();
-        try {
+        synchronized (guard) {
             over = subscription;
             subscription = null;
-        } finally {
-            guard.unlock();
         }
         if (over != null) {
             over.close();
@@ -182,11 +175,8 @@ final class LogFollower {
     }
 
     void close() {
-        guard.lock();
-        try {
+        synchronized (guard) {
             closed = true;
-        } finally {
-            guard.unlock();
         }
         endDelivery();
     }

@@ -8,7 +8,6 @@ import io.locker.statemachine.Reply;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The latest broken holds that a client has come across, whoever held them. A client of a log sees every break. Any
@@ -17,7 +16,7 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class RecentBreaks {
     private static final int CAPACITY = 1_000;
 
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     @GuardedBy("mutex")
     private final Map<BrokenHold, String> reasons = new LinkedHashMap<>();
@@ -31,24 +30,18 @@ public final class RecentBreaks {
     }
 
     void add(LockName lock, Reply.Broken note) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             reasons.put(new BrokenHold(lock, note.token()), note.reason());
             if (reasons.size() > CAPACITY) {
                 reasons.remove(reasons.keySet().iterator().next());
             }
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Returns why a hold was broken; empty if this client does not know of a break. No I/O. */
     public Optional<String> reason(LockName lock, FencingToken token) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return Optional.ofNullable(reasons.get(new BrokenHold(lock, token.value())));
-        } finally {
-            mutex.unlock();
         }
     }
 }

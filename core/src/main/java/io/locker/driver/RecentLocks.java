@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * <ul>
  *   <li>Another client waits for the lock.
  *   <li>The former holder acquires the lock again, with the same lease.
- *   <li>The former holder's sweep reaches the lock.
+ *   <li>The former holder's sweep reaches the lock, or its {@link RevivedHoldSearch} does.
  *   <li>The former holder reconnects. It then checks the locks that it used in the last second, and up to 256 others
  *       that it used within the last two leases.
  * </ul>

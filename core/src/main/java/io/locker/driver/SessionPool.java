@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +34,7 @@ public final class SessionPool {
     private static final int ID_LENGTH = 26;
 
     private final ClientContext client;
-    private final ReentrantLock guard = new ReentrantLock();
+    private final Object guard = new Object();
 
     @GuardedBy("guard")
     private final Map<Use, SessionDriver> byUse = new LinkedHashMap<>();
@@ -59,10 +58,13 @@ public final class SessionPool {
     }
 
     /** What a session is used for. A key, so equality is written out as in {@code ClaimId}. */
-    private record Use(BackendAdapter place, Duration lease) {
+    private record Use(BackendAdapter place, Duration lease, Duration grantPause) {
         @Override
         public boolean equals(Object other) {
-            return other instanceof Use use && place.equals(use.place) && lease.equals(use.lease);
+            return other instanceof Use use
+                    && place.equals(use.place)
+                    && lease.equals(use.lease)
+                    && grantPause.equals(use.grantPause);
         }
 
         @Override
@@ -71,9 +73,13 @@ public final class SessionPool {
         }
     }
 
-    /** Returns the live session for a lease and a backend, opening one if necessary; blocks for at most one request. */
-    public SessionDriver open(BackendAdapter place, Duration lease) {
-        Use use = new Use(place, lease);
+    /**
+     * Returns the live session for a lease and a backend, opening one if necessary; blocks for at most one request.
+     *
+     * @param grantPause how long the backend should grant nothing if it may have forgotten the session's holds
+     */
+    public SessionDriver open(BackendAdapter place, Duration lease, Duration grantPause) {
+        Use use = new Use(place, lease, grantPause);
         SessionDriver session = used.get(use);
         if (session != null && session.isAlive()) {
             place.sessionOpened();
@@ -96,8 +102,7 @@ public final class SessionPool {
     }
 
     private SessionDriver find(Use use) {
-        guard.lock();
-        try {
+        synchronized (guard) {
             if (closed) {
                 throw new IllegalStateException("The client is closed.");
             }
@@ -122,12 +127,10 @@ public final class SessionPool {
                         + " used="
                         + leases.stream().limit(16).map(DurationText::of).toList());
             }
-            NewSession asked = new NewSession(newId(), use.lease, client.holder());
+            NewSession asked = new NewSession(newId(), use.lease, client.holder(), use.grantPause);
             SessionDriver opened = new SessionDriver(client, use.place, asked, outages);
             byUse.put(use, opened);
             return markUsed(use, opened);
-        } finally {
-            guard.unlock();
         }
     }
 
@@ -164,8 +167,7 @@ public final class SessionPool {
                 .toList();
         List<SessionDriver> idle = new ArrayList<>(candidates);
         idle.removeIf(session -> session.adapter().hasClaimsOf(session));
-        guard.lock();
-        try {
+        synchronized (guard) {
             idle.removeAll(Set.copyOf(used.values()));
             byUse.values().removeAll(idle);
             if (idleCheck != null) {
@@ -176,8 +178,6 @@ public final class SessionPool {
                 scheduleIdleCheck();
             }
             used.clear();
-        } finally {
-            guard.unlock();
         }
         for (SessionDriver session : idle) {
             session.closeIdle();
@@ -223,45 +223,33 @@ public final class SessionPool {
     }
 
     private void remove(SessionDriver session, Use use) {
-        guard.lock();
-        try {
+        synchronized (guard) {
             byUse.remove(use, session);
-        } finally {
-            guard.unlock();
         }
     }
 
     /** Returns the most recently opened sessions. */
     public List<SessionDriver> sessions() {
-        guard.lock();
-        try {
+        synchronized (guard) {
             return List.copyOf(byUse.values());
-        } finally {
-            guard.unlock();
         }
     }
 
     public List<SessionDriver> close() {
-        guard.lock();
-        try {
+        synchronized (guard) {
             closed = true;
             used.clear();
             if (idleCheck != null) {
                 idleCheck.cancel();
             }
             return allSessions();
-        } finally {
-            guard.unlock();
         }
     }
 
     private List<SessionDriver> allSessions() {
-        guard.lock();
-        try {
+        synchronized (guard) {
             replaced.removeIf(SessionDriver::isLossSettled);
             return Stream.concat(replaced.stream(), byUse.values().stream()).toList();
-        } finally {
-            guard.unlock();
         }
     }
 }

@@ -10,6 +10,7 @@ import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.store.BatchingStore;
 import io.locker.internal.store.MeasuredClock;
+import io.locker.internal.store.PauseSeekingStore;
 import io.locker.internal.store.ValueSwap;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
@@ -67,6 +68,7 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
     private final StoreBackend store;
     private final AtomicBoolean sweeping = new AtomicBoolean();
     private final DeadSessionCleanup sweep;
+    private final RevivedHoldSearch revivedHolds;
     private final Map<LockName, StoreLockDriver> drivers = new ConcurrentHashMap<>();
     private final LingerDeadlines lingering = new LingerDeadlines();
     private final TokenFloor tokenFloor;
@@ -96,6 +98,7 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
         batches = new StoreBatchSender(this, store);
         closeProgressAt = client.time().nanos();
         sweep = new DeadSessionCleanup(this, store);
+        revivedHolds = new RevivedHoldSearch(this, store);
         lockSettings = settingsFor(store);
         idleDrivers = new IdleDrivers(client, lockSettings.pace().keep());
         suspender = new IdleStoreSuspender(client, store, this::hasSessions);
@@ -142,7 +145,15 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
 
     @Override
     public boolean hasClaimsOf(SessionDriver session) {
-        return drivers.values().stream().anyMatch(driver -> driver.hasClaimsOf(session));
+        return drivers.values().stream()
+                .anyMatch(driver -> driver.claimsOf(session).findAny().isPresent());
+    }
+
+    @Override
+    public List<ClaimHandle> claimsOf(SessionDriver session) {
+        return drivers.values().stream()
+                .flatMap(driver -> driver.claimsOf(session))
+                .toList();
     }
 
     @Override
@@ -328,6 +339,12 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
                     .droppedSince(client.time().nanos() - 2 * lease.toNanos())
                     .forEach(this::wake);
         }
+
+        @Override
+        public void dataLost() {
+            gap();
+            revivedHolds.request();
+        }
     }
 
     private StoreLockDriver driver(LockName name) {
@@ -430,6 +447,17 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
     @Override
     public LockInfo inspect(LockName name) {
         return reading(name, () -> describe(name, store.read(name)));
+    }
+
+    @Override
+    public Duration remainingPause(LockName name) {
+        LockRecord record = reading(name, () -> {
+            if (store instanceof PauseSeekingStore seeking) {
+                seeking.lookForPause();
+            }
+            return store.read(name);
+        });
+        return record.isPaused() ? GrantPause.timeLeft(record, 0) : Duration.ZERO;
     }
 
     @Override

@@ -91,12 +91,15 @@ final class StoreBatchSender {
         List<Pending> questions = new ArrayList<>();
         for (StoreLockDriver driver : batch) {
             BackendRequest request = driver.nextRequest();
-            if (request instanceof BackendRequest.Write) {
-                writes.add(new Pending(driver, request));
-            } else if (request instanceof BackendRequest.FindDeadSessions) {
-                questions.add(new Pending(driver, request));
-            } else if (request != null) {
-                sendAloneLater(new Pending(driver, request), round);
+            switch (request) {
+                case null -> {}
+                case BackendRequest.Write _ -> writes.add(new Pending(driver, request));
+                case BackendRequest.FindDeadSessions _ -> questions.add(new Pending(driver, request));
+                case BackendRequest.Read _,
+                        BackendRequest.Post _,
+                        BackendRequest.OpenSession _,
+                        BackendRequest.Heartbeat _,
+                        BackendRequest.CloseSession _ -> sendAloneLater(new Pending(driver, request), round);
             }
         }
         if (!writes.isEmpty() && !questions.isEmpty()) {
@@ -141,7 +144,7 @@ final class StoreBatchSender {
     /** Sends the writes, and returns the drivers that have had their response. */
     private List<StoreLockDriver> write(List<Pending> writes, int round) {
         if (writes.size() == 1) {
-            return sendAlone(writes.get(0));
+            return sendAlone(writes.getFirst());
         }
         List<BatchingStore.Outcome> outcomes = outcomesOf(writes);
         List<StoreLockDriver> answered = new ArrayList<>();

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -369,8 +370,8 @@ final class StoreLockDriver implements ClaimDriver {
         return !handles.isEmpty();
     }
 
-    boolean hasClaimsOf(SessionDriver session) {
-        return handles.values().stream().anyMatch(handle -> handle.session() == session);
+    Stream<ClaimHandle> claimsOf(SessionDriver session) {
+        return handles.values().stream().filter(handle -> handle.belongsTo(session));
     }
 
     /** Passes a response to the protocol, and returns whether the next write would grant a claim. */

@@ -10,34 +10,30 @@ import io.locker.api.LeadershipEnd.Reason;
 import io.locker.api.LockLostException;
 import io.locker.api.Loss;
 import io.locker.internal.concurrent.DaemonThreads;
-import io.locker.internal.failure.Causes;
+import io.locker.internal.work.LossWatch;
+import io.locker.internal.work.WorkRunner;
 import io.locker.spi.TimeSource;
 import io.locker.views.ManagedHold;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One time that a candidate leads. Its end is noticed by whoever comes first: a timer that compares the clock with the
- * deadline of the hold, the signal of loss, somebody who asks, or the candidate that gives up.
+ * One time that a candidate leads. Its end is noticed by whoever comes first: the watch of its hold, somebody who asks,
+ * or the candidate that gives up. The lock is released only when the body has ended.
  */
 final class HeldLeadership implements Leadership {
-    private static final long MILLI = 1_000_000L;
-
     private final LockElection election;
     private final Hold hold;
     private final LeaderAttachmentWriter notes;
     private final TimeSource time;
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
     private final CompletableFuture<LeadershipEnd> told = new CompletableFuture<>();
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
-    private final BooleanSupplier keepsLockForBody;
+    private final WorkRunner runner;
     private volatile @Nullable Throwable failure;
     private volatile @Nullable LeadershipEnd end;
     private volatile @Nullable Thread body;
@@ -50,15 +46,12 @@ final class HeldLeadership implements Leadership {
     @GuardedBy("mutex")
     private boolean over;
 
-    private volatile boolean bodiless;
-
-    /** While {@code keepsLockForBody} is true, a body keeps the lock however long it outlasts its leadership. */
-    HeldLeadership(LockElection election, Hold hold, BooleanSupplier keepsLockForBody) {
-        this.keepsLockForBody = keepsLockForBody;
+    HeldLeadership(LockElection election, Hold hold) {
         this.election = election;
         this.hold = hold;
         notes = new LeaderAttachmentWriter(hold);
         time = election.settings().time();
+        runner = WorkRunner.ofEndlessWork(hold, this::lose);
     }
 
     /** Runs the body on this thread, and then lets the next one lead. */
@@ -66,12 +59,16 @@ final class HeldLeadership implements Leadership {
         @Nullable Throwable unexpected = null;
         try {
             notes.takeOver();
-            if (begin(Thread.currentThread())) {
-                work.lead(this);
-            }
+            body = Thread.currentThread();
+            runner.run(() -> {
+                if (end().isEmpty()) {
+                    work.lead(this);
+                }
+                return true;
+            });
         } catch (Throwable thrown) {
             noteFailure(thrown);
-            unexpected = failure != null || !signalsEnd(thrown) ? thrown : null;
+            unexpected = failure != null || !WorkRunner.signalsStop(thrown) ? thrown : null;
         }
         finish();
         if (unexpected != null) { // told last, as a log may be slow
@@ -82,10 +79,10 @@ final class HeldLeadership implements Leadership {
 
     /** Leads without a thread. The future completes when the lead has ended and the lock is released. */
     CompletableFuture<?> runWithoutBody() {
-        bodiless = true;
+        LossWatch watch = LossWatch.start(List.of(hold), this::lose, () -> false);
+        whenEnded(watch::close);
         try {
             notes.takeOver();
-            begin(null);
         } catch (RuntimeException thrown) {
             noteFailure(thrown);
             if (failure != null) {
@@ -95,13 +92,6 @@ final class HeldLeadership implements Leadership {
             }
         }
         return told.thenRunAsync(this::finish, election.runtime().candidates());
-    }
-
-    /** That a body ends by the interrupt or the loss that ended its lead is as it should be. */
-    private static boolean signalsEnd(Throwable thrown) {
-        return thrown instanceof CancellationException
-                || Causes.include(thrown, InterruptedException.class)
-                || Causes.include(thrown, LockLostException.class);
     }
 
     /** Counts an exception of the body as the failure of the lead, unless the lead had already ended. */
@@ -117,14 +107,10 @@ final class HeldLeadership implements Leadership {
 
     /** Ends the lead on the body's thread, which is not interrupted from here on. */
     void endBody() {
+        runner.endInterrupts();
+        Thread.interrupted();
         if (end().isEmpty()) {
             resign();
-        }
-        mutex.lock(); // whoever has ended the lead may be about to interrupt
-        try {
-            Thread.interrupted();
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -138,36 +124,15 @@ final class HeldLeadership implements Leadership {
         CompletableFuture<?> _ = released.thenRun(action);
     }
 
-    private boolean begin(@Nullable Thread bodyThread) {
-        CompletableFuture<?> _ = hold.lost().thenRun(this::endInBackground);
-        if (end().isPresent()) {
-            return false;
-        }
-        mutex.lock();
-        try {
-            if (end != null) {
-                return false;
-            }
-            body = bodyThread;
-        } finally {
-            mutex.unlock();
-        }
-        look();
-        return true;
-    }
-
     private void finish() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             body = null;
             over = true;
             if (timer != null) {
                 timer.cancel();
             }
-        } finally {
-            mutex.unlock();
         }
-        Thread.interrupted(); // it was for the body
+        Thread.interrupted(); // the body may have restored its interrupt
         if (end().isEmpty()) {
             resign();
         }
@@ -178,66 +143,33 @@ final class HeldLeadership implements Leadership {
         }
     }
 
-    /** On a thread of the clock: sees whether the hold lasts, and comes again when it could be over. */
-    private void look() {
-        if (end != null) {
-            return;
-        }
-        if (hold.isValid()) {
-            arm(hold.remaining().toNanos() + MILLI, this::look);
-        } else {
-            endInBackground();
-        }
+    private void lose(Loss loss) {
+        end(new LeadershipEnd(Reason.LOST, Optional.of(loss)), null);
     }
 
-    /** To interrupt a thread that uses a file channel waits for its I/O. The timer must not wait for that. */
-    private void endInBackground() {
-        if (bodiless) {
-            end();
-        } else {
-            DaemonThreads.start("locker-election-end", this::end);
-        }
-    }
-
-    private void arm(long pause, Runnable task) {
-        mutex.lock();
-        try {
-            if (!over) {
-                timer = time.at(time.nanos() + pause, task);
-            }
-        } finally {
-            mutex.unlock();
-        }
-    }
-
-    /** Ends the lead, unless it has ended; says whether this was the end. */
+    /** Ends the lead, and says whether this was the end. */
     boolean end(LeadershipEnd how, @Nullable String successor) {
-        mutex.lock();
-        try {
+        boolean isFirst = record(how, successor);
+        how.loss().ifPresentOrElse(runner::stopFor, runner::stop);
+        if (isFirst) {
+            told.complete(how);
+        }
+        return isFirst;
+    }
+
+    private boolean record(LeadershipEnd how, @Nullable String successor) {
+        synchronized (mutex) {
             if (end != null) {
                 return false;
             }
             next = successor;
             end = how;
-            if (body != null) {
-                body.interrupt(); // under the mutex, so that it does not reach what the thread does after the body
+            if (!over && body != null) {
+                timer = time.at(
+                        time.nanos() + election.settings().lease().toNanos(),
+                        () -> DaemonThreads.start("locker-election-log", this::warnOfRunningBody)); // a log may be slow
             }
-        } finally {
-            mutex.unlock();
-        }
-        told.complete(how);
-        arm(election.settings().lease().toNanos(), this::letGo);
-        return true;
-    }
-
-    /** The body does not end, and the others have waited long enough. */
-    private void letGo() {
-        if (keepsLockForBody.getAsBoolean()) {
-            return;
-        }
-        CompletableFuture<?> _ = hold.releaseAsync();
-        if (!bodiless) {
-            DaemonThreads.start("locker-election-log", this::warnOfRunningBody); // a log may be slow
+            return true;
         }
     }
 
@@ -247,15 +179,11 @@ final class HeldLeadership implements Leadership {
             Throwable where = new Throwable("Current stack trace of the leader's body.");
             where.setStackTrace(still.getStackTrace());
             ElectionFailureLogger.warn(
-                    "A leader's body is still running after its leadership ended; the candidate will rejoin the"
-                            + " election when the body returns. election="
+                    "A leader's body is still running after its leadership ended; unless its lock is lost, nobody else"
+                            + " leads until the body returns. election="
                             + election.name(),
                     where);
         }
-    }
-
-    private static LeadershipEnd lost(Loss loss) {
-        return new LeadershipEnd(Reason.LOST, Optional.of(loss));
     }
 
     @Override
@@ -279,7 +207,7 @@ final class HeldLeadership implements Leadership {
             try {
                 hold.check();
             } catch (LockLostException e) {
-                end(lost(e.loss()), null);
+                lose(e.loss());
             } catch (IllegalStateException released) {
                 resign();
             }

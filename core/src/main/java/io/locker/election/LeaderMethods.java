@@ -61,7 +61,7 @@ public final class LeaderMethods {
     public LeaderMethods(RunningCalls calls, Host host) {
         this.calls = calls;
         this.host = host;
-        calls.whenStopping(() -> takeCandidates().forEach(LockCandidate::leaveAfterBody));
+        calls.whenStopping(() -> takeCandidates().forEach(LockCandidate::leave));
     }
 
     /** Adds a method that has been checked. Throws an {@link IllegalArgumentException} if its election has one. */

@@ -55,7 +55,6 @@ final class LockCandidate implements Candidate {
     private final IdentityHashMap<LockObserver, CandidateObserver> audience = new IdentityHashMap<>(2);
 
     private volatile boolean leaving;
-    private volatile boolean keepsLockForBody;
     private volatile Runnable abortStep = () -> {};
     private volatile TimeSource.Timer timer = () -> {};
     private volatile @Nullable HeldLeadership current;
@@ -169,7 +168,7 @@ final class LockCandidate implements Candidate {
             yieldTurn(hold, handOver.get().token());
             return;
         }
-        HeldLeadership leadership = new HeldLeadership(election, hold, () -> keepsLockForBody);
+        HeldLeadership leadership = new HeldLeadership(election, hold);
         onLeave(() -> leadership.end(new LeadershipEnd(LeadershipEnd.Reason.LEFT, Optional.empty()), null));
         current = leadership;
         history.started();
@@ -248,7 +247,7 @@ final class LockCandidate implements Candidate {
     @Override
     public Optional<Leadership> awaitLeadership(Duration timeout) throws InterruptedException {
         Objects.requireNonNull(timeout, "timeout");
-        long deadline = time.nanos() + Math.max(0, Math.min(TimeUnit.NANOSECONDS.convert(timeout), FOR_EVER.toNanos()));
+        long deadline = time.nanos() + Math.clamp(TimeUnit.NANOSECONDS.convert(timeout), 0, FOR_EVER.toNanos());
         Semaphore changed = new Semaphore(0);
         awaitingLeadership.add(changed);
         TimeSource.Timer expiry = time.at(deadline, changed::release);
@@ -275,12 +274,6 @@ final class LockCandidate implements Candidate {
         leaving = true;
         abortStep.run();
         awaitingLeadership.forEach(Semaphore::release);
-    }
-
-    /** Leaves without waiting. The body is interrupted, but keeps the lock for as long as it runs. */
-    void leaveAfterBody() {
-        keepsLockForBody = true;
-        leave();
     }
 
     @Override

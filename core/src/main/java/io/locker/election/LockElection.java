@@ -32,7 +32,7 @@ public final class LockElection implements Election {
      * The settings of an election.
      *
      * @param lookAgain the polling interval of an observer, and the pause of a candidate after its leadership
-     * @param lease how long a body may keep running after its leader has resigned
+     * @param lease how long a closing candidate waits for its body
      */
     public record Settings(TimeSource time, Duration lookAgain, Duration lease, Duration requestTimeout) {}
 

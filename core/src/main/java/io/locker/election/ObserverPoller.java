@@ -81,14 +81,14 @@ final class ObserverPoller {
         }
         if (RetryPolicy.isRefusal(failure)) {
             TimeSource time = settings.time();
-            time.at(time.nanos() + RetryPolicy.PAUSE_AFTER_REFUSAL.toNanos(), () -> pollLater(batch.get(0)));
+            time.at(time.nanos() + RetryPolicy.PAUSE_AFTER_REFUSAL.toNanos(), () -> pollLater(batch.getFirst()));
         } else {
-            pollLater(batch.get(0));
+            pollLater(batch.getFirst());
         }
         if (warnings.tryAcquire(settings.time().nanos())) {
             ElectionFailureLogger.warn(
                     "An observer failed to read the state of the election, and will retry. election="
-                            + batch.get(0).name(),
+                            + batch.getFirst().name(),
                     failure);
         }
     }

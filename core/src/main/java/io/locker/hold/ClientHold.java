@@ -1,7 +1,6 @@
 package io.locker.hold;
 
 import io.locker.api.AcquireOptions;
-import io.locker.api.BackendUnavailableException;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
@@ -18,6 +17,7 @@ import io.locker.driver.ClientContext;
 import io.locker.driver.LockInfoFactory;
 import io.locker.driver.SessionDriver;
 import io.locker.internal.holding.HoldOrigin;
+import io.locker.internal.work.WatchedHold;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.HoldLifecycle;
 import io.locker.protocol.HoldLifecycle.Phase;
@@ -34,7 +34,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * Runs one {@link HoldLifecycle} on real threads, and owns the claim from its grant to its end. The program gets a
  * {@link LeakDetectingHold}, which forwards to this class.
  */
-public final class ClientHold implements Hold, HoldOrigin.Known {
+public final class ClientHold implements Hold, HoldOrigin.Known, WatchedHold.OfGrant {
     private final HoldContext context;
     private final ClientContext client;
     private final TimeSource time;
@@ -84,7 +83,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         LockDetails lock = granted.lock();
         attached = LockInfoFactory.attached(lock.attached(), lock.now());
         actor = context.localActor(options);
-        waitTimeNanos = nanosOf(options.waitAtMost());
+        waitTimeNanos = HoldLifecycle.nanosOf(options.waitAtMost());
         outcome = new CompletableFuture<>();
         grantEnded = new CompletableFuture<>();
         log = new HoldLogger(this, client.threads());
@@ -92,7 +91,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
                 handle.name(),
                 grant.token(),
                 time.nanos(),
-                longest(options),
+                HoldLifecycle.longest(options, session.lease()),
                 options.holdAtLeast().toNanos()));
         heldGrant = new HeldGrant(this);
         context.deadlocks().held(actor, this); // before anything can end it
@@ -122,22 +121,14 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         startMaxHoldTimer();
     }
 
-    private long longest(AcquireOptions options) {
-        long longest = nanosOf(options.maxHold());
-        return options.renewal() ? longest : Math.min(longest, session.lease().toNanos());
-    }
-
-    /** Returns {@link HoldLifecycle#UNLIMITED} for an absent limit. Each acquire calls this, so it does not box. */
-    private static long nanosOf(Optional<Duration> limit) {
-        return limit.isEmpty() ? HoldLifecycle.UNLIMITED : limit.get().toNanos();
-    }
-
     /** Gives a part of a multi-lock, which has had no hold times, those of the options, and their wait time. */
     public void countTimesFrom(long grantedAt, AcquireOptions options, LostGrantReleases releases) {
         lostGrantRelease = releases::release;
-        waitTimeNanos = nanosOf(options.waitAtMost());
-        if (apply(hold ->
-                hold.restart(grantedAt, longest(options), options.holdAtLeast().toNanos()))) {
+        waitTimeNanos = HoldLifecycle.nanosOf(options.waitAtMost());
+        if (apply(hold -> hold.restart(
+                grantedAt,
+                HoldLifecycle.longest(options, session.lease()),
+                options.holdAtLeast().toNanos()))) {
             startMaxHoldTimer();
         }
     }
@@ -219,6 +210,21 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         return lifecycle().deadline(now + client.requestTimeout().toNanos()) - now;
     }
 
+    @Override
+    public HeldGrant heldGrant() {
+        return heldGrant;
+    }
+
+    @Override
+    public long heldNanos() {
+        return time.nanos() - lifecycle().grantedAt();
+    }
+
+    @Override
+    public long leaseNanos() {
+        return session.lease().toNanos();
+    }
+
     ClientContext client() {
         return client;
     }
@@ -235,22 +241,9 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         return log;
     }
 
-    /** Says whether a loss is logged, for an owner that knows when work runs under the hold. */
-    public void logLoss(boolean logged) {
-        log.setLossLogged(logged);
-    }
-
     /** The hold as fields for a message. */
     String fields() {
         return "name=" + name().value() + " token=" + token();
-    }
-
-    Duration heldFor() {
-        return Duration.ofMillis((time.nanos() - lifecycle().grantedAt()) / 1_000_000);
-    }
-
-    boolean isRecent() {
-        return heldFor().compareTo(client.policies().recentHoldAge()) < 0;
     }
 
     public long lingerMicros() {
@@ -481,10 +474,19 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
 
     private Loss reportLoss() {
         Loss loss = loss();
+        heldGrant.tellWatches();
         notifications().tellLoss(loss);
         log.lost(loss);
-        outcome.complete(Optional.of(loss.reason()));
+        reportLossIfReceived();
         return loss;
+    }
+
+    /** No work has run under a hold that the program has not received, so observers hear of its loss only then. */
+    private void reportLossIfReceived() {
+        Loss loss = lifecycle().loss();
+        if (loss != null && leakDetector != null) {
+            outcome.complete(Optional.of(loss.reason()));
+        }
     }
 
     // The release.
@@ -511,7 +513,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
 
     /** Returns whether the caller who has ended the hold has a response to wait for. */
     boolean awaitsReleaseResponse() {
-        return phase() != Phase.LOST && !continuesInSuccessor();
+        return phase() == Phase.LOST ? heldGrant.isReleasedAfterWork() : !continuesInSuccessor();
     }
 
     /** Returns whether the grant lives on in another mode, so that this hold has no response to wait for. */
@@ -556,6 +558,9 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
     }
 
     private boolean beginRelease(UnaryOperator<HoldLifecycle> release) {
+        if (leakDetector == null) {
+            outcome.complete(Optional.empty()); // the program will never receive the hold
+        }
         if (apply(release)) {
             cleanUp();
             queueRelease();
@@ -604,11 +609,6 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         return Release.RELEASED;
     }
 
-    /** Runs a release on a thread of the client. */
-    public CompletableFuture<Release> later(Supplier<Release> release) {
-        return client.threads().later(release);
-    }
-
     @Override
     public void close() {
         try {
@@ -624,6 +624,7 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         log.takenBy(taker);
         if (phase() != Phase.HELD) {
             watch.clean();
+            reportLossIfReceived();
         }
     }
 
@@ -652,14 +653,6 @@ public final class ClientHold implements Hold, HoldOrigin.Known {
         if (timer != null) {
             timer.cancel();
         }
-    }
-
-    /** Returns the exception for a grant that arrived after its session ended. */
-    public BackendUnavailableException sessionEndedFirst() {
-        return new BackendUnavailableException(
-                "The session ended before the lock was granted; acquire again. name=" + name().value() + " session="
-                        + session.id(),
-                null);
     }
 
     @Override

@@ -40,7 +40,7 @@ public final class ClientMultiHold implements MultiHold {
         int index = Collections.binarySearch(names, Objects.requireNonNull(name, "name"));
         if (index < 0) {
             throw new IllegalArgumentException("The multi-lock does not include this name. name=" + name + " first="
-                    + names.get(0) + " names=" + names.size());
+                    + names.getFirst() + " names=" + names.size());
         }
         return parts.get(index).token();
     }
@@ -93,6 +93,6 @@ public final class ClientMultiHold implements MultiHold {
 
     @Override
     public String toString() {
-        return "MultiHold[first=" + names.get(0) + " names=" + names.size() + "]";
+        return "MultiHold[first=" + names.getFirst() + " names=" + names.size() + "]";
     }
 }

@@ -84,11 +84,19 @@ public final class HoldChangeSender {
     }
 
     void throwIfFailed(ClaimUpdate update) {
-        if (update instanceof ClaimUpdate.Failed failed) {
-            throw LockFailureTranslator.about(hold.fields(), failed.why());
-        }
-        if (update instanceof ClaimUpdate.Refused refused) {
-            throw LockFailureTranslator.refused(hold.name(), refused.refusal());
+        switch (update) {
+            case ClaimUpdate.Failed failed -> throw LockFailureTranslator.about(hold.fields(), failed.why());
+            case ClaimUpdate.Refused refused -> throw LockFailureTranslator.refused(hold.name(), refused.refusal());
+            case ClaimUpdate.Granted _,
+                    ClaimUpdate.Queued _,
+                    ClaimUpdate.Busy _,
+                    ClaimUpdate.Released _,
+                    ClaimUpdate.Withdrawn _,
+                    ClaimUpdate.Settled _,
+                    ClaimUpdate.Converted _,
+                    ClaimUpdate.Lost _,
+                    ClaimUpdate.Contended _,
+                    ClaimUpdate.Done _ -> {}
         }
     }
 

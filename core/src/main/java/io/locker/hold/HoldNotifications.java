@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +21,7 @@ final class HoldNotifications {
     private final LongSupplier deadline;
     private final HoldLogger log;
     private final CompletableFuture<Loss> lost = new CompletableFuture<>();
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     @GuardedBy("mutex")
     private final List<ExpiryWarning> warnings = new ArrayList<>();
@@ -57,21 +56,17 @@ final class HoldNotifications {
 
     /** Stops all notifications except that of a loss. */
     void end() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             ended = true;
             warnings.forEach(ExpiryWarning::cancel);
             warnings.clear();
             whenContended.clear();
-        } finally {
-            mutex.unlock();
         }
     }
 
     void onContended(Runnable action) {
         Objects.requireNonNull(action, "act");
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (ended) {
                 return;
             }
@@ -80,21 +75,16 @@ final class HoldNotifications {
             } else {
                 whenContended.add(action);
             }
-        } finally {
-            mutex.unlock();
         }
     }
 
     void contended() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (!contended && !ended) {
                 contended = true;
                 whenContended.forEach(this::run);
                 whenContended.clear();
             }
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -104,28 +94,22 @@ final class HoldNotifications {
             throw new IllegalArgumentException(
                     "The warning time must not be negative. before=" + DurationText.of(before));
         }
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (!ended) {
                 ExpiryWarning warning = new ExpiryWarning(before.toNanos(), action);
                 warnings.add(warning);
                 warning.arm(deadline.getAsLong() - warning.before);
             }
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Reschedules the warnings, because the deadline may now be earlier. */
     void deadlineMoved() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             for (ExpiryWarning warning : warnings) {
                 warning.cancel();
                 warning.arm(deadline.getAsLong() - warning.before);
             }
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -167,8 +151,7 @@ final class HoldNotifications {
         }
 
         private void checkDeadline() {
-            mutex.lock();
-            try {
+            synchronized (mutex) {
                 if (ended) {
                     return;
                 }
@@ -180,8 +163,6 @@ final class HoldNotifications {
                     run(action);
                 }
                 arm(near ? end : end - before);
-            } finally {
-                mutex.unlock();
             }
         }
     }

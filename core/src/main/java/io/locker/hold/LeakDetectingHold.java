@@ -4,7 +4,6 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
-import io.locker.api.Loss;
 import io.locker.api.Release;
 import io.locker.internal.holding.BatchableHold;
 import io.locker.internal.holding.ForwardingHold;
@@ -21,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>Methods that end the hold or may block for long keep this object reachable until they return.
  */
-public final class LeakDetectingHold implements AcquiredHold, ForwardingHold, BatchableHold {
+public final class LeakDetectingHold implements ForwardingHold, BatchableHold {
     private static final Cleaner FORGOTTEN = Cleaner.create();
 
     private final ClientHold hold;
@@ -51,16 +50,6 @@ public final class LeakDetectingHold implements AcquiredHold, ForwardingHold, Ba
     @Override
     public Hold delegate() {
         return hold;
-    }
-
-    @Override
-    public Loss loss() {
-        return hold.loss();
-    }
-
-    @Override
-    public boolean wasReleased() {
-        return hold.lifecycle().isReleased();
     }
 
     @Override

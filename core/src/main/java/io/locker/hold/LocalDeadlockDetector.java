@@ -11,7 +11,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * release one.
  */
 public final class LocalDeadlockDetector {
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     @GuardedBy("mutex")
     private final Map<LockName, List<ActorHold>> holds = new HashMap<>();
@@ -50,11 +49,8 @@ public final class LocalDeadlockDetector {
         if (actor.isEmpty() || hold.claim().demand().limit() > 0) {
             return;
         }
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             holds.computeIfAbsent(hold.name(), none -> new ArrayList<>()).add(new ActorHold(actor, hold));
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -62,11 +58,8 @@ public final class LocalDeadlockDetector {
         if (actor.isEmpty()) {
             return;
         }
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             remove(holds, hold.name(), new ActorHold(actor, hold));
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -79,15 +72,12 @@ public final class LocalDeadlockDetector {
         if (wait.actor.isEmpty()) {
             return;
         }
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             List<String> cycle = findCycle(wait);
             if (!cycle.isEmpty()) {
                 throw new DeadlockException(cycle);
             }
             waits.computeIfAbsent(wait.actor, none -> new ArrayList<>()).add(wait);
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -95,11 +85,8 @@ public final class LocalDeadlockDetector {
         if (wait.actor.isEmpty()) {
             return;
         }
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             remove(waits, wait.actor, wait);
-        } finally {
-            mutex.unlock();
         }
     }
 

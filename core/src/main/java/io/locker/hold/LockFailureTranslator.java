@@ -1,9 +1,13 @@
 package io.locker.hold;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.CommittedDespiteLossException;
+import io.locker.api.DeadlockException;
 import io.locker.api.LimitReachedException;
 import io.locker.api.LockException;
+import io.locker.api.LockLostException;
 import io.locker.api.LockName;
+import io.locker.api.LockTimeoutException;
 import io.locker.api.Loss;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
@@ -21,13 +25,16 @@ public final class LockFailureTranslator {
         if (String.valueOf(why.getMessage()).contains(" name=")) {
             return why;
         }
-        if (why instanceof BackendUnavailableException) {
-            return new BackendUnavailableException(message, why);
-        }
-        if (why instanceof OutcomeUnknownException) {
-            return new OutcomeUnknownException(message, why);
-        }
-        return why instanceof NotPermittedException ? new NotPermittedException(message, why) : why;
+        return switch (why) {
+            case BackendUnavailableException _ -> new BackendUnavailableException(message, why);
+            case OutcomeUnknownException _ -> new OutcomeUnknownException(message, why);
+            case NotPermittedException _ -> new NotPermittedException(message, why);
+            case LockTimeoutException _,
+                    LockLostException _,
+                    CommittedDespiteLossException _,
+                    LimitReachedException _,
+                    DeadlockException _ -> why;
+        };
     }
 
     /** Returns the cause of a failed acquire as an unchecked exception. */
@@ -62,5 +69,13 @@ public final class LockFailureTranslator {
             case LIMIT_REACHED, TOO_LARGE -> new LimitReachedException(message);
             default -> new NotPermittedException(message, null);
         };
+    }
+
+    /** Returns the exception for a grant that arrived after its session ended. */
+    public static BackendUnavailableException sessionEndedFirst(ClientHold hold) {
+        return new BackendUnavailableException(
+                "The session ended before the lock was granted; acquire again. name="
+                        + hold.name().value() + " session=" + hold.session(),
+                null);
     }
 }

@@ -18,7 +18,7 @@ public final class LostGrantReleases {
     private final Queue<ClientHold> unsent = new ConcurrentLinkedQueue<>();
     private final AtomicInteger unfinished = new AtomicInteger();
 
-    /** Creates the releases of one multi-lock. */
+    /** Creates the releases of one multi-lock, or of a closing client. */
     public LostGrantReleases(ClientContext client) {
         this.client = client;
     }

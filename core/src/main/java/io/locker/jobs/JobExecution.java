@@ -1,10 +1,12 @@
 package io.locker.jobs;
 
+import io.locker.api.CommittedDespiteLossException;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.api.LockLostException;
 import io.locker.internal.concurrent.Uninterruptibly;
-import io.locker.internal.holding.LossCheck;
+import io.locker.internal.framework.OwnTransaction;
+import io.locker.internal.work.WorkRunner.Verdict;
 import io.locker.jobs.LockJob.Work;
 import io.locker.jobs.history.JobBacklog;
 import io.locker.jobs.history.JobClient;
@@ -41,24 +43,28 @@ public final class JobExecution {
     private final RecordedRun run;
     private final Hold hold;
     private final OutageListener outages;
+    private OwnTransaction transaction = new OwnTransaction();
     private @Nullable Ending ending;
 
     /** The exception that the history shows for this run, or null if the end is not recorded. */
-    private @Nullable Verdict recorded;
+    private @Nullable RecordedEnd recorded;
 
     /** The failure of the last write, if a retry may succeed. */
     private @Nullable RuntimeException outage;
 
     private boolean warned;
 
-    private record Ending(LossCheck check, @Nullable Throwable failure) {
+    private record Ending(
+            Verdict verdict,
+            OwnTransaction transaction,
+            @Nullable Throwable failure) {
         Optional<Throwable> outcome() {
-            return check.failureOf(null, failure);
+            return transaction.failureOf(verdict, null, failure);
         }
 
         /** The message is not recorded, because it may contain data that the readers of a history must not see. */
-        Verdict verdict() {
-            return new Verdict(
+        RecordedEnd toRecord() {
+            return new RecordedEnd(
                     outcome().map(thrown -> unwrapped(thrown).getClass().getName()));
         }
 
@@ -73,7 +79,7 @@ public final class JobExecution {
         }
     }
 
-    private record Verdict(Optional<String> exception) {}
+    private record RecordedEnd(Optional<String> exception) {}
 
     JobExecution(JobClient client, RecordedRun run, Hold hold, OutageListener outages) {
         this.client = client;
@@ -82,8 +88,14 @@ public final class JobExecution {
         this.outages = outages;
     }
 
+    /** Lets the transaction of an annotated method decide whether a loss fails the run. */
+    public JobExecution endingWith(OwnTransaction own) {
+        transaction = own;
+        return this;
+    }
+
     /** Runs work under a hold that outlasts the run. */
-    <X extends Throwable> void run(Work<X> work) throws X {
+    public <X extends Throwable> void run(Work<X> work) throws X {
         run(work, () -> {});
     }
 
@@ -173,15 +185,15 @@ public final class JobExecution {
     /** Notes how the work has ended. No I/O. */
     void workEnded(@Nullable Throwable failure) {
         run.workEnded();
-        ending = new Ending(LossCheck.atEndOfWork(List.of(hold), client.time()), failure);
+        ending = new Ending(Verdict.atEndOfWork(List.of(hold)), transaction, failure);
         client.backlog().outlive(hold.name(), hold.token());
     }
 
     /** Records the end, unless it is recorded. */
     void recordEnd() {
-        Verdict verdict = Objects.requireNonNull(ending).verdict();
-        if (recorded == null && attempt(end(verdict))) {
-            recorded = verdict;
+        RecordedEnd outcome = Objects.requireNonNull(ending).toRecord();
+        if (recorded == null && attempt(end(outcome))) {
+            recorded = outcome;
         }
     }
 
@@ -206,10 +218,10 @@ public final class JobExecution {
 
     /** Sees to it that the history shows the end, with any loss that the release has discovered. */
     void correctEnd() {
-        Verdict verdict = Objects.requireNonNull(ending).verdict();
-        if (!verdict.equals(recorded) && !attempt(end(verdict)) && outage != null) {
+        RecordedEnd outcome = Objects.requireNonNull(ending).toRecord();
+        if (!outcome.equals(recorded) && !attempt(end(outcome)) && outage != null) {
             client.backlog().owe(hold.name(), () -> {
-                end(verdict).send();
+                end(outcome).send();
                 outages.recordArrived();
             });
         } else if (outage == null) {
@@ -219,13 +231,14 @@ public final class JobExecution {
 
     /** Throws if a loss is known to have hit the work. No I/O. */
     void throwIfLost() {
-        if (Objects.requireNonNull(ending).outcome().orElse(null) instanceof LockLostException lost) {
-            throw lost;
+        Throwable outcome = Objects.requireNonNull(ending).outcome().orElse(null);
+        if (outcome instanceof LockLostException || outcome instanceof CommittedDespiteLossException) {
+            throw (LockException) outcome;
         }
     }
 
-    private JobWrite end(Verdict verdict) {
-        return () -> run.recordEnd(JobRun.Ending.EXITED, verdict.exception.isEmpty() ? 0 : 1, verdict.exception);
+    private JobWrite end(RecordedEnd outcome) {
+        return () -> run.recordEnd(JobRun.Ending.EXITED, outcome.exception.isEmpty() ? 0 : 1, outcome.exception);
     }
 
     /** Returns whether the last write has failed, and a retry may succeed. */

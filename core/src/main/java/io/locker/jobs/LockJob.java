@@ -10,7 +10,7 @@ import io.locker.api.JobScheduleInfo;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.concurrent.Throttle;
-import io.locker.internal.holding.InterruptOnLoss;
+import io.locker.internal.work.WorkRunner;
 import io.locker.jobs.history.JobClient;
 import io.locker.jobs.history.JobHistoryStore;
 import io.locker.jobs.history.JobRecord;
@@ -147,8 +147,8 @@ public final class LockJob implements DistributedJob {
         return runTick(condition, attempt, work);
     }
 
-    private static <X extends Exception> Work<X> interruptedOnLoss(LockedAction<X> work) {
-        return hold -> InterruptOnLoss.<Boolean, X>run(List.of(hold), () -> {
+    private <X extends Exception> Work<X> interruptedOnLoss(LockedAction<X> work) {
+        return hold -> WorkRunner.<Boolean, X>run(List.of(hold), options.interruptOnLoss(), () -> {
             work.run(hold);
             return true;
         });
@@ -175,12 +175,6 @@ public final class LockJob implements DistributedJob {
             RunCondition condition, Supplier<Optional<JobSchedule>> schedule, Work<X> work)
             throws X, InterruptedException {
         return new RunAttempt(this, condition, schedule, OutageListener.NONE).run(work) == RunAttempt.Outcome.CLAIMED;
-    }
-
-    /** Runs and records work under a hold of the job's lock that the caller has acquired, and will release. */
-    public <X extends Throwable> void runUnder(Hold hold, Supplier<Optional<JobSchedule>> schedule, Work<X> work)
-            throws X {
-        execution(hold, schedule).run(work);
     }
 
     /** Returns the recorder of work under a hold of the job's lock. No I/O. */

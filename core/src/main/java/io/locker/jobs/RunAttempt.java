@@ -5,6 +5,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockInfo;
 import io.locker.api.LockLostException;
 import io.locker.api.Waiting;
+import io.locker.internal.framework.OwnTransaction;
 import io.locker.jobs.history.JobClient;
 import io.locker.jobs.history.JobSchedule;
 import io.locker.jobs.history.JobWrite;
@@ -179,6 +180,11 @@ public final class RunAttempt {
     public void workEnded(@Nullable Throwable failure) {
         execution().workEnded(failure);
         client.logLossOf(hold(), !hold().isValid());
+    }
+
+    /** See {@link JobExecution#endingWith}. */
+    public void endsWith(OwnTransaction transaction) {
+        execution().endingWith(transaction);
     }
 
     /** Returns whether the last write of this run, or of another job, has failed, and a retry may succeed. */

@@ -170,7 +170,7 @@ public final class MemoryLog {
     private final class Delivery implements Runnable, LogBackend.Subscription {
         private final Client client;
         private final LogBackend.Follower follower;
-        private final ReentrantLock calling = new ReentrantLock();
+        private final Object calling = new Object();
         private long next;
         private volatile boolean ended;
 
@@ -184,8 +184,7 @@ public final class MemoryLog {
         public void run() {
             while (true) {
                 LogBackend.Entry entry = await();
-                calling.lock();
-                try {
+                synchronized (calling) {
                     if (ended) {
                         return;
                     }
@@ -197,8 +196,6 @@ public final class MemoryLog {
                     }
                     follower.entry(entry);
                     next++;
-                } finally {
-                    calling.unlock();
                 }
             }
         }
@@ -217,11 +214,8 @@ public final class MemoryLog {
 
         @Override
         public void close() {
-            calling.lock();
-            try {
+            synchronized (calling) {
                 ended = true;
-            } finally {
-                calling.unlock();
             }
             guard.lock();
             try {

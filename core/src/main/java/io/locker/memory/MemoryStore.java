@@ -16,13 +16,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** Locks and sessions in memory. Times are microseconds of the callers' common clock. */
 final class MemoryStore {
     private final String id = Long.toHexString(ThreadLocalRandom.current().nextLong());
-    private final ReentrantLock guard = new ReentrantLock();
+    private final Object guard = new Object();
 
     @GuardedBy("guard")
     private final NavigableMap<String, Slot> slots = new TreeMap<>(MemoryStore::byCodePoints);
@@ -72,11 +71,8 @@ final class MemoryStore {
     }
 
     LockRecord read(LockName name, long now) {
-        guard.lock();
-        try {
+        synchronized (guard) {
             return record(name, now);
-        } finally {
-            guard.unlock();
         }
     }
 
@@ -91,16 +87,13 @@ final class MemoryStore {
     LockRecord post(LockName name, List<String> requests, Set<String> wake, long now) {
         LockRecord record;
         List<WakeListener> listeners;
-        guard.lock();
-        try {
+        synchronized (guard) {
             if (!requests.isEmpty()) {
                 Slot slot = slots.computeIfAbsent(name.value(), absent -> new Slot());
                 requests.forEach(request -> slot.inbox.add(new InboxEntry(Long.toString(++lastEntry), request)));
             }
             record = record(name, now);
             listeners = listeners(wake);
-        } finally {
-            guard.unlock();
         }
         listeners.forEach(listener -> listener.wake(name));
         return record;
@@ -109,8 +102,7 @@ final class MemoryStore {
     SwapResult compareAndSet(Swap swap, long now) {
         SwapResult result;
         List<WakeListener> listeners;
-        guard.lock();
-        try {
+        synchronized (guard) {
             Slot slot = slots.computeIfAbsent(swap.name().value(), absent -> new Slot());
             boolean applied = slot.revision == swap.expected() && swap.taken().fits(slot.inbox);
             if (applied) {
@@ -121,8 +113,6 @@ final class MemoryStore {
             }
             result = new SwapResult(applied, record(swap.name(), now));
             listeners = applied ? listeners(swap.wake()) : List.of();
-        } finally {
-            guard.unlock();
         }
         listeners.forEach(listener -> listener.wake(swap.name()));
         return result;
@@ -154,8 +144,7 @@ final class MemoryStore {
     }
 
     List<LockName> names(String prefix, String after, int limit) {
-        guard.lock();
-        try {
+        synchronized (guard) {
             boolean skips = byCodePoints(after, prefix) >= 0;
             List<LockName> names = new ArrayList<>();
             for (String name : slots.tailMap(skips ? after : prefix, !skips).keySet()) {
@@ -165,25 +154,19 @@ final class MemoryStore {
                 names.add(new LockName(name));
             }
             return List.copyOf(names);
-        } finally {
-            guard.unlock();
         }
     }
 
     void open(NewSession session, WakeListener listener, long now) {
-        guard.lock();
-        try {
+        synchronized (guard) {
             Session opened = new Session(session, listener);
             opened.expiresAt = now + opened.timeToLive;
             sessions.put(session.id(), opened);
-        } finally {
-            guard.unlock();
         }
     }
 
     boolean beat(String id, long now) {
-        guard.lock();
-        try {
+        synchronized (guard) {
             Session session = sessions.get(id);
             if (session == null || session.expiresAt <= now) {
                 sessions.remove(id);
@@ -191,23 +174,17 @@ final class MemoryStore {
             }
             session.expiresAt = now + session.timeToLive;
             return true;
-        } finally {
-            guard.unlock();
         }
     }
 
     void end(String id) {
-        guard.lock();
-        try {
+        synchronized (guard) {
             sessions.remove(id);
-        } finally {
-            guard.unlock();
         }
     }
 
     Set<String> bury(Set<String> suspects, long now) {
-        guard.lock();
-        try {
+        synchronized (guard) {
             Set<String> dead = new TreeSet<>();
             for (String suspect : suspects) {
                 Session session = sessions.get(suspect);
@@ -217,8 +194,6 @@ final class MemoryStore {
                 }
             }
             return dead;
-        } finally {
-            guard.unlock();
         }
     }
 }

@@ -5,12 +5,11 @@ import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.PriorityQueue;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** A clock for tests that advances only on request. Timers run on the thread that {@linkplain #advance advances} it. */
 public final class VirtualTime implements TimeSource {
-    private final ReentrantLock guard = new ReentrantLock();
+    private final Object guard = new Object();
 
     @GuardedBy("guard")
     private final PriorityQueue<Task> tasks =
@@ -29,32 +28,23 @@ public final class VirtualTime implements TimeSource {
 
     @Override
     public long nanos() {
-        guard.lock();
-        try {
+        synchronized (guard) {
             return now;
-        } finally {
-            guard.unlock();
         }
     }
 
     @Override
     public Timer at(long atNanos, Runnable task) {
-        guard.lock();
-        try {
+        synchronized (guard) {
             Task added = new Task(atNanos, count++, task);
             tasks.add(added);
             return () -> cancel(added);
-        } finally {
-            guard.unlock();
         }
     }
 
     private void cancel(Task task) {
-        guard.lock();
-        try {
+        synchronized (guard) {
             tasks.remove(task);
-        } finally {
-            guard.unlock();
         }
     }
 
@@ -75,8 +65,7 @@ public final class VirtualTime implements TimeSource {
     }
 
     private @Nullable Task takeDue(long end) {
-        guard.lock();
-        try {
+        synchronized (guard) {
             Task first = tasks.peek();
             if (first == null || first.at > end) {
                 now = Math.max(now, end);
@@ -85,8 +74,6 @@ public final class VirtualTime implements TimeSource {
             tasks.remove();
             now = Math.max(now, first.at);
             return first;
-        } finally {
-            guard.unlock();
         }
     }
 }

@@ -1,14 +1,16 @@
 package io.locker.merging;
 
 import io.locker.api.DurationText;
+import io.locker.api.Loss;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.work.WorkRunner;
 import io.locker.merging.MergeWorkerConfig.BatchWorker;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +30,7 @@ final class BatchApplier {
     private final NestedWaits.Worker identity;
     private final Runnable takeOver;
     private final Runnable detach;
-    private volatile @Nullable Call current;
+    private final Consumer<Loss> onLoss;
 
     /** Unwinds the thread of an abandoned worker, which must not touch the turn any more. */
     static final class AbandonedException extends RuntimeException {
@@ -38,12 +40,19 @@ final class BatchApplier {
     /**
      * Creates the applier of a turn.
      *
+     * @param onLoss runs before a loss interrupts the worker; must not block
      * @param detach runs before the thread of an abandoned worker can return; must not block
      * @param takeOver ends the turn in place of that thread
      */
-    BatchApplier(MergeContext context, NestedWaits.Worker identity, Runnable detach, Runnable takeOver) {
+    BatchApplier(
+            MergeContext context,
+            NestedWaits.Worker identity,
+            Consumer<Loss> onLoss,
+            Runnable detach,
+            Runnable takeOver) {
         this.context = context;
         this.identity = identity;
+        this.onLoss = onLoss;
         this.detach = detach;
         this.takeOver = takeOver;
     }
@@ -75,19 +84,13 @@ final class BatchApplier {
         }
     }
 
-    void onHoldLost() {
-        Call call = current;
-        if (call != null) {
-            call.stopLater("The hold was lost.");
-        }
-    }
-
     /** One call of the worker. */
     private final class Call {
         private final List<EncodedOperation> batch;
         private final MergeWorkerConfig work;
         private final Thread thread = Thread.currentThread();
-        private final ReentrantLock mutex = new ReentrantLock();
+        private final WorkRunner runner = WorkRunner.of(identity.hold(), this::lose);
+        private final Object mutex = new Object();
         private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
         private volatile @Nullable String stopReason;
 
@@ -101,12 +104,9 @@ final class BatchApplier {
         Throwable run() {
             List<EncodedOperation> copies =
                     batch.stream().map(EncodedOperation::unsettledCopy).toList();
-            current = this;
             TimeSource.Timer timer =
                     work.worker().maxRunTime().map(this::startTimer).orElse(() -> {});
-            Throwable failure = identity.hold().isValid()
-                    ? invoke(work.worker(), copies)
-                    : new IllegalStateException("The hold was lost.");
+            Throwable failure = invoke(work.worker(), copies);
             timer.cancel();
             boolean inTime = end(() -> {});
             Thread.interrupted();
@@ -130,7 +130,10 @@ final class BatchApplier {
             NestedWaits.Worker previous = context.nestedWaits().setCurrent(identity);
             try {
                 thread.setContextClassLoader(worker.classLoader());
-                worker.apply(copies, identity.hold());
+                runner.run(() -> {
+                    worker.apply(copies, identity.hold());
+                    return true;
+                });
                 return null;
             } catch (Throwable failure) {
                 return failure;
@@ -144,39 +147,37 @@ final class BatchApplier {
             TimeSource time = context.claims().time();
             return time.at(
                     time.nanos() + limit.toNanos(),
-                    () -> stopLater("The work exceeded its time limit. maxRunTime=" + DurationText.of(limit)));
+                    () -> stopLater(
+                            "The work exceeded its time limit. maxRunTime=" + DurationText.of(limit), runner::stop));
         }
 
-        /** Returns true, and runs the action, for the first caller only. No interrupt is sent afterwards. */
+        /** Returns true, and runs the action, for the first caller only. */
         private boolean end(Runnable ifFirst) {
-            mutex.lock();
-            try {
+            synchronized (mutex) {
                 boolean first = ended.complete(true);
                 if (first) {
                     ifFirst.run();
                 }
                 return first;
-            } finally {
-                mutex.unlock();
             }
         }
 
-        void stopLater(String reason) {
+        private void lose(Loss loss) {
+            onLoss.accept(loss);
+            stopLater("The hold was lost.", () -> {});
+        }
+
+        private void stopLater(String reason, Runnable interrupt) {
             if (!ended.isDone()) {
-                context.claims().workers().execute(() -> stop(reason));
+                stopReason = reason;
+                context.claims().workers().execute(() -> {
+                    interrupt.run();
+                    abandonIfLate(reason);
+                });
             }
         }
 
-        private void stop(String reason) {
-            mutex.lock();
-            try {
-                if (!ended.isDone()) {
-                    stopReason = reason;
-                    thread.interrupt();
-                }
-            } finally {
-                mutex.unlock();
-            }
+        private void abandonIfLate(String reason) {
             TimeSource time = context.claims().threadTime();
             if (!time.await(time.nanos() + GRACE_NANOS, ended) && end(detach)) {
                 OperationOutcome outcome =

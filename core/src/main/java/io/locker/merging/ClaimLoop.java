@@ -117,13 +117,13 @@ final class ClaimLoop {
             return;
         }
         boolean carriesWork =
-                !workWasRefused && TextSize.escapedBytes(taken.get(0).text()) <= maxBytes;
+                !workWasRefused && TextSize.escapedBytes(taken.getFirst().text()) <= maxBytes;
         List<Submission> operations = carriesWork ? queue.markSent(taken) : taken;
         if (operations.isEmpty()) {
             continueLoop(permit);
             return;
         }
-        MergeWorkerConfig work = operations.get(0).work();
+        MergeWorkerConfig work = operations.getFirst().work();
         WorkClaim sent;
         try {
             // A holder that merges sees new claims whenever it sends results. One that computes must be woken.
@@ -146,33 +146,34 @@ final class ClaimLoop {
     }
 
     private void onOutcome(ClaimOutcome outcome, List<Submission> operations, @Nullable Permit permit) {
-        if (outcome instanceof ClaimOutcome.Granted granted) {
-            failures = 0;
-            workWasRefused = false;
-            queue.onClaimEnded(
-                    operations, Objects.requireNonNull(claim).queued().isDone());
-            if (permit == null) {
-                awaitPermit(granted.turn(), operations);
-            } else {
-                startTurn(granted.turn(), operations, permit);
+        switch (outcome) {
+            case ClaimOutcome.Granted granted -> {
+                failures = 0;
+                workWasRefused = false;
+                queue.onClaimEnded(
+                        operations, Objects.requireNonNull(claim).queued().isDone());
+                if (permit == null) {
+                    awaitPermit(granted.turn(), operations);
+                } else {
+                    startTurn(granted.turn(), operations, permit);
+                }
+                return;
             }
-            return;
-        }
-        if (outcome instanceof ClaimOutcome.Settled settled) {
-            failures = 0;
-            queue.onClaimEnded(operations, true);
-            deliver(operations, settled.result());
-        } else if (outcome instanceof ClaimOutcome.Withdrawn withdrawn) {
-            queue.onClaimEnded(operations, withdrawn.wasKnown());
-        } else if (outcome instanceof ClaimOutcome.Failed failed) {
-            queue.onClaimEnded(operations, failed.wasKnown());
-            // A backend may have a lower size limit than it declares, so one claim without the operations follows.
-            workWasRefused =
-                    !workWasRefused && failed.why() instanceof LockException && !RetryPolicy.mayPass(failed.why());
-            if (workWasRefused) {
-                queue.putBack(operations);
-            } else {
-                retryOrFail(operations, failed.why());
+            case ClaimOutcome.Settled(String result) -> {
+                failures = 0;
+                queue.onClaimEnded(operations, true);
+                deliver(operations, result);
+            }
+            case ClaimOutcome.Withdrawn(boolean wasKnown) -> queue.onClaimEnded(operations, wasKnown);
+            case ClaimOutcome.Failed(RuntimeException why, boolean wasKnown) -> {
+                queue.onClaimEnded(operations, wasKnown);
+                // A backend may have a lower size limit than it declares, so one claim without the operations follows.
+                workWasRefused = !workWasRefused && why instanceof LockException && !RetryPolicy.mayPass(why);
+                if (workWasRefused) {
+                    queue.putBack(operations);
+                } else {
+                    retryOrFail(operations, why);
+                }
             }
         }
         continueLoop(permit);
@@ -208,7 +209,7 @@ final class ClaimLoop {
             continueLoop(permit);
             permit.releaseIfDetached();
         });
-        MergeWorkerConfig.BatchWorker worker = operations.get(0).work().worker();
+        MergeWorkerConfig.BatchWorker worker = operations.getFirst().work().worker();
         worker.onTurn();
         Executor executor = claims.workerOptions().executor().orElse(null);
         if (executor == null) {

@@ -14,13 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The computations that callers of this client wait for. All callers of one name share one operation. */
 final class InFlightComputations {
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     @GuardedBy("mutex")
     private final Map<LockName, Flight> byName = new HashMap<>();
@@ -53,11 +52,8 @@ final class InFlightComputations {
 
         @Override
         public void onTurn() {
-            mutex.lock();
-            try {
+            synchronized (mutex) {
                 computing = callers.isEmpty() ? computing : callers.iterator().next();
-            } finally {
-                mutex.unlock();
             }
         }
 
@@ -73,7 +69,7 @@ final class InFlightComputations {
 
         @Override
         public void apply(List<EncodedOperation> batch, Hold hold) throws Exception {
-            batch.get(0).settle(computing.computation().call());
+            batch.getFirst().settle(computing.computation().call());
         }
 
         @Override
@@ -97,8 +93,7 @@ final class InFlightComputations {
 
     /** Adds a caller to the flight of a name, and submits an operation if there is no such flight. */
     Flight join(LockName name, Caller caller, Function<MergeWorkerConfig, QueuedOperation> submit) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             Flight flight = byName.get(name);
             if (flight == null || flight.operation().submission().answer().isDone()) {
                 flight = new Flight(name, caller);
@@ -108,21 +103,16 @@ final class InFlightComputations {
             }
             flight.callers.add(caller);
             return flight;
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Removes a caller. The last one gives up the operation, and cancels its answer, which a drain may await. */
     void leave(Flight flight, Caller caller) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (!flight.callers.remove(caller) || !flight.callers.isEmpty()) {
                 return;
             }
             byName.remove(flight.name, flight);
-        } finally {
-            mutex.unlock();
         }
         Submission submission = flight.operation().submission();
         flight.operation().loop().giveUp(submission);

@@ -113,14 +113,15 @@ public final class MergePointRegistry {
     ResultWaiter join(LockName name, InFlightComputations.Caller caller, @Nullable Duration longest) {
         check(name, "");
         long limit = nanos(longest);
-        Flight flight = flights.join(name, caller, work -> add(name, WorkFormat.READS_SHARED, work, longest != null));
+        Flight flight =
+                flights.join(name, caller, work -> add(name, WorkFormat.FLIGHT_OPERATION, work, longest != null));
         ClaimLoop loop = flight.operation().loop();
         CompletableFuture<OperationOutcome> answer = caller.answer();
         TimeLimit timeLimit = longest == null ? null : timeLimit(answer, limit, () -> flightTimeout(loop));
-        CompletableFuture<?> unused = answer.whenComplete((outcome, failure) -> flights.leave(flight, caller));
+        CompletableFuture<?> _ = answer.whenComplete((outcome, failure) -> flights.leave(flight, caller));
         CompletableFuture<OperationOutcome> shared =
                 flight.operation().submission().answer();
-        unused = shared.whenComplete((outcome, failure) -> {
+        CompletableFuture<?> _ = shared.whenComplete((outcome, failure) -> {
             if (failure == null) {
                 answer.complete(outcome);
             } else if (!shared.isCancelled()) {

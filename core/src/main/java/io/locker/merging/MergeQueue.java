@@ -14,7 +14,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +26,7 @@ final class MergeQueue {
     private final LockName name;
     private final BatchLinger linger;
 
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     @GuardedBy("mutex")
     private final Deque<Submission> gathered = new ArrayDeque<>();
@@ -54,8 +53,7 @@ final class MergeQueue {
     /** Adds and numbers an operation. Returns null if this queue has been dropped. */
     @Nullable
     Submission add(String text, MergeWorkerConfig work, boolean hasLimit) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (dropped) {
                 return null;
             }
@@ -69,67 +67,49 @@ final class MergeQueue {
             gathered.add(submission);
             linger.submitted();
             return submission;
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Returns whether the caller must start the claim loop, which runs until {@link #takeForClaim} returns nothing. */
     boolean begin() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             boolean begins = !running && !dropped;
             running |= begins;
             return begins;
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Stops accepting operations if the queue is unused, and returns whether it has stopped. */
     boolean drop() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             dropped |= !running && open.isEmpty();
             return dropped;
-        } finally {
-            mutex.unlock();
         }
     }
 
     boolean isEmpty() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return open.isEmpty();
-        } finally {
-            mutex.unlock();
         }
     }
 
     List<Submission> pending() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return List.copyOf(open.values());
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Returns the least number that a caller still waits for, or that a later operation can get. */
     long leastOpen() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return open.isEmpty() ? context.numbers().get() + 1 : open.firstKey();
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Removes as many operations as fit into a claim and its result, but at least one if there is any. */
     List<Submission> takeForClaim(int maxBytes) {
         linger.await();
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             List<Submission> taken = new ArrayList<>();
             long there = 200;
             long back = 0;
@@ -146,8 +126,6 @@ final class MergeQueue {
             }
             running = !taken.isEmpty();
             return taken;
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -158,20 +136,16 @@ final class MergeQueue {
     }
 
     private List<Submission> takeAll() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             List<Submission> taken = List.copyOf(gathered);
             gathered.clear();
             return taken;
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Marks operations as part of a claim, and returns those whose callers still wait. */
     List<Submission> markSent(List<Submission> operations) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             List<Submission> awaited = new ArrayList<>();
             for (Submission one : operations) {
                 if (isOpen(one)) {
@@ -180,13 +154,11 @@ final class MergeQueue {
                 }
             }
             return awaited;
-        } finally {
-            mutex.unlock();
         }
     }
 
     String encode(List<Submission> operations) {
-        MergeWorkerConfig work = operations.get(0).work();
+        MergeWorkerConfig work = operations.getFirst().work();
         List<Numbered> numbered = operations.stream()
                 .map(one -> new Numbered(one.id().number(), one.text()))
                 .toList();
@@ -196,34 +168,25 @@ final class MergeQueue {
 
     /** Records that a claim no longer waits, and whether another holder may have seen it. */
     void onClaimEnded(List<Submission> operations, boolean wasVisible) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             for (Submission one : operations) {
                 one.maybeApplied |= one.sent && wasVisible;
                 one.sent = false;
             }
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Records that the worker is about to get an operation. Returns false if its caller has left. */
     boolean markStarted(Submission one) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             one.maybeApplied |= isOpen(one);
             return isOpen(one);
-        } finally {
-            mutex.unlock();
         }
     }
 
     boolean mayBeApplied(Submission one) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return one.sent || one.maybeApplied;
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -245,25 +208,19 @@ final class MergeQueue {
     }
 
     private boolean forget(Submission one) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return open.remove(one.id().number()) != null;
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Returns operations to the front of the queue, with the same ids. */
     void putBack(List<Submission> operations) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             for (int i = operations.size() - 1; i >= 0; i--) {
                 if (isOpen(operations.get(i))) {
                     gathered.addFirst(operations.get(i));
                 }
             }
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -287,13 +244,10 @@ final class MergeQueue {
 
     /** Removes an operation whose caller has left. */
     void giveUp(Submission one) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (open.remove(one.id().number()) != null) {
                 gathered.remove(one);
             }
-        } finally {
-            mutex.unlock();
         }
     }
 }

@@ -5,6 +5,7 @@ import io.locker.api.LockException;
 import io.locker.api.Loss;
 import io.locker.api.OperationId;
 import io.locker.internal.payload.SharedResult;
+import io.locker.internal.work.WatchedHold;
 import io.locker.merging.WorkClaimSender.Turn;
 import io.locker.merging.WorkFormat.Numbered;
 import io.locker.merging.WorkFormat.Parcel;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -81,11 +83,12 @@ final class MergeTurn {
         this.queue = queue;
         claims = context.claims();
         time = claims.threadTime();
-        firstWork = claimed.get(0).work();
+        firstWork = claimed.getFirst().work();
         requests = new TurnWorkExchange(turn, context, firstWork.isFlight());
         applier = new BatchApplier(
                 context,
                 new NestedWaits.Worker(queue.name(), turn.hold()),
+                this::onLoss,
                 permit::detach,
                 () -> runAndEnd(firstWork.isFlight() ? this::shareOutcome : this::tell));
         addOwn(claimed);
@@ -131,7 +134,6 @@ final class MergeTurn {
     /** Works until nothing is left or other clients are due. Does nothing if the turn has already started. */
     void run() {
         if (started.compareAndSet(false, true)) {
-            CompletableFuture<?> _ = turn.hold().lost().thenAccept(this::onLoss);
             runAndEnd(firstWork.isFlight() ? this::computeForAll : () -> merge(firstWork));
         }
     }
@@ -147,7 +149,6 @@ final class MergeTurn {
         if (!ended.isDone() && turn.isForcedBreak(loss)) {
             firstWork.worker().onBreak(loss.detail());
         }
-        applier.onHoldLost();
     }
 
     private void runAndEnd(Runnable work) {
@@ -163,6 +164,7 @@ final class MergeTurn {
         } catch (RuntimeException | Error e) {
             why = new IllegalStateException("Merging failed unexpectedly." + fields, e);
         }
+        Optional.ofNullable(WatchedHold.lossOf(turn.hold())).ifPresent(this::onLoss); // it may have followed the work
         end(why);
     }
 

@@ -124,13 +124,12 @@ final class NestedWaits {
             }
             WorkClaim claim = claims.claim(worker.name(), MARKER_WORK, own.marker(), false);
             marker = claim;
-            CompletableFuture<?> unused = answer.whenComplete((result, failure) -> claim.withdraw());
-            unused = claim.outcome()
+            CompletableFuture<?> _ = answer.whenComplete((result, failure) -> claim.withdraw());
+            CompletableFuture<?> _ = claim.outcome()
                     .thenAcceptAsync(
                             outcome -> {
                                 if (outcome instanceof ClaimOutcome.Granted granted) {
-                                    CompletableFuture<?> unusedRelease =
-                                            granted.turn().release();
+                                    CompletableFuture<?> _ = granted.turn().release();
                                 }
                             },
                             claims.background());

@@ -18,8 +18,8 @@ final class WorkFormat {
     /** What a number and a length take at most, beside a text. */
     static final int OVERHEAD = 30;
 
-    /** The operation of a single flight. It tells the holder that its client reads {@link SharedResult}s. */
-    static final String READS_SHARED = "s";
+    /** The text of every operation of a single flight, which no holder interprets. */
+    static final String FLIGHT_OPERATION = "s";
 
     private WorkFormat() {}
 

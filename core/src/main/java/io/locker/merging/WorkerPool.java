@@ -8,7 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +19,7 @@ final class WorkerPool {
 
     private final WorkClaimSender claims;
     private final int limit;
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     @GuardedBy("mutex")
     private final Map<Priority, Set<Job>> waiting = new EnumMap<>(Priority.class);
@@ -79,11 +78,8 @@ final class WorkerPool {
 
     /** Keeps a timer set for as long as a job waits, because workers that have deadlocked cause no further event. */
     private void watchForStall() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             setStallTimer(lastStartedAt);
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -111,13 +107,10 @@ final class WorkerPool {
     private void checkForStall() {
         long now = claims.threadTime().nanos();
         boolean stalled;
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             stalled = hasWaitingJob() && now - lastStartedAt >= STALLED_NANOS;
             stallTimer = null;
             setStallTimer(stalled ? now : lastStartedAt);
-        } finally {
-            mutex.unlock();
         }
         if (stalled && warnings.tryAcquire(now)) {
             claims.workers().execute(this::logStall);
@@ -135,27 +128,21 @@ final class WorkerPool {
 
     /** Adds a job without starting a thread. The caller must be about to give up a permit. */
     void enqueue(Job job) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             waiting.computeIfAbsent(job.priority().get(), absent -> new LinkedHashSet<>())
                     .add(job);
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Removes a job, and returns false if it has already started. */
     boolean cancel(Job job) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             for (Set<Job> jobs : waiting.values()) {
                 if (jobs.remove(job)) {
                     return true;
                 }
             }
             return false;
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -169,8 +156,7 @@ final class WorkerPool {
     }
 
     private @Nullable Job takeNext(int releasedPermits) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             running -= releasedPermits;
             for (Map.Entry<Priority, Set<Job>> entry : waiting.entrySet()) {
                 if (!entry.getValue().isEmpty() && admits(entry.getKey())) {
@@ -182,8 +168,6 @@ final class WorkerPool {
                 }
             }
             return null;
-        } finally {
-            mutex.unlock();
         }
     }
 

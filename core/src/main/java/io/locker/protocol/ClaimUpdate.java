@@ -12,6 +12,8 @@ import io.locker.statemachine.Reply.Refusal;
 
 /** The result of a {@link LockOperation}, or a later change to a hold. */
 public sealed interface ClaimUpdate {
+    // The compiler does not check the cases in ClaimPhase, AcquireLifecycle and AcquireAttempt, which must start
+    // quickly.
 
     ClaimId id();
 
@@ -28,21 +30,28 @@ public sealed interface ClaimUpdate {
 
     /** Returns the update for an operation that the backend did not execute. */
     static ClaimUpdate refused(ClaimId id, Reply reply) {
-        if (reply instanceof Reply.Busy) {
-            return new Busy(id, false);
-        }
-        if (reply instanceof Reply.Deadlock deadlock) {
-            return new Failed(
-                    id,
-                    new DeadlockException(deadlock.cycle().stream()
-                            .map(wait ->
-                                    wait.actor() + " waits for " + wait.lock().value())
-                            .toList()));
-        }
-        return isRefusal(reply)
-                ? new Refused(id, (Reply.Refused) reply)
-                : new Failed(
-                        id, new BackendUnavailableException("The session ended before the lock was granted.", null));
+        return switch (reply) {
+            case Reply.Busy _ -> new Busy(id, false);
+            case Reply.Deadlock deadlock ->
+                new Failed(
+                        id,
+                        new DeadlockException(deadlock.cycle().stream()
+                                .map(wait -> wait.actor() + " waits for "
+                                        + wait.lock().value())
+                                .toList()));
+            case Reply.Refused refused when isRefusal(refused) -> new Refused(id, refused);
+            case Reply.Granted _,
+                    Reply.Queued _,
+                    Reply.Refused _,
+                    Reply.Released _,
+                    Reply.Withdrawn _,
+                    Reply.Converted _,
+                    Reply.Broken _,
+                    Reply.Settled _,
+                    Reply.Done _,
+                    Reply.Unknown _ ->
+                new Failed(id, new BackendUnavailableException("The session ended before the lock was granted.", null));
+        };
     }
 
     /**
@@ -107,9 +116,14 @@ public sealed interface ClaimUpdate {
         /** Returns the update for a hold that the backend no longer has. */
         public static Lost notFound(ClaimId id, Reply reply) {
             String detail = reply instanceof Reply.Broken broken
-                    ? BY_FORCE + " by=" + broken.by() + " why=" + broken.reason()
+                    ? BY_FORCE + " by=" + asLine(broken.by()) + " why=" + asLine(broken.reason())
                     : "The backend no longer has the grant.";
             return new Lost(id, Loss.Reason.BROKEN, detail);
+        }
+
+        /** The holder logs this text, which may come from a program that uses no client, and so was not checked. */
+        private static String asLine(String text) {
+            return text.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?");
         }
     }
 

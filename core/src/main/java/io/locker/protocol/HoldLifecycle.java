@@ -1,8 +1,11 @@
 package io.locker.protocol;
 
+import io.locker.api.AcquireOptions;
 import io.locker.api.FencingToken;
 import io.locker.api.LockName;
 import io.locker.api.Loss;
+import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +48,17 @@ public record HoldLifecycle(
     /** Returns a hold that is granted now. */
     public static HoldLifecycle granted(LockName name, long token, long now, long longest, long least) {
         return new HoldLifecycle(name, new FencingToken(token), now, longest, least, Phase.HELD, null);
+    }
+
+    /** Returns the maximum hold time of a hold with the given options and lease. */
+    public static long longest(AcquireOptions options, Duration lease) {
+        long longest = nanosOf(options.maxHold());
+        return options.renewal() ? longest : Math.min(longest, lease.toNanos());
+    }
+
+    /** Returns {@link #UNLIMITED} for an absent limit. Each acquire calls this, so it does not box. */
+    public static long nanosOf(Optional<Duration> limit) {
+        return limit.isEmpty() ? UNLIMITED : limit.get().toNanos();
     }
 
     /** Returns whether the holder may rely on the hold. */

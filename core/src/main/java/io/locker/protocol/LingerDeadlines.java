@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.statemachine.ClaimId;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The times until which the holds that a process has released must linger. If a store loses such a release, the client
@@ -15,7 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class LingerDeadlines {
     private static final int FEW = 16;
 
-    private final ReentrantLock guard = new ReentrantLock();
+    private final Object guard = new Object();
 
     @GuardedBy("guard")
     private final Map<ClaimId, Long> deadlines = new HashMap<>();
@@ -24,25 +23,19 @@ public final class LingerDeadlines {
     private int pruneAt = FEW;
 
     void add(ClaimId claim, long lingerMicros, long now) {
-        guard.lock();
-        try {
+        synchronized (guard) {
             if (deadlines.size() >= pruneAt) {
                 deadlines.values().removeIf(deadline -> deadline - now <= 0);
                 pruneAt = Math.max(FEW, 2 * deadlines.size());
             }
             deadlines.put(claim, now + lingerMicros * 1_000);
-        } finally {
-            guard.unlock();
         }
     }
 
     /** How long a hold should still linger; 0 if it should not. */
     long microsLeft(ClaimId claim, long now) {
-        guard.lock();
-        try {
+        synchronized (guard) {
             return Math.max(0, deadlines.getOrDefault(claim, now) - now) / 1_000;
-        } finally {
-            guard.unlock();
         }
     }
 }

@@ -12,8 +12,18 @@ import java.util.TreeMap;
  * claim.
  */
 public sealed interface LockOperation {
+    // The compiler does not check the cases in PendingOperation, ProcessClaimCoordinator, StoreLockClaims and
+    // StoreLockDriver, which must start quickly.
 
     ClaimId id();
+
+    /** Returns whether the operation ends its claim. A client never gives up on such an operation. */
+    default boolean endsClaim() {
+        return switch (this) {
+            case Withdraw _, Release _ -> true;
+            case Acquire _, Convert _, Attach _, Settle _, BreakHolds _ -> false;
+        };
+    }
 
     /** The way in which a claim waits. */
     enum WaitMode {

@@ -7,9 +7,10 @@ package io.locker.protocol;
  * greater name while it waits.</b> So it cannot deadlock with another multi-lock, or with a caller that nests locks in
  * the order of their names. Between two steps, it holds exactly the first {@link #held} names.
  *
- * <p>It waits for the first name without trying the others, because callers with equal names would all try in vain.
- * Then it tries all the rest. Once it has met a busy name, it tries at most twice as many names as its last step has
- * gained, so the tries that it gives back are linear in the number of names.
+ * <p>It waits for the first name without trying the others, because callers with equal names would all try in vain. A
+ * small one may {@linkplain #beginWithTries skip that step}. Then it tries all the rest. Once it has met a busy name,
+ * it tries at most twice as many names as its last step has gained, so the tries that it gives back are linear in the
+ * number of names.
  *
  * <p>Those small steps each take a round trip, during which other callers wait for the names that are held. So where
  * tries are cheap, it goes on trying all the rest until it has wasted four tries for each name.
@@ -45,6 +46,11 @@ public final class MultiLockProgress {
         MultiLockProgress progress = new MultiLockProgress(names, maxTries);
         progress.spareTries = (long) SPARE_TRIES_PER_NAME * names;
         return progress;
+    }
+
+    /** Lets the first step try all names, which saves a round trip if the first is free. */
+    public void beginWithTries() {
+        mustWait = false;
     }
 
     /** Returns how many names the multi-lock holds, which is also the index of the smallest name that it lacks. */

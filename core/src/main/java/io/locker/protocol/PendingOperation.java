@@ -226,9 +226,12 @@ final class PendingOperation {
 
     /** Returns the request to post, if a post suffices. */
     InboxRequest request() {
-        if (operation instanceof LockOperation.Acquire acquire) {
-            return InboxRequest.claim(acquire.claim());
-        }
-        return operation instanceof LockOperation.Release ? InboxRequest.release(at) : InboxRequest.withdraw(at);
+        return switch (operation) {
+            case LockOperation.Acquire acquire -> InboxRequest.claim(acquire.claim());
+            case LockOperation.Release _ -> InboxRequest.release(at);
+            case LockOperation.Withdraw _ -> InboxRequest.withdraw(at);
+            case LockOperation.Convert _, LockOperation.Attach _, LockOperation.Settle _, LockOperation.BreakHolds _ ->
+                throw new IllegalStateException("The operation cannot be posted. operation=" + operation);
+        };
     }
 }

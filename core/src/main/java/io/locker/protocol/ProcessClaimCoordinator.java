@@ -318,17 +318,26 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
 
     /** Handles the reply to an operation on a hold. The hold may have passed to the next owner in the meantime. */
     protected final void onHoldReply(C claim, LockOperation operation, Reply reply) {
-        if (reply instanceof Reply.Converted converted) {
-            converted(claim, converted.grant());
-        } else if (reply instanceof Reply.Done) {
-            tell(new ClaimUpdate.Done(operation.id()));
-        } else if (operation instanceof LockOperation.Settle && reply instanceof Reply.Busy) {
-            tell(new ClaimUpdate.Done(operation.id(), true));
-        } else if (ClaimUpdate.isRefusal(reply)) {
-            cancelConversion(claim, operation);
-            tell(ClaimUpdate.refused(operation.id(), reply));
-        } else if (!(reply instanceof Reply.Queued)) {
-            lose(claim, reply);
+        switch (reply) {
+            case Reply.Converted(Grant grant) -> converted(claim, grant);
+            case Reply.Done _ -> tell(new ClaimUpdate.Done(operation.id()));
+            case Reply.Busy _
+            when operation instanceof LockOperation.Settle -> tell(new ClaimUpdate.Done(operation.id(), true));
+            case Reply.Busy _, Reply.Deadlock _, Reply.Refused _
+            when ClaimUpdate.isRefusal(reply) -> {
+                cancelConversion(claim, operation);
+                tell(ClaimUpdate.refused(operation.id(), reply));
+            }
+            case Reply.Queued _ -> {}
+            case Reply.Granted _,
+                    Reply.Busy _,
+                    Reply.Refused _,
+                    Reply.Released _,
+                    Reply.Withdrawn _,
+                    Reply.Broken _,
+                    Reply.Settled _,
+                    Reply.Unknown _,
+                    Reply.Deadlock _ -> lose(claim, reply);
         }
     }
 
@@ -398,12 +407,18 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
     public final void sessionEnded(String session, Function<LockName, LockException> why) {
         cancelUnsentOperations(session, (operation, at) -> {
             C claim = index.at(at);
-            if (operation instanceof LockOperation.Release) {
-                tell(new ClaimUpdate.Released(operation.id(), false));
-            } else if (operation instanceof LockOperation.Withdraw) {
-                tell(new ClaimUpdate.Withdrawn(operation.id()));
-            } else if (!(operation instanceof LockOperation.Acquire) && claim != null) {
-                tell(new ClaimUpdate.Failed(operation.id(), why.apply(claim.name)));
+            switch (operation) {
+                case LockOperation.Release _ -> tell(new ClaimUpdate.Released(operation.id(), false));
+                case LockOperation.Withdraw _ -> tell(new ClaimUpdate.Withdrawn(operation.id()));
+                case LockOperation.Acquire _ -> {}
+                case LockOperation.Convert _,
+                        LockOperation.Attach _,
+                        LockOperation.Settle _,
+                        LockOperation.BreakHolds _ -> {
+                    if (claim != null) {
+                        tell(new ClaimUpdate.Failed(operation.id(), why.apply(claim.name)));
+                    }
+                }
             }
         });
         for (C claim : index.all()) {

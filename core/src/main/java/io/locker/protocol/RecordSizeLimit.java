@@ -53,13 +53,21 @@ final class RecordSizeLimit {
     }
 
     private static long growth(PendingOperation pending, LockState state) {
-        if (pending.operation instanceof LockOperation.Attach attach) {
-            return (long) TextSize.escapedBytes(attach.text())
-                    - state.attached()
-                            .map(old -> TextSize.escapedBytes(old.text()))
-                            .orElse(0);
-        }
-        boolean isNew = pending.acquires() && state.standing(pending.at) instanceof Reply.Unknown;
-        return isNew ? pending.request().encode().getBytes(UTF_8).length : 0;
+        return switch (pending.operation) {
+            case LockOperation.Attach attach ->
+                (long) TextSize.escapedBytes(attach.text())
+                        - state.attached()
+                                .map(old -> TextSize.escapedBytes(old.text()))
+                                .orElse(0);
+            case LockOperation.Acquire _ ->
+                state.standing(pending.at) instanceof Reply.Unknown
+                        ? pending.request().encode().getBytes(UTF_8).length
+                        : 0;
+            case LockOperation.Withdraw _,
+                    LockOperation.Release _,
+                    LockOperation.Convert _,
+                    LockOperation.Settle _,
+                    LockOperation.BreakHolds _ -> 0;
+        };
     }
 }

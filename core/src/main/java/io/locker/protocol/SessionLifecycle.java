@@ -85,7 +85,7 @@ public final class SessionLifecycle {
         margin = marginOf(session.timeToLive());
         this.requestTimeout = requestTimeout.toNanos();
         interval = Math.max(lease / 12, Math.min(lease / 3, MIN_INTERVAL));
-        backoff = new Backoff(40_000_000L, Math.min(1_000_000_000L, Math.max(lease / 60, 10_000_000L)));
+        backoff = new Backoff(40_000_000L, Math.clamp(lease / 60, 10_000_000L, 1_000_000_000L));
         nextAt = now;
         deadline = now;
         lastActiveAt = now;

@@ -462,9 +462,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
     private void giveUp(PendingOperation pending, LockException why) {
         StoreClaim claim = at(pending.at);
         LockOperation operation = pending.operation;
-        if (operation instanceof LockOperation.Withdraw
-                || operation instanceof LockOperation.Release
-                || pending.keepsModeOf(claim)) {
+        if (operation.endsClaim() || pending.keepsModeOf(claim)) {
             return;
         }
         if (claim != null && pending.acquires()) {

@@ -57,7 +57,7 @@ public final class LogEntryCodec {
 
     /** Returns the line that {@link #encode} would write for a command, without a line terminator. */
     public static String line(Command command) {
-        return LineCodec.line(out -> command.dispatch(new CommandEncoder(out)));
+        return LineCodec.line(out -> new CommandEncoder(out).encode(command));
     }
 
     /**
@@ -199,7 +199,7 @@ public final class LogEntryCodec {
     }
 
     /** Writes each kind of command. */
-    private record CommandEncoder(LineCodec.Writer out) implements Command.Handler<LineCodec.Writer> {
+    private record CommandEncoder(LineCodec.Writer out) {
         private LineCodec.Writer request(String kind, RequestId request) {
             return out.fact(kind)
                     .word(request.session())
@@ -207,104 +207,59 @@ public final class LogEntryCodec {
                     .number(request.done());
         }
 
-        @Override
-        public LineCodec.Writer openSession(Command.OpenSession command) {
-            return out.fact("open")
-                    .word(command.session())
-                    .number(command.lease())
-                    .field("holder", command.holder());
+        LineCodec.Writer encode(Command command) {
+            return switch (command) {
+                case Command.OpenSession open ->
+                    out.fact("open").word(open.session()).number(open.lease()).field("holder", open.holder());
+                case Command.Heartbeat beat -> out.fact("beat").word(beat.session());
+                case Command.CloseSession close -> out.fact("close").word(close.session());
+                case Command.ExpireSession expire ->
+                    out.fact("expire")
+                            .word(expire.session())
+                            .number(expire.beat())
+                            .number(expire.term());
+                case Command.NewTerm term -> out.fact("term").number(term.term());
+                case Command.Tick _ -> out.fact("tick");
+                case Command.RaiseTokens raise -> out.fact("lift").number(raise.micros());
+                case Command.Acquire acquire ->
+                    request("acquire", acquire.request())
+                            .word(acquire.lock().value())
+                            .word(acquire.mayWait() ? "queue" : "try")
+                            .claim(acquire.claim());
+                case Command.Withdraw withdraw ->
+                    request("withdraw", withdraw.request()).id(withdraw.claim());
+                case Command.Release release ->
+                    request("release", release.request()).id(release.claim()).number(release.atLeast());
+                case Command.ReleaseOne release ->
+                    request("let-go", release.request())
+                            .id(release.claim())
+                            .word(release.lock().value());
+                case Command.Convert convert ->
+                    request("convert", convert.request())
+                            .id(convert.claim())
+                            .word(convert.mode().name())
+                            .word(convert.mayWait() ? "queue" : "try");
+                case Command.Settle settle -> settle(settle);
+                case Command.Attach attach ->
+                    request("attach", attach.request())
+                            .id(attach.claim())
+                            .number(attach.keep())
+                            .field("text", attach.text());
+                case Command.BreakHolds breaking ->
+                    out.fact("break")
+                            .word(breaking.lock().value())
+                            .number(breaking.token())
+                            .field("by", breaking.by())
+                            .field("reason", breaking.reason());
+            };
         }
 
-        @Override
-        public LineCodec.Writer beat(Command.Heartbeat command) {
-            return out.fact("beat").word(command.session());
-        }
-
-        @Override
-        public LineCodec.Writer closeSession(Command.CloseSession command) {
-            return out.fact("close").word(command.session());
-        }
-
-        @Override
-        public LineCodec.Writer expireSession(Command.ExpireSession command) {
-            return out.fact("expire")
-                    .word(command.session())
-                    .number(command.beat())
-                    .number(command.term());
-        }
-
-        @Override
-        public LineCodec.Writer newTerm(Command.NewTerm command) {
-            return out.fact("term").number(command.term());
-        }
-
-        @Override
-        public LineCodec.Writer tick(Command.Tick command) {
-            return out.fact("tick");
-        }
-
-        @Override
-        public LineCodec.Writer raiseTokens(Command.RaiseTokens command) {
-            return out.fact("lift").number(command.micros());
-        }
-
-        @Override
-        public LineCodec.Writer acquire(Command.Acquire command) {
-            return request("acquire", command.request())
-                    .word(command.lock().value())
-                    .word(command.mayWait() ? "queue" : "try")
-                    .claim(command.claim());
-        }
-
-        @Override
-        public LineCodec.Writer withdraw(Command.Withdraw command) {
-            return request("withdraw", command.request()).id(command.claim());
-        }
-
-        @Override
-        public LineCodec.Writer release(Command.Release command) {
-            return request("release", command.request()).id(command.claim()).number(command.atLeast());
-        }
-
-        @Override
-        public LineCodec.Writer releaseOne(Command.ReleaseOne command) {
-            return request("let-go", command.request())
-                    .id(command.claim())
-                    .word(command.lock().value());
-        }
-
-        @Override
-        public LineCodec.Writer convert(Command.Convert command) {
-            return request("convert", command.request())
-                    .id(command.claim())
-                    .word(command.mode().name())
-                    .word(command.mayWait() ? "queue" : "try");
-        }
-
-        @Override
-        public LineCodec.Writer settle(Command.Settle command) {
+        private LineCodec.Writer settle(Command.Settle command) {
             request("settle", command.request()).id(command.claim());
             for (Map.Entry<ClaimId, String> result : command.results().entrySet()) {
                 out.id(result.getKey()).field("result", result.getValue());
             }
             return out;
-        }
-
-        @Override
-        public LineCodec.Writer attach(Command.Attach command) {
-            return request("attach", command.request())
-                    .id(command.claim())
-                    .number(command.keep())
-                    .field("text", command.text());
-        }
-
-        @Override
-        public LineCodec.Writer breakHolds(Command.BreakHolds command) {
-            return out.fact("break")
-                    .word(command.lock().value())
-                    .number(command.token())
-                    .field("by", command.by())
-                    .field("reason", command.reason());
         }
     }
 }

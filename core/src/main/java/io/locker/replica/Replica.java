@@ -69,7 +69,7 @@ public final class Replica {
     public static Replica of(ParticipantSettings settings, Snapshot snapshot) {
         List<String> lines = List.of(snapshot.text().split("\n", -1));
         try {
-            LineCodec.Reader head = new LineCodec.Reader(lines.get(0));
+            LineCodec.Reader head = new LineCodec.Reader(lines.getFirst());
             checkVersion(head);
             long epoch = head.number();
             long lastText = Long.parseUnsignedLong(head.word(), 16);

@@ -3,7 +3,6 @@ package io.locker.sharding;
 import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.api.OwnedShard;
-import io.locker.api.ShardListener;
 import io.locker.api.ShardMember;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.failure.Backoff;
@@ -19,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,15 +30,16 @@ final class BalancingMember implements ShardMember {
     /** How many shards a scan reads before the member checks its quota again. */
     private static final int PAGE = 100;
 
-    private static final long MIN_LISTENER_LIMIT = TimeUnit.SECONDS.toNanos(30);
+    private static final long MIN_WORK_LIMIT = TimeUnit.SECONDS.toNanos(30);
 
     private final LockShardGroup group;
     private final ShardClient client;
     private final AcquireOptions options;
     private final ShardWarnings warnings;
+    private final ShardWorkers workers;
     private final HeldShards held;
     private final long interval;
-    private final long listenerLimit;
+    private final long workLimit;
     private final CompletableFuture<@Nullable Void> gone = new CompletableFuture<>();
     private volatile CompletableFuture<@Nullable Void> wakeUp = new CompletableFuture<>();
     private volatile boolean closed;
@@ -51,15 +52,16 @@ final class BalancingMember implements ShardMember {
     private int fruitlessScans;
 
     /** Creates a member whose id is the purpose in {@code options}. */
-    BalancingMember(LockShardGroup group, AcquireOptions options, ShardListener listener) {
+    BalancingMember(LockShardGroup group, AcquireOptions options, Function<ShardWarnings, ShardWorkers> newWorkers) {
         this.group = group;
         this.options = options;
         client = group.client();
         warnings = new ShardWarnings(client.time(), "group=" + group.name() + " member=" + options.purpose());
-        held = new HeldShards(listener, client.time(), warnings);
+        workers = newWorkers.apply(warnings);
+        held = new HeldShards(client.time());
         interval = client.capabilities().lookAgain().toNanos();
-        listenerLimit = Math.max(
-                MIN_LISTENER_LIMIT, options.lease().orElse(client.lease()).toNanos());
+        workLimit =
+                Math.max(MIN_WORK_LIMIT, options.lease().orElse(client.lease()).toNanos());
         membership = new Membership(group, options, held::release);
         backoff = new StartBackoff(client.time(), interval);
     }
@@ -97,15 +99,19 @@ final class BalancingMember implements ShardMember {
 
     /** Takes one step towards the quota, and returns the nanoseconds until the next step. */
     private long balance() {
-        if (held.isListenerBlockedFor(listenerLimit)) {
-            abandonShards();
-            return interval;
+        if (workers.isOverdue(workLimit)) {
+            warnOfOverdueWork();
+            if (workers.startsInTurn()) {
+                membership.leave();
+                held.revokeAtOnce();
+                return interval;
+            }
         }
         held.trimTo(Integer.MAX_VALUE); // Reports losses even if the following requests fail.
         if (membership.awaitsEarlierRun()) {
             return interval;
         }
-        backoff.update(held.starts());
+        backoff.update(workers.starts());
         if (backoff.staysOut()) {
             return stayOut();
         }
@@ -131,7 +137,7 @@ final class BalancingMember implements ShardMember {
         membership.leave();
         held.dropUnstarted();
         warnings.warn(
-                "A shard listener keeps failing to start shards, so the member has left its quota to the others.",
+                "The work on shards keeps failing to start, so the member has left its quota to the others.",
                 null,
                 null);
         refreshMembers();
@@ -148,8 +154,8 @@ final class BalancingMember implements ShardMember {
 
     /** Scans a page for free shards, and returns the nanoseconds until the next step. */
     private long acquire(int missing) {
-        Starts before = held.starts();
-        if (!held.awaitListener(interval) || !held.starts().equals(before)) {
+        Starts before = workers.starts();
+        if (!workers.awaitReady(interval) || !workers.starts().equals(before)) {
             return 0; // Further shards would only wait for the listener, or fail as the last one did.
         }
         backoff.update(before);
@@ -186,7 +192,7 @@ final class BalancingMember implements ShardMember {
             if (!members.contains(owners.getOrDefault(shard, ""))) {
                 Optional<Hold> hold = group.lock(shard).tryAcquire(options);
                 if (hold.isPresent()) {
-                    held.add(new OwnedShard(shard, hold.get()));
+                    held.add(workers.newWork(new OwnedShard(shard, hold.get())));
                     acquired++;
                     fruitlessScans = 0;
                 }
@@ -206,11 +212,12 @@ final class BalancingMember implements ShardMember {
         try {
             membership.close();
             held.trimTo(0);
-            while (!held.isEmpty() && !held.isListenerBlockedFor(listenerLimit)) {
+            while (!held.isEmpty() && !workers.isOverdue(workLimit)) {
                 held.awaitDrops(interval);
             }
             if (!held.isEmpty()) {
-                abandonShards();
+                warnOfOverdueWork();
+                held.revokeAtOnce();
             }
             held.awaitReleases(client.requestTimeout());
         } finally {
@@ -218,11 +225,9 @@ final class BalancingMember implements ShardMember {
         }
     }
 
-    private void abandonShards() {
-        membership.leave();
-        held.abandon();
+    private void warnOfOverdueWork() {
         warnings.warn(
-                "A shard listener did not return in time, so the member has released all its shards.", null, null);
+                "A shard's listener or body did not return in time, and keeps its shard until it does.", null, null);
     }
 
     @Override
@@ -239,7 +244,7 @@ final class BalancingMember implements ShardMember {
     public void close() {
         closed = true;
         wakeUp.complete(null);
-        if (!held.isListenerThread()) {
+        if (!workers.isWorkerThread()) {
             gone.join();
         }
     }

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 
 /**
  * A shard group made of locks. Each member holds {@code GROUP/members} in shared mode, and {@code GROUP/shards/SHARD}
@@ -63,9 +64,19 @@ public final class LockShardGroup implements ShardGroup {
     }
 
     @Override
+    public ShardMember join(String member, Body body) {
+        Objects.requireNonNull(body, "body");
+        return start(member, warnings -> new ShardBodies(body, client.time(), warnings));
+    }
+
+    @Override
     public ShardMember join(String member, ShardListener listener) {
-        Objects.requireNonNull(member, "member");
         Objects.requireNonNull(listener, "listener");
+        return start(member, warnings -> new ListenerCalls(listener, client.time(), warnings));
+    }
+
+    private ShardMember start(String member, Function<ShardWarnings, ShardWorkers> newWorkers) {
+        Objects.requireNonNull(member, "member");
         if (member.isBlank() || member.length() > MAX_MEMBER_NAME) {
             throw new IllegalArgumentException(
                     "The name of a member must have 1 to 150 characters and not be blank. group=" + name + " length="
@@ -75,7 +86,7 @@ public final class LockShardGroup implements ShardGroup {
             throw new IllegalStateException("The client is closed. group=" + name);
         }
         String id = member + " " + Long.toHexString(UUID.randomUUID().getLeastSignificantBits());
-        return new BalancingMember(this, options.purpose(id), listener).start();
+        return new BalancingMember(this, options.purpose(id), newWorkers).start();
     }
 
     @Override
@@ -116,12 +127,12 @@ public final class LockShardGroup implements ShardGroup {
     }
 
     DistributedLock membershipLock() {
-        return client.lock(new LockName(name.value() + "/members"), LockMode.SHARED);
+        return client.lock(name, new LockName(name.value() + "/members"), LockMode.SHARED);
     }
 
     /** In update mode, unlike in exclusive mode, two members in one process never share a claim. */
     DistributedLock lock(String shard) {
-        return client.lock(lockName(shard), LockMode.UPDATE);
+        return client.lock(name, lockName(shard), LockMode.UPDATE);
     }
 
     private LockName lockName(String shard) {

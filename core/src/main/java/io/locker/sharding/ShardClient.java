@@ -11,7 +11,8 @@ import java.util.List;
 
 /** The operations that a shard group needs from a client. */
 public interface ShardClient {
-    DistributedLock lock(LockName name, LockMode mode);
+    /** Returns a lock that observers see under the name of its group. */
+    DistributedLock lock(LockName group, LockName name, LockMode mode);
 
     /** Inspects several locks, and returns the results in the same order. */
     List<LockInfo> inspectAll(List<LockName> names);

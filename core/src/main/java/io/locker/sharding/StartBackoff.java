@@ -5,8 +5,8 @@ import io.locker.spi.TimeSource;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when a member whose {@code gained} throws may try another shard, and how long it stays out of the group. A
- * successful start ends both pauses. Only the member's thread uses it.
+ * Decides when a member whose {@code gained} or body throws may try another shard, and how long it stays out of the
+ * group. A successful start ends both pauses. Only the member's thread uses it.
  *
  * <p>Trying a free shard disturbs nobody, so that pause stays short. Rejoining makes healthy members stop shards, so
  * that pause grows to minutes.
@@ -24,7 +24,7 @@ final class StartBackoff {
     private long retryAt;
     private long rejoinAt;
 
-    /** How many calls of {@code gained} have returned, and how many have thrown since the last of them. */
+    /** How many starts have succeeded, and how many have failed since the last of them. */
     record Starts(long successes, int failuresInARow) {
         static final Starts NONE = new Starts(0, 0);
 

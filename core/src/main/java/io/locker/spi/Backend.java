@@ -20,6 +20,16 @@ public sealed interface Backend extends AutoCloseable permits StoreBackend, LogB
     Capabilities capabilities();
 
     /**
+     * Returns whether this backend has ever reached its server, for example when it was opened. A wait without a time
+     * limit then outlasts an outage that begins before the client's first request. No I/O.
+     *
+     * @return false unless overridden
+     */
+    default boolean wasReached() {
+        return false;
+    }
+
+    /**
      * Closes the connections and stops the background requests of this backend, until the next request connects again.
      * The client calls this method only while it has no session and no request in progress. This method must not wait
      * for the network, and does nothing unless overridden.

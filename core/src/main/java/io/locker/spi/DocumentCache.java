@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,7 @@ public final class DocumentCache {
 
     private final Function<byte[], String> digest;
     private final int shortest;
-    private final ReentrantLock guard = new ReentrantLock();
+    private final Object guard = new Object();
 
     /** Ordered from least to most recently seen. */
     private final Map<LockName, KnownDocument> documents = new LinkedHashMap<>();
@@ -57,11 +56,8 @@ public final class DocumentCache {
         if (!cached.contains(name)) {
             return null;
         }
-        guard.lock();
-        try {
+        synchronized (guard) {
             return documents.get(name);
-        } finally {
-            guard.unlock();
         }
     }
 
@@ -106,8 +102,7 @@ public final class DocumentCache {
         if (!hasQueue && !cached.contains(name)) {
             return;
         }
-        guard.lock();
-        try {
+        synchronized (guard) {
             KnownDocument before = documents.remove(name);
             characters -= before == null ? 0 : before.length();
             if (hasQueue) {
@@ -115,8 +110,6 @@ public final class DocumentCache {
             } else {
                 cached.remove(name);
             }
-        } finally {
-            guard.unlock();
         }
     }
 

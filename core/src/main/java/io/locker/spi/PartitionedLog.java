@@ -28,7 +28,7 @@ public non-sealed interface PartitionedLog extends Backend {
      */
     @Override
     default Capabilities capabilities() {
-        Capabilities each = partitions().get(0).capabilities();
+        Capabilities each = partitions().getFirst().capabilities();
         return partitions().size() == 1 ? each : each.without(Capability.DEADLOCK_SEARCH);
     }
 

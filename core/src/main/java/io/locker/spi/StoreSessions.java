@@ -119,8 +119,21 @@ public interface StoreSessions {
      * @param id the session id, never used before: at most 32 lower-case letters and digits
      * @param timeToLive how long the session lives after its last heartbeat; at least 100 ms
      * @param holder the name of the client, for display
+     * @param grantPause how long a store that may have forgotten the session's holds should
+     *     {@linkplain LockRecord#pausedUntil pause its grants}; at most the time to live
      */
-    record NewSession(String id, Duration timeToLive, String holder) {}
+    record NewSession(String id, Duration timeToLive, String holder, Duration grantPause) {
+        /**
+         * Creates a session that needs a pause of its whole time to live.
+         *
+         * @param id the session id
+         * @param timeToLive how long the session lives after its last heartbeat
+         * @param holder the name of the client, for display
+         */
+        public NewSession(String id, Duration timeToLive, String holder) {
+            this(id, timeToLive, holder, timeToLive);
+        }
+    }
 
     /**
      * Receives wake-ups. A wake-up is only a hint: it may be lost, late, repeated or spurious.
@@ -166,5 +179,14 @@ public interface StoreSessions {
 
         /** Called when wake-ups may have been lost, as after a reconnect. The client must read all its locks again. */
         void gap();
+
+        /**
+         * Called in place of {@link #gap} when the store may have lost confirmed writes, as after a failover. The
+         * client then also searches all locks for holds that it has released. The default implementation calls
+         * {@code gap}.
+         */
+        default void dataLost() {
+            gap();
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.locker.spi;
 
 import io.locker.api.LockName;
 import io.locker.spi.LockRecord.InboxEntry;
+import io.locker.statemachine.LockDocumentCodec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -85,5 +86,15 @@ public record Swap(LockName name, long expected, @Nullable String document, Take
             }
             return present.containsAll(ids);
         }
+    }
+
+    /**
+     * Returns whether this swap makes a new grant, which a store refuses during a {@linkplain LockRecord#pausedUntil
+     * pause}.
+     *
+     * @return true if the document has a hold without a token
+     */
+    public boolean makesGrant() {
+        return document != null && LockDocumentCodec.hasNewGrant(document);
     }
 }

@@ -138,8 +138,7 @@ public interface VersionedStore extends AutoCloseable {
      */
     default ScanPage scan(String prefix, String cursor, int limit, Duration timeout) {
         List<Item> items = list(prefix, cursor, limit, timeout);
-        return new ScanPage(
-                items, items.size() < limit ? "" : items.get(items.size() - 1).key());
+        return new ScanPage(items, items.size() < limit ? "" : items.getLast().key());
     }
 
     /**

@@ -67,7 +67,7 @@ final class Rehearsal {
     private static Optional<Duration> processorTime() {
         try {
             return ProcessHandle.current().info().totalCpuDuration();
-        } catch (SecurityException | UnsupportedOperationException unknown) {
+        } catch (UnsupportedOperationException unknown) {
             return Optional.empty();
         }
     }

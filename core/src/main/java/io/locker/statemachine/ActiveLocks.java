@@ -154,7 +154,7 @@ final class ActiveLocks implements OperationContext.GrantPolicy {
     boolean holdsOthers(ClaimId id, LockName name, List<LockName> held) {
         return !held.isEmpty()
                 && !held.contains(name)
-                && open(held.get(0)).holders.grant(id) != null;
+                && open(held.getFirst()).holders.grant(id) != null;
     }
 
     /** Keeps or forgets a lock after an operation on it, and notes when time will change it. */

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Applies one command to a {@link LockTable}, at the table's present time. */
-final class CommandExecutor implements Command.Handler<Reply> {
+final class CommandExecutor {
     private final LockTable table;
     private final ActiveLocks locks;
     private final OpenSessions sessions;
@@ -28,24 +28,32 @@ final class CommandExecutor implements Command.Handler<Reply> {
         limits = table.limits();
     }
 
-    @Override
-    public Reply openSession(Command.OpenSession command) {
-        return sessions.open(command, table.time(), limits);
+    Reply execute(Command command) {
+        return switch (command) {
+            case Command.OpenSession open -> sessions.open(open, table.time(), limits);
+            case Command.Heartbeat beat -> sessions.beat(beat.session(), table.time());
+            case Command.CloseSession close -> closeSession(close);
+            case Command.ExpireSession expire -> expireSession(expire);
+            case Command.NewTerm term -> newTerm(term);
+            case Command.Tick _ -> Reply.DONE;
+            case Command.RaiseTokens raise -> raiseTokens(raise);
+            case Command.Acquire acquire -> acquire(acquire);
+            case Command.Withdraw withdraw -> withdraw(withdraw);
+            case Command.Release release -> release(release);
+            case Command.ReleaseOne release -> releaseOne(release);
+            case Command.Convert convert -> convert(convert);
+            case Command.Settle settle -> settle(settle);
+            case Command.Attach attach -> attach(attach);
+            case Command.BreakHolds breaking -> locks.breakHolds(breaking, context);
+        };
     }
 
-    @Override
-    public Reply beat(Command.Heartbeat command) {
-        return sessions.beat(command.session(), table.time());
-    }
-
-    @Override
-    public Reply closeSession(Command.CloseSession command) {
+    private Reply closeSession(Command.CloseSession command) {
         Session session = sessions.get(command.session());
         return session == null ? Reply.UNKNOWN : end(session, false);
     }
 
-    @Override
-    public Reply expireSession(Command.ExpireSession command) {
+    private Reply expireSession(Command.ExpireSession command) {
         Session session = sessions.get(command.session());
         if (session == null || session.beat() != command.beat() || table.term() != command.term()) {
             return Reply.UNKNOWN;
@@ -68,8 +76,7 @@ final class CommandExecutor implements Command.Handler<Reply> {
         return Reply.DONE;
     }
 
-    @Override
-    public Reply newTerm(Command.NewTerm command) {
+    private Reply newTerm(Command.NewTerm command) {
         if (command.term() <= table.term()) {
             return Reply.UNKNOWN;
         }
@@ -77,21 +84,14 @@ final class CommandExecutor implements Command.Handler<Reply> {
         return Reply.DONE;
     }
 
-    @Override
-    public Reply tick(Command.Tick command) {
-        return Reply.DONE;
-    }
-
-    @Override
-    public Reply raiseTokens(Command.RaiseTokens command) {
+    private Reply raiseTokens(Command.RaiseTokens command) {
         if (command.micros() > LockTable.MAX_TOKEN_COUNTER) {
             return Reply.limitReached("The token counter would exceed its maximum.", command.micros());
         }
         return Reply.DONE;
     }
 
-    @Override
-    public Reply acquire(Command.Acquire command) {
+    private Reply acquire(Command.Acquire command) {
         ClaimId id = command.claim().id();
         Session session = sessions.get(command.request().session());
         boolean again = session != null && session.remembers(command.request().number());
@@ -123,7 +123,7 @@ final class CommandExecutor implements Command.Handler<Reply> {
         session.place(claim.id(), names);
         waits.add(claim, names);
         locks.grantAt(wanted, context);
-        return wanted.get(0).statusOfLastEntered(claim.id());
+        return wanted.getFirst().statusOfLastEntered(claim.id());
     }
 
     private @Nullable Reply refusalOf(Claim claim, List<LockState> wanted, boolean mayWait) {
@@ -148,14 +148,12 @@ final class CommandExecutor implements Command.Handler<Reply> {
         return mayWait ? waits.search(claim, wanted) : Reply.BUSY;
     }
 
-    @Override
-    public Reply withdraw(Command.Withdraw command) {
+    private Reply withdraw(Command.Withdraw command) {
         ClaimId id = command.claim();
         return request(command.request(), id, session -> onEach(session, id, lock -> lock.leave(id)));
     }
 
-    @Override
-    public Reply release(Command.Release command) {
+    private Reply release(Command.Release command) {
         ClaimId id = command.claim();
         return request(
                 command.request(),
@@ -163,8 +161,7 @@ final class CommandExecutor implements Command.Handler<Reply> {
                 session -> onEach(session, id, lock -> lock.endHold(id, end(lock, id, command.atLeast()), context)));
     }
 
-    @Override
-    public Reply releaseOne(Command.ReleaseOne command) {
+    private Reply releaseOne(Command.ReleaseOne command) {
         ClaimId id = command.claim();
         return request(command.request(), id, session -> {
             List<LockName> held = session.locksOf(id);
@@ -205,8 +202,7 @@ final class CommandExecutor implements Command.Handler<Reply> {
         return reply;
     }
 
-    @Override
-    public Reply convert(Command.Convert command) {
+    private Reply convert(Command.Convert command) {
         ClaimId id = command.claim();
         LockMode mode = command.mode();
         return request(command.request(), id, session -> {
@@ -224,7 +220,7 @@ final class CommandExecutor implements Command.Handler<Reply> {
 
     private @Nullable Reply refusalOf(Command.Convert command, List<LockState> held) {
         ClaimId id = command.claim();
-        Grant grant = held.get(0).holders.grant(id);
+        Grant grant = held.getFirst().holders.grant(id);
         if (grant == null || command.mode().compareTo(grant.claim().demand().mode()) >= 0) {
             return null;
         }
@@ -233,25 +229,18 @@ final class CommandExecutor implements Command.Handler<Reply> {
                     Refusal.NOT_UPGRADABLE, "A hold over several locks cannot become more than that. claim=" + id);
         }
         boolean possible = command.mayWait() && grant.claim().demand().mode() == LockMode.UPDATE;
-        return possible ? waits.searchUpgrade(grant.claim(), held.get(0)) : null;
+        return possible ? waits.searchUpgrade(grant.claim(), held.getFirst()) : null;
     }
 
-    @Override
-    public Reply settle(Command.Settle command) {
+    private Reply settle(Command.Settle command) {
         return atFirst(
                 command.request(), command.claim(), lock -> lock.settle(command.claim(), command.results(), context));
     }
 
-    @Override
-    public Reply attach(Command.Attach command) {
+    private Reply attach(Command.Attach command) {
         long until = command.keep() == 0 ? 0 : later(table.time(), command.keep());
         LockAttachment value = new LockAttachment(command.text(), table.time(), until);
         return atFirst(command.request(), command.claim(), lock -> lock.attach(command.claim(), value, context));
-    }
-
-    @Override
-    public Reply breakHolds(Command.BreakHolds command) {
-        return locks.breakHolds(command, context);
     }
 
     private Reply request(RequestId request, ClaimId claim, Function<Session, Reply> operation) {
@@ -265,7 +254,7 @@ final class CommandExecutor implements Command.Handler<Reply> {
             if (names.isEmpty()) {
                 return Reply.UNKNOWN;
             }
-            LockState lock = locks.open(names.get(0));
+            LockState lock = locks.open(names.getFirst());
             Reply reply = operation.apply(lock);
             locks.grantAt(List.of(lock), context);
             return reply;

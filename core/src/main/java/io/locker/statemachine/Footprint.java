@@ -102,23 +102,26 @@ public final class Footprint {
 
     /** Returns how much a command can add to a table, apart from its reply. */
     public static long addedBy(Command command, StateMachineLimits limits) {
-        if (command instanceof Command.OpenSession open) {
-            return SESSION + text(open.session()) + text(limits.cut(open.holder()));
-        }
-        if (command instanceof Command.Acquire acquire) {
-            return addedBy(acquire);
-        }
-        if (command instanceof Command.Attach attach) {
-            return attach.text().isEmpty() ? 0 : TIMED + text(attach.text());
-        }
-        if (command instanceof Command.Settle settle) {
-            return settle.results().values().stream().mapToLong(Footprint::text).sum();
-        }
-        if (command instanceof Command.BreakHolds breaking) {
+        return switch (command) {
+            case Command.OpenSession open -> SESSION + text(open.session()) + text(limits.cut(open.holder()));
+            case Command.Acquire acquire -> addedBy(acquire);
+            case Command.Attach attach -> attach.text().isEmpty() ? 0 : TIMED + text(attach.text());
+            case Command.Settle settle ->
+                settle.results().values().stream().mapToLong(Footprint::text).sum();
             // The notes take the place of grants, and share their texts.
-            return Math.max(0, text(limits.cut(breaking.by())) + text(limits.cut(breaking.reason())) - GRANT);
-        }
-        return 0;
+            case Command.BreakHolds breaking ->
+                Math.max(0, text(limits.cut(breaking.by())) + text(limits.cut(breaking.reason())) - GRANT);
+            case Command.Withdraw _,
+                    Command.Release _,
+                    Command.ReleaseOne _,
+                    Command.Convert _,
+                    Command.Heartbeat _,
+                    Command.CloseSession _,
+                    Command.ExpireSession _,
+                    Command.NewTerm _,
+                    Command.Tick _,
+                    Command.RaiseTokens _ -> 0;
+        };
     }
 
     /** A claim on several locks stands in each of them, and there lists all the others. */
@@ -137,26 +140,18 @@ public final class Footprint {
     }
 
     private static long contents(Reply reply) {
-        if (reply instanceof Reply.Granted granted) {
-            return GRANT + texts(granted.grant().claim());
-        }
-        if (reply instanceof Reply.Converted converted) {
-            return GRANT + texts(converted.grant().claim());
-        }
-        if (reply instanceof Reply.Settled settled) {
-            return text(settled.result());
-        }
-        if (reply instanceof Reply.Broken broken) {
-            return text(broken.by()) + text(broken.reason());
-        }
-        if (reply instanceof Reply.Refused refused) {
-            return REPLY + text(refused.detail());
-        }
-        return reply instanceof Reply.Deadlock deadlock
-                ? deadlock.cycle().stream()
+        return switch (reply) {
+            case Reply.Granted granted -> GRANT + texts(granted.grant().claim());
+            case Reply.Converted converted -> GRANT + texts(converted.grant().claim());
+            case Reply.Settled settled -> text(settled.result());
+            case Reply.Broken broken -> text(broken.by()) + text(broken.reason());
+            case Reply.Refused refused -> REPLY + text(refused.detail());
+            case Reply.Deadlock deadlock ->
+                deadlock.cycle().stream()
                         .mapToLong(step -> GRANT + text(step.actor()) + listed(step.lock()))
-                        .sum()
-                : 0;
+                        .sum();
+            case Reply.Queued _, Reply.Busy _, Reply.Released _, Reply.Withdrawn _, Reply.Done _, Reply.Unknown _ -> 0;
+        };
     }
 
     private static long texts(Claim claim) {

@@ -69,10 +69,20 @@ public final class LockDocumentCodec {
     }
 
     private static void writeNote(ClaimId id, Reply note, LineCodec.Writer out) {
-        if (note instanceof Reply.Settled settled) {
-            out.fact("result").id(id).field("text", settled.result()).end();
-        } else if (note instanceof Reply.Broken broken) {
-            out.fact("broken").id(id).broken(broken).end();
+        switch (note) {
+            case Reply.Settled(String result) ->
+                out.fact("result").id(id).field("text", result).end();
+            case Reply.Broken broken -> out.fact("broken").id(id).broken(broken).end();
+            case Reply.Granted _,
+                    Reply.Queued _,
+                    Reply.Busy _,
+                    Reply.Refused _,
+                    Reply.Released _,
+                    Reply.Withdrawn _,
+                    Reply.Converted _,
+                    Reply.Done _,
+                    Reply.Unknown _,
+                    Reply.Deadlock _ -> {}
         }
     }
 
@@ -117,6 +127,11 @@ public final class LockDocumentCodec {
     /** Returns whether a claim or an upgrade waits in a document, without decoding it. */
     public static boolean hasWaiter(String document) {
         return document.contains(WAITER) || document.contains("\nupgrade ");
+    }
+
+    /** Returns whether storing a document makes a grant, without decoding it. */
+    public static boolean hasNewGrant(String document) {
+        return document.lines().anyMatch(line -> line.startsWith("hold ") && !line.contains(" token="));
     }
 
     /** Returns the index after the id and its space in the {@link #WAITER} line that begins at an index. */

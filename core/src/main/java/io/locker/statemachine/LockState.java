@@ -297,13 +297,11 @@ public final class LockState extends LockView {
 
     /** Applies a posted request, and replies as {@link #acquire}, {@link #withdraw} or {@link #release} does. */
     public Reply applyRequest(InboxRequest request, OperationContext context) {
-        if (request instanceof InboxRequest.NewClaim newClaim) {
-            return acquire(newClaim.claim(), context);
-        }
-        if (request instanceof InboxRequest.Withdraw) {
-            return withdraw(request.id(), context);
-        }
-        return release(request.id(), 0, context);
+        return switch (request) {
+            case InboxRequest.NewClaim(Claim claim) -> acquire(claim, context);
+            case InboxRequest.Withdraw(ClaimId id) -> withdraw(id, context);
+            case InboxRequest.Release(ClaimId id) -> release(id, 0, context);
+        };
     }
 
     /**

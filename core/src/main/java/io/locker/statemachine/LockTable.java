@@ -75,7 +75,7 @@ public final class LockTable {
             locks.raiseTokens(raise.micros());
         }
         locks.advance(context);
-        Reply reply = command.dispatch(new CommandExecutor(this, context));
+        Reply reply = new CommandExecutor(this, context).execute(command);
         return new CommandResult(reply, context.events());
     }
 
@@ -152,7 +152,7 @@ public final class LockTable {
         }
         List<LockName> names = session.locksOf(release.claim());
         return names.size() == 1
-                && lock(names.get(0))
+                && lock(names.getFirst())
                         .filter(lock -> lock.grant(release.claim()).isPresent())
                         .filter(lock -> lock.waiting() == 0 && lock.upgrading().isEmpty())
                         .isPresent();

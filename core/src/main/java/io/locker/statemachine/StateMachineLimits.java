@@ -59,8 +59,8 @@ public record StateMachineLimits(LockLimits lock, SessionLimits session, TableLi
     /** Returns the limits of a store whose documents have at most the given number of characters. */
     public static StateMachineLimits ofStore(int maxDocument) {
         int room = maxDocument / CLAIM_SIZE;
-        int waiting = Math.max(1, Math.min(DEFAULTS.lock.waiting, room / 2));
-        int claims = Math.min(DEFAULTS.lock.claims, Math.max(2, room));
+        int waiting = Math.clamp(room / 2, 1, DEFAULTS.lock.waiting);
+        int claims = Math.clamp(room, 2, DEFAULTS.lock.claims);
         return DEFAULTS.with(new LockLimits(waiting, claims, maxDocument));
     }
 

@@ -205,21 +205,12 @@ public final class TableSnapshot {
                                 .id(wait.claim())
                                 .word(wait.lock().value()));
             }
-            default -> out.word(plainWord(reply));
+            case Reply.Busy _ -> out.word("busy");
+            case Reply.Released _ -> out.word("released");
+            case Reply.Withdrawn _ -> out.word("withdrawn");
+            case Reply.Done _ -> out.word("done");
+            case Reply.Unknown _ -> out.word("unknown");
         }
-    }
-
-    private static String plainWord(Reply reply) {
-        if (reply instanceof Reply.Busy) {
-            return "busy";
-        }
-        if (reply instanceof Reply.Released) {
-            return "released";
-        }
-        if (reply instanceof Reply.Withdrawn) {
-            return "withdrawn";
-        }
-        return reply instanceof Reply.Done ? "done" : "unknown";
     }
 
     /** Reads what {@link #writeReply} wrote. */

@@ -82,15 +82,17 @@ final class ExpiryAndSnapshotScheduler {
     }
 
     private static @Nullable String sessionOf(Command command) {
-        if (command instanceof Command.OpenSession open) {
-            return open.session();
-        }
-        if (command instanceof Command.Heartbeat beat) {
-            return beat.session();
-        }
-        return command instanceof Command.ClientCommand requested
-                ? requested.request().session()
-                : null;
+        return switch (command) {
+            case Command.OpenSession open -> open.session();
+            case Command.Heartbeat beat -> beat.session();
+            case Command.ClientCommand requested -> requested.request().session();
+            case Command.CloseSession _,
+                    Command.ExpireSession _,
+                    Command.NewTerm _,
+                    Command.Tick _,
+                    Command.RaiseTokens _,
+                    Command.BreakHolds _ -> null;
+        };
     }
 
     boolean isSilent(SessionView session, long now) {

@@ -131,10 +131,15 @@ public final class LogParticipant {
     /** Submits a request to open, renew or close a session, and returns its ticket. */
     public long ask(BackendRequest request) {
         sync.begin();
-        if (request instanceof BackendRequest.OpenSession open) {
-            scheduler.opened(open.session().id());
-        } else if (request instanceof BackendRequest.CloseSession close) {
-            scheduler.closed(close.session());
+        switch (request) {
+            case BackendRequest.OpenSession open ->
+                scheduler.opened(open.session().id());
+            case BackendRequest.CloseSession close -> scheduler.closed(close.session());
+            case BackendRequest.Read _,
+                    BackendRequest.Post _,
+                    BackendRequest.Write _,
+                    BackendRequest.FindDeadSessions _,
+                    BackendRequest.Heartbeat _ -> {}
         }
         if (sync.stopped() != null && request instanceof BackendRequest.Heartbeat) {
             long ticket = outbox.read();

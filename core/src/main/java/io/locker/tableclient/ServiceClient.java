@@ -230,28 +230,30 @@ public final class ServiceClient {
     public void onMessages(List<ServiceMessage> messages, long now) {
         connection.heard(now);
         for (ServiceMessage word : messages) {
-            if (word instanceof SessionEvent happened) {
-                happened(happened.event(), happened.lock(), now);
-            } else if (word instanceof ServiceMessage.ReleaseAccepted accepted) {
-                claims.releaseAccepted(outbox.unanswered(accepted.id()), now);
-            } else if (word instanceof Response answer) {
-                CallSubject subject = outbox.answered(answer.id());
-                if (subject != null) {
-                    answered(subject, answer, now);
+            switch (word) {
+                case SessionEvent happened -> happened(happened.event(), happened.lock(), now);
+                case ServiceMessage.ReleaseAccepted accepted ->
+                    claims.releaseAccepted(outbox.unanswered(accepted.id()), now);
+                case Response answer -> {
+                    CallSubject subject = outbox.answered(answer.id());
+                    if (subject != null) {
+                        answered(subject, answer, now);
+                    }
                 }
             }
         }
     }
 
     private void happened(Event event, @Nullable LockDetails lock, long now) {
-        if (event instanceof Event.SessionEnded) {
-            sessionIsOver(event.session());
-        } else if (event instanceof Event.ClaimEvent ofClaim) {
-            TableClaim claim = claims.at(ofClaim.claim());
-            if (claim != null && claim.name().equals(ofClaim.lock())) {
-                claim.told(lock, now);
+        switch (event) {
+            case Event.SessionEnded _ -> sessionIsOver(event.session());
+            case Event.ClaimEvent ofClaim -> {
+                TableClaim claim = claims.at(ofClaim.claim());
+                if (claim != null && claim.name().equals(ofClaim.lock())) {
+                    claim.told(lock, now);
+                }
+                claims.onEvent(ofClaim, now);
             }
-            claims.onEvent(ofClaim, now);
         }
     }
 
@@ -267,20 +269,19 @@ public final class ServiceClient {
             failed(subject, failed.why(), now);
             return;
         }
-        if (subject instanceof SessionResumption resuming) {
-            resumed(resuming.session(), answer, now);
-            return;
+        if (!(subject instanceof SessionResumption)) {
+            connection.answered();
         }
-        connection.answered();
-        if (subject instanceof ClaimRequest requesting) {
-            replied(requesting.pending(), answer, now);
-        } else if (subject instanceof AwaitedRequest awaited) {
-            if (outbox.take(awaited.ticket) != null) {
-                opened(awaited, answer);
-                answers.add(new AnsweredQuestion(awaited.ticket, answer));
+        switch (subject) {
+            case SessionResumption(String session) -> resumed(session, answer, now);
+            case ClaimRequest(PendingRequest pending) -> replied(pending, answer, now);
+            case AwaitedRequest awaited -> {
+                if (outbox.take(awaited.ticket) != null) {
+                    opened(awaited, answer);
+                    answers.add(new AnsweredQuestion(awaited.ticket, answer));
+                }
             }
-        } else if (subject instanceof PendingBreak breaking) {
-            looked(breaking, answer);
+            case PendingBreak breaking -> looked(breaking, answer);
         }
     }
 
@@ -342,24 +343,29 @@ public final class ServiceClient {
 
     private void failed(CallSubject subject, LockException why, long now) {
         boolean mayPass = !Refusals.isLasting(why);
-        if (subject instanceof AwaitedRequest awaited) {
-            if (outbox.take(awaited.ticket) != null) {
-                answers.add(new AnsweredQuestion(awaited.ticket, new Failed(0, why)));
+        switch (subject) {
+            case AwaitedRequest awaited -> {
+                if (outbox.take(awaited.ticket) != null) {
+                    answers.add(new AnsweredQuestion(awaited.ticket, new Failed(0, why)));
+                }
             }
-        } else if (subject instanceof PendingBreak breaking) {
-            if (!outbox.isDone(breaking)) {
+            case PendingBreak breaking
+            when !outbox.isDone(breaking) -> {
                 outbox.done(breaking);
                 updates.add(new ClaimUpdate.Failed(breaking.operation.id(), why));
             }
-        } else if (subject instanceof ClaimRequest requesting && requests.isOpen(requesting.pending())) {
-            failed(requesting.pending(), why, mayPass, now);
-        } else if (subject instanceof SessionResumption resuming && liveSessions.containsKey(resuming.session())) {
-            if (mayPass) {
-                outbox.again(subject);
-                connection.pause(1, now);
-            } else {
-                sessionIsOver(resuming.session());
+            case ClaimRequest(PendingRequest pending)
+            when requests.isOpen(pending) -> failed(pending, why, mayPass, now);
+            case SessionResumption(String session)
+            when liveSessions.containsKey(session) -> {
+                if (mayPass) {
+                    outbox.again(subject);
+                    connection.pause(1, now);
+                } else {
+                    sessionIsOver(session);
+                }
             }
+            case PendingBreak _, ClaimRequest _, SessionResumption _ -> {}
         }
     }
 

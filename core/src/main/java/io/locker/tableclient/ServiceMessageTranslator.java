@@ -41,12 +41,25 @@ public final class ServiceMessageTranslator {
         this.table = table;
     }
 
-    /** Returns whether a client may send the given command, which is otherwise reserved for the service. */
+    /** Returns whether a client may send the given command, which otherwise only the service or a stored log has. */
     public static boolean isOfClients(Command command) {
-        return !(command instanceof Command.ExpireSession
-                || command instanceof Command.NewTerm
-                || command instanceof Command.Tick
-                || command instanceof Command.RaiseTokens);
+        return switch (command) {
+            case Command.Acquire _,
+                    Command.Withdraw _,
+                    Command.Release _,
+                    Command.Convert _,
+                    Command.Settle _,
+                    Command.Attach _,
+                    Command.OpenSession _,
+                    Command.Heartbeat _,
+                    Command.CloseSession _,
+                    Command.BreakHolds _ -> true;
+            case Command.ExpireSession _,
+                    Command.NewTerm _,
+                    Command.Tick _,
+                    Command.RaiseTokens _,
+                    Command.ReleaseOne _ -> false;
+        };
     }
 
     /** Returns the response to a command that has just been applied. */

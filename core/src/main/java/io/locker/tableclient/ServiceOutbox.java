@@ -38,7 +38,7 @@ final class ServiceOutbox {
     private long calls;
 
     /** The request that a call carries, kept so that the client can handle the response or resend the call. */
-    interface CallSubject {}
+    sealed interface CallSubject {}
 
     /** A call that asks the service to send a session's events on this connection. */
     record SessionResumption(String session) implements CallSubject {}

@@ -14,21 +14,39 @@ final class SessionCommandTranslator {
 
     /** Returns the command for a request to open, renew or close a session. */
     static Command command(BackendRequest request) {
-        if (request instanceof BackendRequest.OpenSession open) {
-            long lease = open.session().timeToLive().toNanos() / 1_000;
-            return new Command.OpenSession(open.session().id(), open.session().holder(), lease);
-        }
-        return request instanceof BackendRequest.Heartbeat beat
-                ? new Command.Heartbeat(beat.session())
-                : new Command.CloseSession(((BackendRequest.CloseSession) request).session());
+        return switch (request) {
+            case BackendRequest.OpenSession open -> {
+                long lease = open.session().timeToLive().toNanos() / 1_000;
+                yield new Command.OpenSession(
+                        open.session().id(), open.session().holder(), lease);
+            }
+            case BackendRequest.Heartbeat beat -> new Command.Heartbeat(beat.session());
+            case BackendRequest.CloseSession close -> new Command.CloseSession(close.session());
+            case BackendRequest.Read _,
+                    BackendRequest.Post _,
+                    BackendRequest.Write _,
+                    BackendRequest.FindDeadSessions _ ->
+                throw new IllegalArgumentException("Only a store has this request. request=" + request);
+        };
     }
 
     /** Converts the table's reply to a session request into a response. */
     static BackendResponse seen(Reply reply, boolean closes) {
-        if (reply instanceof Reply.Refused refused) {
-            return new BackendResponse.Failed(new LimitReachedException(RefusalMessages.of(refused)));
-        }
-        return new BackendResponse.Alive(reply instanceof Reply.Done && !closes);
+        return switch (reply) {
+            case Reply.Refused refused ->
+                new BackendResponse.Failed(new LimitReachedException(RefusalMessages.of(refused)));
+            case Reply.Done _ -> new BackendResponse.Alive(!closes);
+            case Reply.Granted _,
+                    Reply.Queued _,
+                    Reply.Busy _,
+                    Reply.Released _,
+                    Reply.Withdrawn _,
+                    Reply.Converted _,
+                    Reply.Broken _,
+                    Reply.Settled _,
+                    Reply.Unknown _,
+                    Reply.Deadlock _ -> new BackendResponse.Alive(false);
+        };
     }
 
     /**
@@ -37,7 +55,7 @@ final class SessionCommandTranslator {
      */
     static long token(LockView lock) {
         if (!lock.grants().isEmpty()) {
-            return lock.grants().get(0).token();
+            return lock.grants().getFirst().token();
         }
         return lock.lingering().stream()
                 .mapToLong(end -> end.grant().token())

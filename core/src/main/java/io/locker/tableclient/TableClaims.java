@@ -76,19 +76,24 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
     @Override
     public void send(LockOperation operation, TableClaim claim, long now) {
         ClaimId at = claim.id();
-        if (operation instanceof LockOperation.Release release) {
-            long atLeast = release.lingerMicros() == 0 ? 0 : claim.heldMicros(now) + release.lingerMicros();
-            requests.send(operation, at, request -> new Command.Release(request, at, atLeast));
-        } else if (operation instanceof LockOperation.Convert convert) {
-            claim.floor = claim.mayBeConverted ? claim.floor : tokens.highest();
-            boolean mayWait = convert.waitMode() != LockOperation.WaitMode.TRY;
-            requests.send(operation, at, request -> new Command.Convert(request, at, convert.mode(), mayWait));
-        } else if (operation instanceof LockOperation.Attach attach) {
-            requests.send(
-                    operation, at, request -> new Command.Attach(request, at, attach.text(), attach.keepMicros()));
-        } else if (operation instanceof LockOperation.Settle settle) {
-            Map<ClaimId, String> results = settle.unlessOthersWait() ? Map.of() : settle.results();
-            requests.send(operation, at, request -> new Command.Settle(request, at, results));
+        switch (operation) {
+            case LockOperation.Release release -> {
+                long atLeast = release.lingerMicros() == 0 ? 0 : claim.heldMicros(now) + release.lingerMicros();
+                requests.send(operation, at, request -> new Command.Release(request, at, atLeast));
+            }
+            case LockOperation.Convert convert -> {
+                claim.floor = claim.mayBeConverted ? claim.floor : tokens.highest();
+                boolean mayWait = convert.waitMode() != LockOperation.WaitMode.TRY;
+                requests.send(operation, at, request -> new Command.Convert(request, at, convert.mode(), mayWait));
+            }
+            case LockOperation.Attach attach ->
+                requests.send(
+                        operation, at, request -> new Command.Attach(request, at, attach.text(), attach.keepMicros()));
+            case LockOperation.Settle settle -> {
+                Map<ClaimId, String> results = settle.unlessOthersWait() ? Map.of() : settle.results();
+                requests.send(operation, at, request -> new Command.Settle(request, at, results));
+            }
+            case LockOperation.Acquire _, LockOperation.Withdraw _, LockOperation.BreakHolds _ -> {}
         }
     }
 
@@ -182,26 +187,33 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
             }
             return;
         }
-        if (operation instanceof LockOperation.Acquire) {
-            claim.answered(
-                    pending,
-                    reply,
-                    reply instanceof Reply.Queued ? lockDetails(claim, now).now() : 0);
-            if (claim.phase() == Phase.WANTED) {
-                acquired(claim, reply, now);
-            } else if (claim.phase() == Phase.LEAVING) {
-                claim.cameWhileLeaving = bringsClaim(reply);
+        switch (operation) {
+            case LockOperation.Acquire _ -> {
+                claim.answered(
+                        pending,
+                        reply,
+                        reply instanceof Reply.Queued ? lockDetails(claim, now).now() : 0);
+                if (claim.phase() == Phase.WANTED) {
+                    acquired(claim, reply, now);
+                } else if (claim.phase() == Phase.LEAVING) {
+                    claim.cameWhileLeaving = bringsClaim(reply);
+                }
             }
-        } else if (operation instanceof LockOperation.Withdraw
-                && reply instanceof Reply.Unknown
-                && claim.cameWhileLeaving) {
-            // The withdrawal may have reached the table before the acquire. Send a new one, because the table would
-            // answer a resent one with its cached reply.
-            claim.cameWhileLeaving = false;
-            sendWithdraw(operation.id(), claim);
-        } else if (operation instanceof LockOperation.Withdraw || operation instanceof LockOperation.Release) {
-            onLeaveReply(claim, operation, reply);
-        } else if (!(reply instanceof Reply.Converted converted && loseIfFallen(claim, converted.grant()))) {
+            case LockOperation.Withdraw _
+            when reply instanceof Reply.Unknown && claim.cameWhileLeaving -> {
+                // The withdrawal may have reached the table before the acquire. Send a new one, because the table would
+                // answer a resent one with its cached reply.
+                claim.cameWhileLeaving = false;
+                sendWithdraw(operation.id(), claim);
+            }
+            case LockOperation.Withdraw _, LockOperation.Release _ -> onLeaveReply(claim, operation, reply);
+            case LockOperation.Convert _, LockOperation.Attach _, LockOperation.Settle _, LockOperation.BreakHolds _ ->
+                changed(claim, operation, reply, now);
+        }
+    }
+
+    private void changed(TableClaim claim, LockOperation operation, Reply reply, long now) {
+        if (!(reply instanceof Reply.Converted converted && loseIfFallen(claim, converted.grant()))) {
             if (operation instanceof LockOperation.Attach attach && reply instanceof Reply.Done) {
                 claim.attached(attach, now);
             }
@@ -233,7 +245,14 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
                 standsUnlessFallen(claim, reply, now);
             }
             case Reply.Broken _, Reply.Settled _ -> standsUnlessFallen(claim, reply, now);
-            default -> refused(claim, reply);
+            case Reply.Busy _,
+                    Reply.Refused _,
+                    Reply.Released _,
+                    Reply.Withdrawn _,
+                    Reply.Converted _,
+                    Reply.Done _,
+                    Reply.Unknown _,
+                    Reply.Deadlock _ -> refused(claim, reply);
         }
     }
 
@@ -244,19 +263,25 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
             return;
         }
         Phase phase = claim.phase();
-        if (event instanceof Event.Granted granted && (phase == Phase.WAITING || phase == Phase.WANTED)) {
-            standsUnlessFallen(claim, new Reply.Granted(granted.grant()), now);
-        } else if (event instanceof Event.Converted converted && !loseIfFallen(claim, converted.grant())) {
-            converted(claim, converted.grant());
-        } else if (event instanceof Event.Broken broken && phase == Phase.HELD) {
-            lose(claim, broken.note());
-        } else if (event instanceof Event.Contended) {
-            contended(claim, now);
-        } else if (event instanceof Event.Settled settled && phase != Phase.HELD) {
-            settled(claim, settled.result());
-            if (claim.cameWhileLeaving) {
-                clear(claim);
+        switch (event) {
+            case Event.Granted granted
+            when phase == Phase.WAITING || phase == Phase.WANTED ->
+                standsUnlessFallen(claim, new Reply.Granted(granted.grant()), now);
+            case Event.Converted converted -> {
+                if (!loseIfFallen(claim, converted.grant())) {
+                    converted(claim, converted.grant());
+                }
             }
+            case Event.Broken broken when phase == Phase.HELD -> lose(claim, broken.note());
+            case Event.Contended _ -> contended(claim, now);
+            case Event.Settled settled
+            when phase != Phase.HELD -> {
+                settled(claim, settled.result());
+                if (claim.cameWhileLeaving) {
+                    clear(claim);
+                }
+            }
+            case Event.Granted _, Event.Broken _, Event.Settled _ -> {}
         }
     }
 
@@ -268,7 +293,18 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
     }
 
     private static boolean bringsClaim(Reply reply) {
-        return reply instanceof Reply.Granted || reply instanceof Reply.Queued || reply instanceof Reply.Settled;
+        return switch (reply) {
+            case Reply.Granted _, Reply.Queued _, Reply.Settled _ -> true;
+            case Reply.Busy _,
+                    Reply.Refused _,
+                    Reply.Released _,
+                    Reply.Withdrawn _,
+                    Reply.Converted _,
+                    Reply.Broken _,
+                    Reply.Done _,
+                    Reply.Unknown _,
+                    Reply.Deadlock _ -> false;
+        };
     }
 
     /**
@@ -277,7 +313,10 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
      */
     private void withdrawOrphan(Event.ClaimEvent event) {
         ClaimId id = event.claim();
-        boolean leavesSomething = event instanceof Event.Granted || event instanceof Event.Settled;
+        boolean leavesSomething = switch (event) {
+            case Event.Granted _, Event.Settled _ -> true;
+            case Event.Converted _, Event.Broken _, Event.Contended _ -> false;
+        };
         if (leavesSomething && requests.sessions().contains(id.session())) {
             requests.withdraw(id, id);
         }
@@ -400,7 +439,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
     void giveUp(PendingRequest pending, LockException why) {
         TableClaim claim = at(pending.at);
         LockOperation operation = pending.operation;
-        if (operation instanceof LockOperation.Withdraw || operation instanceof LockOperation.Release) {
+        if (operation.endsClaim()) {
             return;
         }
         if (operation instanceof LockOperation.Acquire) {

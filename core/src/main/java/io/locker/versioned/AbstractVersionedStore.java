@@ -125,8 +125,7 @@ public abstract class AbstractVersionedStore implements VersionedStore {
      */
     protected ScanPage scan(String prefix, String cursor, int limit, Attempt attempt) {
         List<Item> items = list(prefix, cursor, limit, attempt);
-        return new ScanPage(
-                items, items.size() < limit ? "" : items.get(items.size() - 1).key());
+        return new ScanPage(items, items.size() < limit ? "" : items.getLast().key());
     }
 
     @Override

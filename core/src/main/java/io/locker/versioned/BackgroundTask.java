@@ -4,14 +4,13 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.TimeSource;
 import java.lang.System.Logger.Level;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a clean-up after a delay, on a thread that ends with it. Runs never overlap. This class is thread-safe. */
 final class BackgroundTask {
     private final TimeSource time;
     private final Runnable work;
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     @GuardedBy("mutex")
     private TimeSource.@Nullable Timer timer;
@@ -40,15 +39,12 @@ final class BackgroundTask {
 
     /** Schedules a run for a moment on the clock, unless one is already scheduled. */
     void scheduleAt(long moment) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (!requested) {
                 requested = true;
                 requestedAt = moment;
                 startTimer();
             }
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -60,15 +56,12 @@ final class BackgroundTask {
     }
 
     private void run() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (closed) {
                 return;
             }
             requested = false;
             running = true;
-        } finally {
-            mutex.unlock();
         }
         try {
             work.run();
@@ -80,25 +73,19 @@ final class BackgroundTask {
     }
 
     private void finish() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             running = false;
             startTimer();
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Cancels all future runs. */
     void close() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             closed = true;
             if (timer != null) {
                 timer.cancel();
             }
-        } finally {
-            mutex.unlock();
         }
     }
 }

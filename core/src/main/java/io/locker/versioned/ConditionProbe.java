@@ -82,7 +82,7 @@ final class ConditionProbe {
     private boolean probeBulk(BulkWriteStore bulk) {
         Write belowFloor = Write.creation(new Put(key, null, header.encode(), Set.of()), header.encode(), 0);
         Result created = deadline.send(timeout -> bulk.writeAll(List.of(belowFloor), timeout))
-                .get(0);
+                .getFirst();
         if (created.version().isEmpty()) {
             return false;
         }

@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 
 /** The {@link Contention} of each lock that this client has written recently. This class is thread-safe. */
 final class Contentions {
@@ -13,7 +12,7 @@ final class Contentions {
 
     private final StoreClient client;
     private final StoreTime time;
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     /** The least recently written lock is first. */
     @GuardedBy("mutex")
@@ -25,8 +24,7 @@ final class Contentions {
     }
 
     Contention forWriting(String key) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             Contention known = byKey.remove(key);
             Contention contention = known != null ? known : new Contention(client, new Knock(client, time, key));
             byKey.put(key, contention);
@@ -34,17 +32,12 @@ final class Contentions {
                 byKey.remove(byKey.keySet().iterator().next());
             }
             return contention;
-        } finally {
-            mutex.unlock();
         }
     }
 
     Optional<Contention> find(String key) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return Optional.ofNullable(byKey.get(key));
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -53,11 +46,8 @@ final class Contentions {
     }
 
     private List<Contention> all() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return List.copyOf(byKey.values());
-        } finally {
-            mutex.unlock();
         }
     }
 }

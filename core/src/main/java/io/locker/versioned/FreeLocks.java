@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,7 @@ final class FreeLocks {
     private final RevisionFloor floor;
     private final VersionCache cache;
     private final BackgroundTask task;
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     /** Oldest first. A key stays here during its deletion, so that a closing client does not miss it. */
     @GuardedBy("mutex")
@@ -59,8 +58,7 @@ final class FreeLocks {
         long revision = known.value().revision();
         // A key that was deleted and created again has the revision 0 until it gets a document.
         boolean wroteNewKey = revision == 0 && replaced != null;
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             Pending old = pending.get(key);
             if (version == null
                     || (old != null && (old.version.equals(version) || (old.revision > revision && !wroteNewKey)))) {
@@ -74,8 +72,6 @@ final class FreeLocks {
             } else if (old != null && (old.version.equals(replaced) || old.revision < revision)) {
                 pending.remove(key);
             }
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -109,13 +105,10 @@ final class FreeLocks {
 
     /** Puts a key last, so that one that cannot be deleted does not block the others. */
     private void requeue(Pending free) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (pending.size() < 2 * MAX_PENDING) {
                 pending.putIfAbsent(free.key, free);
             }
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -168,11 +161,8 @@ final class FreeLocks {
     }
 
     private Queue<Pending> pendingKeys() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return new ConcurrentLinkedQueue<>(pending.values());
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -210,35 +200,26 @@ final class FreeLocks {
 
     /** Returns the oldest entries, as many as one request can delete. */
     private List<Pending> oldest() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return pending.values().stream().limit(client.maxDeletes()).toList();
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Removes and returns the oldest entries if too many are pending. */
     private List<Pending> takeExcess() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (pending.size() <= MAX_PENDING) {
                 return List.of();
             }
             List<Pending> excess = oldest();
             excess.forEach(this::forget);
             return excess;
-        } finally {
-            mutex.unlock();
         }
     }
 
     private boolean forget(Pending free) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return pending.remove(free.key, free);
-        } finally {
-            mutex.unlock();
         }
     }
 }

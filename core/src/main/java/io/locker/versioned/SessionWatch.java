@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +57,7 @@ final class SessionWatch {
     private final StoreClient client;
     private final StoreTime time;
     private final SessionEnds ends;
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     @GuardedBy("mutex")
     private final Map<String, Watched> watched = new LinkedHashMap<>();
@@ -181,8 +180,7 @@ final class SessionWatch {
 
     private Watched observe(Item item) {
         ValueHeader value = ValueHeader.decode(item);
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             long now = client.time().nanos();
             Watched old = watched.remove(item.key());
             long unchangedSince = old != null && old.version.equals(item.version()) ? old.unchangedSince : now;
@@ -192,46 +190,34 @@ final class SessionWatch {
                 watched.remove(watched.keySet().iterator().next());
             }
             return next;
-        } finally {
-            mutex.unlock();
         }
     }
 
     private @Nullable Watched lookUp(String key) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return watched.get(key);
-        } finally {
-            mutex.unlock();
         }
     }
 
     private boolean isDead(String key) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return dead.containsKey(key);
-        } finally {
-            mutex.unlock();
         }
     }
 
     private void markDead(String key, boolean hasExpired) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             watched.remove(key);
             dead.merge(key, hasExpired, Boolean::logicalOr);
             if (dead.size() > MAX_WATCHED) {
                 dead.remove(dead.keySet().iterator().next());
             }
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Returns what the checks so far have shown about a session. No I/O. */
     Liveness liveness(String key) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             Watched known = watched.get(key);
             if (known == null) {
                 return dead.getOrDefault(key, false) ? Liveness.DEAD : Liveness.UNKNOWN;
@@ -239,18 +225,13 @@ final class SessionWatch {
             boolean hasEndTime = time.exists() && known.value.second() != 0;
             boolean wasRenewed = known.unchangedSince != known.knownSince;
             return (hasEndTime || wasRenewed) && !isUnchangedForALease(known) ? Liveness.ALIVE : Liveness.UNKNOWN;
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Makes the next check of a session read it. */
     void forget(String key) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             watched.remove(key);
-        } finally {
-            mutex.unlock();
         }
     }
 }

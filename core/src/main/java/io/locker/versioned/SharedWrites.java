@@ -161,7 +161,7 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
     public Result sendAlone(Queued queued) {
         long sentAt = time.nanos();
         Result result = queued.write.isCreation() || !queued.flush()
-                ? store.writeAll(List.of(queued.write), timeLeft(queued)).get(0)
+                ? store.writeAll(List.of(queued.write), timeLeft(queued)).getFirst()
                 : store.put(queued.write.put(), timeLeft(queued))
                         .map(version -> new Result(Outcome.WRITTEN, version))
                         .orElseGet(() -> Result.of(Outcome.REFUSED));
@@ -174,7 +174,7 @@ final class SharedWrites implements GroupCommit.Sender<SharedWrites.Queued, Resu
     public Map<Integer, Result> sendBatch(List<Queued> batch) {
         List<Result> results;
         try {
-            results = watch.writeAll(batch.stream().map(Queued::write).toList(), timeLeft(batch.get(0)));
+            results = watch.writeAll(batch.stream().map(Queued::write).toList(), timeLeft(batch.getFirst()));
         } catch (OutcomeUnknownException e) {
             batch.forEach(queued -> queued.inDoubt.set(true));
             throw e;

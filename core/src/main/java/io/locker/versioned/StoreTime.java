@@ -8,7 +8,6 @@ import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +29,7 @@ final class StoreTime {
     private final VersionedStore store;
     private final TimeSource time;
     private final @Nullable ServerClock clock;
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     /** The last reading, and the reading that gives the greatest lower bound since the clock last jumped. */
     @GuardedBy("mutex")
@@ -115,12 +114,9 @@ final class StoreTime {
         if (clock == null) {
             return false;
         }
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             update(clock);
             return hasJumped && time.nanos() - jumpedAt < nanos;
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -135,8 +131,7 @@ final class StoreTime {
 
     /** Takes the last reading into account, and returns the best one. */
     private Reading update(ServerClock clock) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             Reading next = lastReading(clock);
             long now = time.nanos();
             if (last != null && earliest(next, now) > latest(clock, last, now)) {
@@ -150,8 +145,6 @@ final class StoreTime {
             }
             last = next;
             return best;
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -172,7 +165,7 @@ final class StoreTime {
     }
 
     private static long micros(Instant instant) {
-        long seconds = Math.max(1, Math.min(instant.getEpochSecond(), MAX_MICROS / 1_000_000 + 1));
+        long seconds = Math.clamp(instant.getEpochSecond(), 1, MAX_MICROS / 1_000_000 + 1);
         return seconds * 1_000_000 + instant.getNano() / 1_000;
     }
 }

@@ -101,7 +101,7 @@ public final class StoreTls {
             return TlsContexts.create(null, trust);
         }
         List<X509Certificate> chain = Pem.certificates(cert);
-        return TlsContexts.create(TlsContexts.keyManagers(chain, Pem.key(key, chain.get(0))), trust);
+        return TlsContexts.create(TlsContexts.keyManagers(chain, Pem.key(key, chain.getFirst())), trust);
     }
 
     /**

@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The last known values of recently used locks, which spare the read before a write. An entry is only a guess: the
@@ -17,7 +16,7 @@ final class VersionCache {
     /** Accounts for the objects of an entry, and so limits their number to 10,000. */
     private static final int ENTRY_OVERHEAD = 400;
 
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     @GuardedBy("mutex")
     private final Map<String, KnownLock> entries = new LinkedHashMap<>();
@@ -26,17 +25,13 @@ final class VersionCache {
     private long size;
 
     KnownLock get(String key) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return entries.getOrDefault(key, KnownLock.ABSENT);
-        } finally {
-            mutex.unlock();
         }
     }
 
     void put(String key, KnownLock known) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             KnownLock old = entries.remove(key);
             size -= old == null ? 0 : sizeOf(key, old);
             if (known.version() != null) {
@@ -49,8 +44,6 @@ final class VersionCache {
                 size -= sizeOf(entry.getKey(), entry.getValue());
                 oldest.remove();
             }
-        } finally {
-            mutex.unlock();
         }
     }
 

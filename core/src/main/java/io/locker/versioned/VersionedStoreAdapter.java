@@ -3,6 +3,7 @@ package io.locker.versioned;
 import io.locker.api.LockName;
 import io.locker.internal.store.BatchingStore;
 import io.locker.internal.store.MeasuredClock;
+import io.locker.internal.work.InterruptSwitch;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
@@ -88,7 +89,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *       the store's recent speed. {@code StoreTime} bounds the server's clock.
  * </dl>
  */
-final class VersionedStoreAdapter implements StoreBackend, BatchingStore, MeasuredClock {
+final class VersionedStoreAdapter implements StoreBackend, BatchingStore, MeasuredClock, InterruptSwitch.Store {
     private static final int MIN_VALUE_BYTES = 16_384;
     private static final Duration POLL_WITH_FEED = Duration.ofMillis(500);
     private static final Duration POLL_WITHOUT_FEED = Duration.ofMillis(100);
@@ -104,10 +105,12 @@ final class VersionedStoreAdapter implements StoreBackend, BatchingStore, Measur
     private final ReleaseWatch releases;
     private final VersionedSessions sessions;
     private final Capabilities capabilities;
+    private final boolean closedByInterrupt;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     VersionedStoreAdapter(VersionedStore store, OpenRequest request, Timing timing) {
         capabilities = capabilitiesOf(store);
+        closedByInterrupt = store instanceof InterruptSwitch.Store file && file.isClosedByInterrupt();
         client = new StoreClient(store, request, timing);
         time = new StoreTime(store, request.time());
         floor = new RevisionFloor(client, time);
@@ -167,6 +170,16 @@ final class VersionedStoreAdapter implements StoreBackend, BatchingStore, Measur
     @Override
     public Capabilities capabilities() {
         return capabilities;
+    }
+
+    @Override
+    public boolean wasReached() {
+        return true;
+    }
+
+    @Override
+    public boolean isClosedByInterrupt() {
+        return closedByInterrupt;
     }
 
     @Override

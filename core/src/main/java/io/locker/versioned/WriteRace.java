@@ -95,7 +95,7 @@ final class WriteRace {
         } else if (accepted.size() == 1 && allAnswered) {
             decided++;
         }
-        return accepted.size() == 1 ? Optional.of(accepted.get(0)) : Optional.empty();
+        return accepted.size() == 1 ? Optional.of(accepted.getFirst()) : Optional.empty();
     }
 
     private static CompletableFuture<Optional<String>> send(Supplier<Optional<String>> write, Phaser start) {

@@ -124,7 +124,7 @@ final class ClaimFloodTest {
             List<CompletableFuture<Hold>> queued = Stream.generate(lock::acquireAsync)
                     .limit(WaiterBacklog.WINDOW + 20)
                     .toList();
-            queued.forEach(turn -> ((PendingHold) turn).waiting().join());
+            queued.forEach(turn -> ((PendingHold<?>) turn).waiting().join());
 
             assertThat(lock.inspect().waiters()).hasSize(WaiterBacklog.WINDOW);
             try (Ticket ticket = lock.takeTicket()) {
@@ -147,7 +147,7 @@ final class ClaimFloodTest {
             Stream.generate(lock::acquireAsync)
                     .limit(TimeoutSnapshots.CROWD)
                     .toList()
-                    .forEach(turn -> ((PendingHold) turn).waiting().join());
+                    .forEach(turn -> ((PendingHold<?>) turn).waiting().join());
 
             LockInfo crowded = snapshots.of(writer.name(), lock::inspect).lock();
 

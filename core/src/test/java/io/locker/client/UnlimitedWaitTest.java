@@ -32,6 +32,7 @@ final class UnlimitedWaitTest {
     private final BackendUnavailableException down = new BackendUnavailableException("The store is down.", null);
 
     private volatile @Nullable RuntimeException failure;
+    private volatile boolean reachedOnOpen;
 
     @AutoClose
     private final Locker locker = Locker.using(
@@ -46,6 +47,9 @@ final class UnlimitedWaitTest {
 
     private <T> T failing(Class<T> type, Object inner) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> {
+            if (method.getName().equals("wasReached")) {
+                return reachedOnOpen;
+            }
             RuntimeException current = failure;
             if (current != null && FAILING.contains(method.getName())) {
                 throw current;
@@ -71,6 +75,25 @@ final class UnlimitedWaitTest {
     @Test
     void retriesATransientFailureAndReportsItToObservers() throws Exception {
         locker.lock("a").acquire().close();
+
+        assertOutlastsAnOutage();
+    }
+
+    @Test
+    void outlastsAnOutageIfOnlyTheOpeningReachedTheBackend() throws Exception {
+        reachedOnOpen = true;
+
+        assertOutlastsAnOutage();
+    }
+
+    @Test
+    void outlastsAnOutageIfOnlyAReadReachedTheBackend() throws Exception {
+        assertThat(locker.lock("a").inspect().isFree()).isTrue();
+
+        assertOutlastsAnOutage();
+    }
+
+    private void assertOutlastsAnOutage() throws Exception {
         CompletableFuture<LockException> retried = new CompletableFuture<>();
         locker.addObserver((name, mode) -> new ClaimObserver() {
             @Override

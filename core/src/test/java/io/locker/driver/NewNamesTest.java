@@ -17,6 +17,7 @@ import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,10 +26,12 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -129,32 +132,51 @@ final class NewNamesTest {
     void anAcquireAndReleaseTakeNoClientWideMutex() throws Exception {
         cycles(locker, NAMES, AcquireOptions.defaults());
         DocumentCache cache = new DocumentCache(bytes -> "0", 0);
-        List<ReentrantLock> mutexes = new ArrayList<>();
+        List<Object> mutexes = new ArrayList<>();
         findMutexes(List.of(locker, cache), Collections.newSetFromMap(new IdentityHashMap<>()), mutexes);
         assertThat(mutexes).hasSizeGreaterThanOrEqualTo(5);
 
-        mutexes.forEach(ReentrantLock::lock);
+        Release release = holding(
+                mutexes,
+                () -> CompletableFuture.supplyAsync(() -> {
+                            LockName name = new LockName("free");
+                            assertThat(cache.resolve(name, cache.get(name), LockRecord.ABSENT))
+                                    .isPresent();
+                            return locker.lock(name.value())
+                                    .tryAcquire()
+                                    .orElseThrow()
+                                    .release();
+                        })
+                        .get());
+
+        assertThat(release).isEqualTo(Release.RELEASED);
+    }
+
+    private static <T> T holding(List<Object> mutexes, Callable<T> work) throws Exception {
+        if (mutexes.isEmpty()) {
+            return work.call();
+        }
+        List<Object> rest = mutexes.subList(1, mutexes.size());
+        if (!(mutexes.getFirst() instanceof ReentrantLock lock)) {
+            synchronized (mutexes.getFirst()) {
+                return holding(rest, work);
+            }
+        }
+        lock.lock();
         try {
-            CompletableFuture<Release> cycle = CompletableFuture.supplyAsync(() -> {
-                LockName name = new LockName("free");
-                assertThat(cache.resolve(name, cache.get(name), LockRecord.ABSENT))
-                        .isPresent();
-                return locker.lock(name.value()).tryAcquire().orElseThrow().release();
-            });
-            assertThat(cycle.get()).isEqualTo(Release.RELEASED);
+            return holding(rest, work);
         } finally {
-            mutexes.forEach(ReentrantLock::unlock);
+            lock.unlock();
         }
     }
 
     /** Follows the fields of Locker's own classes, up to the store and the clock. */
-    private static void findMutexes(Object object, Set<Object> seen, List<ReentrantLock> found)
-            throws IllegalAccessException {
+    private static void findMutexes(Object object, Set<Object> seen, List<Object> found) throws IllegalAccessException {
         if (object == null || object instanceof StoreBackend || object instanceof TimeSource || !seen.add(object)) {
             return;
         }
-        if (object instanceof ReentrantLock mutex) {
-            found.add(mutex);
+        if (object instanceof ReentrantLock || object.getClass() == Object.class) {
+            found.add(object);
         } else if (object instanceof Map<?, ?> map) {
             findMutexes(map.values(), seen, found);
         } else if (object instanceof Collection<?> elements) {
@@ -162,6 +184,10 @@ final class NewNamesTest {
                 findMutexes(element, seen, found);
             }
         } else if (object.getClass().getName().startsWith("io.locker.")) {
+            if (Stream.of(object.getClass().getDeclaredMethods())
+                    .anyMatch(method -> Modifier.isSynchronized(method.getModifiers()))) {
+                found.add(object);
+            }
             for (Field field : object.getClass().getDeclaredFields()) {
                 field.setAccessible(true);
                 findMutexes(field.get(object), seen, found);

@@ -18,6 +18,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -29,6 +30,7 @@ public final class ElectionScene implements AutoCloseable {
     public static final Duration LEASE = Duration.ofMinutes(1);
 
     private static final AtomicInteger STORES = new AtomicInteger();
+    private static final Set<String> WITHOUT_IO = Set.of("capabilities", "wasReached", "suspend");
     private static final int LONGEST_WAIT = 20_000;
 
     public final VirtualTime time = new VirtualTime();
@@ -44,8 +46,13 @@ public final class ElectionScene implements AutoCloseable {
 
     public Locker client() {
         Locker client = client(() -> false);
-        pulses.add(client.lock("pulse/" + clients.size()).tryAcquire().orElseThrow());
+        keepAlive(client);
         return client;
+    }
+
+    /** Makes {@link #pass} wait for a client's heartbeats, so that its session cannot expire by chance. */
+    public void keepAlive(Locker client) {
+        pulses.add(client.lock("pulse/" + pulses.size()).tryAcquire().orElseThrow());
     }
 
     /** Returns a client that cannot reach the store while {@code cutOff} is true. */
@@ -64,7 +71,7 @@ public final class ElectionScene implements AutoCloseable {
 
     private <T> T gate(Class<T> type, Object inner, BooleanSupplier cutOff) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> {
-            if ((silent || cutOff.getAsBoolean()) && !method.getName().equals("capabilities")) {
+            if ((silent || cutOff.getAsBoolean()) && !WITHOUT_IO.contains(method.getName())) {
                 throw new BackendUnavailableException("The store is silent.", null);
             }
             if (refusing && method.getName().startsWith("read")) {

@@ -90,7 +90,7 @@ class ElectionTest {
             scene.time.advance(Duration.ofMillis(1));
             return file.interrupter.isDone();
         });
-        assertThat(file.interrupter.join().getName()).isEqualTo("locker-election-end");
+        assertThat(file.interrupter.join().getName()).startsWith("locker-loss");
     }
 
     @Test
@@ -115,7 +115,7 @@ class ElectionTest {
     }
 
     @Test
-    void aBodyThatDoesNotEndKeepsTheOthersWaitingForOneLease() throws Exception {
+    void theOthersWaitForAsLongAsTheBodyOfAResignedLeaderRuns() throws Exception {
         CountDownLatch stubborn = new CountDownLatch(1);
         Candidate first = joinAndBegin("first", leadership -> awaitThroughInterrupts(stubborn));
         Leadership old = lead(first);
@@ -124,14 +124,30 @@ class ElectionTest {
 
         old.resign();
         assertThat(first.leadership()).isEmpty();
-        scene.pass(LEASE.minusSeconds(1));
+        scene.pass(LEASE.multipliedBy(3));
         assertThat(second.leadership()).isEmpty();
         assertThat(old.hold().isValid()).isTrue();
-        scene.pass(Duration.ofSeconds(1));
+        stubborn.countDown();
 
         assertThat(lead(second).token()).isGreaterThan(old.token());
         assertThat(old.hold().isValid()).isFalse();
         assertThatThrownBy(() -> old.publish("late")).isInstanceOf(IllegalStateException.class);
+    }
+
+    @Test
+    void closeReturnsUnderAStubbornBodyWhileTheClockStandsStill() {
+        CountDownLatch stubborn = new CountDownLatch(1);
+        CountDownLatch begun = new CountDownLatch(1);
+        Locker client = scene.client();
+        client.election("stubborn").join("leader", _ -> {
+            begun.countDown();
+            awaitThroughInterrupts(stubborn);
+        });
+        await("the body runs", () -> begun.getCount() == 0);
+
+        Thread closing = Thread.startVirtualThread(client::close);
+
+        await("close has returned", () -> !closing.isAlive());
         stubborn.countDown();
     }
 

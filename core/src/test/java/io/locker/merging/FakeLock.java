@@ -150,6 +150,7 @@ final class FakeLock {
                     new Class<?>[] {Hold.class},
                     (self, method, arguments) -> switch (method.getName()) {
                         case "isValid" -> isValid;
+                        case "check" -> null;
                         case "token" -> new FencingToken(token);
                         case "lost" -> new CompletableFuture<Loss>();
                         default -> throw new UnsupportedOperationException(method.getName());

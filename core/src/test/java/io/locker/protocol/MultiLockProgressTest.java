@@ -42,7 +42,26 @@ final class MultiLockProgressTest {
     }
 
     @Test
-    void twoNamesAreNeverTried() {
+    void openingTriesTakeFreeNamesInOneStep() {
+        MultiLockProgress progress = new MultiLockProgress(8, 1_024);
+        progress.beginWithTries();
+
+        assertThat(costOf(progress, name -> false)).isEqualTo(new Cost(1, 0));
+    }
+
+    @Test
+    void refusedOpeningTriesAreFollowedByAWaitForTheFirstName() {
+        MultiLockProgress progress = new MultiLockProgress(8, 1_024);
+        progress.beginWithTries();
+
+        progress.onTried(0);
+
+        assertThat(progress.held()).isZero();
+        assertThat(progress.tries()).isZero();
+    }
+
+    @Test
+    void aLastNameIsNeverTried() {
         assertThat(costOf(2, name -> true)).isEqualTo(new Cost(2, 0));
     }
 

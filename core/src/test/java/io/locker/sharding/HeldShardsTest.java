@@ -23,11 +23,12 @@ class HeldShardsTest {
     @Test
     void aLeavingMemberBlocksWhileAnotherThreadDropsAShard() throws Exception {
         TimeSource time = TimeSource.system();
-        HeldShards held = new HeldShards(new IdleListener(), time, new ShardWarnings(time, ""));
-        held.add(new OwnedShard("0", holdWithBlockedRelease()));
+        HeldShards held = new HeldShards(time);
+        ShardWorkers calls = new ListenerCalls(new IdleListener(), time, new ShardWarnings(time, ""));
+        held.add(calls.newWork(new OwnedShard("0", holdWithBlockedRelease())));
         new Thread(held::dropUnstarted).start();
         releaseBegun.get();
-        assertThat(held.awaitListener(PATIENCE)).isTrue();
+        assertThat(calls.awaitReady(PATIENCE)).isTrue();
 
         boolean returnedEarly = held.awaitDrops(TimeUnit.MILLISECONDS.toNanos(200));
         mayRelease.complete(true);
@@ -37,13 +38,14 @@ class HeldShardsTest {
         assertThat(held.isEmpty()).isTrue();
     }
 
-    /** The check of its validity waits for its release, so that its shard never starts. */
+    /** The listener's check of its validity waits for its release, so that its shard never starts. */
     private Hold holdWithBlockedRelease() {
+        Thread test = Thread.currentThread();
         return (Hold) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {Hold.class},
                 (self, method, arguments) -> switch (method.getName()) {
-                    case "isValid" -> releaseBegun.get();
+                    case "isValid" -> Thread.currentThread().equals(test) || releaseBegun.get();
                     case "lost" -> new CompletableFuture<>();
                     case "hashCode" -> 0;
                     case "releaseAsync" -> {

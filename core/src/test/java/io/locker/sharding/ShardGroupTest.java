@@ -17,6 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -110,16 +111,65 @@ class ShardGroupTest {
 
     @Test
     void aMemberWithAHungListenerStaysOutUntilItReturns() {
-        listener.onLoss = unblock::join;
+        listener.onLoss = () -> {
+            listener.onLoss = () -> {};
+            unblock.join();
+        };
         ShardMember first = owning(SHARDS, scene.client().shards("feed", SHARDS).join("a", listener));
         ShardMember second = joinSecond();
         await("the listener hangs", () -> !listener.validWhenLost.isEmpty());
         scene.pass(ElectionScene.LEASE);
 
-        owning(SHARDS, second);
+        owning(SHARDS - 1, second);
         assertThat(first.owned()).isEmpty();
+        assertThat(listener.validWhenLost).hasSize(SHARDS).containsOnly(true);
+        assertThat(group.owners().values()).containsOnlyOnce("a");
         unblock.complete(true);
         owning(3, first);
+    }
+
+    @Test
+    void aSlowStartReleasesNoShardThatStillWorks() {
+        AtomicInteger starts = new AtomicInteger();
+        listener.onGain = () -> {
+            if (starts.incrementAndGet() == SHARDS) {
+                unblock.join();
+            }
+        };
+        group.join("a", listener);
+        await("the last start hangs", () -> starts.get() == SHARDS);
+        ShardMember second = joinSecond();
+        scene.pass(ElectionScene.LEASE);
+
+        owning(SHARDS - 1, second);
+
+        assertThat(listener.validWhenLost).hasSize(SHARDS - 1).containsOnly(true);
+    }
+
+    @Test
+    void afterALossAllShardsAreToldAtOnce() {
+        listener.onLoss = unblock::join;
+        owning(SHARDS, group.join("a", listener));
+
+        cutOff.set(true);
+        scene.pass(ElectionScene.LEASE);
+
+        await("each stop has begun", () -> listener.validWhenLost.size() == SHARDS);
+    }
+
+    @Test
+    void aClosedClientKeepsAShardUntilItsStopHasReturned() {
+        listener.onLoss = unblock::join;
+        owning(SHARDS, group.join("a", listener));
+        ShardGroup seenByOther = scene.client().shards("feed", SHARDS);
+
+        Thread.startVirtualThread(client::close);
+
+        await("each stop has begun", () -> listener.validWhenLost.size() == SHARDS);
+        letPass(Duration.ofSeconds(2));
+        assertThat(seenByOther.owners()).hasSize(SHARDS);
+        unblock.complete(true);
+        await("the shards are free", () -> seenByOther.owners().isEmpty());
     }
 
     @Test
@@ -206,7 +256,8 @@ class ShardGroupTest {
     void aLostShardIsStoppedBeforeFurtherShardsAreStarted() {
         List<OwnedShard> started = new CopyOnWriteArrayList<>();
         List<Integer> startsBeforeStop = new CopyOnWriteArrayList<>();
-        HeldShards held = new HeldShards(
+        HeldShards held = new HeldShards(scene.time);
+        ShardWorkers calls = new ListenerCalls(
                 new ShardListener() {
                     @Override
                     public void gained(OwnedShard shard) {
@@ -222,7 +273,8 @@ class ShardGroupTest {
                 scene.time,
                 new ShardWarnings(scene.time, ""));
         for (String shard : List.of("x", "y", "z")) {
-            held.add(new OwnedShard(shard, client.lock(shard).tryAcquire().orElseThrow()));
+            held.add(calls.newWork(
+                    new OwnedShard(shard, client.lock(shard).tryAcquire().orElseThrow())));
         }
         await("a start is in progress", () -> started.size() == 1);
 

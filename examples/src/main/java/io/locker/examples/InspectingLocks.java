@@ -54,7 +54,7 @@ final class InspectingLocks {
         do {
             page = locker.names("orders/", last, 100); // at most 100 names after the last one
             names.addAll(page);
-            last = page.isEmpty() ? last : page.get(page.size() - 1).value();
+            last = page.isEmpty() ? last : page.getLast().value();
         } while (page.size() == 100);
         return names;
     }

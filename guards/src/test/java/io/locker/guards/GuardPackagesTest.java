@@ -31,8 +31,10 @@ class GuardPackagesTest {
 
     private static final String SERVLETS = "jakarta.servlet..";
 
-    /** The one class that needs something that does not come with Java, and who uses it has it. */
+    /** These two need something that does not come with Java, and who uses them has it. */
     private static final String FOR_SERVLETS = ROOT + ".http.ServletGuard";
+
+    private static final String FOR_HIBERNATE = ROOT + ".hibernate.CacheBypass";
 
     @ParameterizedTest
     @ValueSource(strings = {"jdbc", "redis", "http", "file"})
@@ -103,6 +105,7 @@ class GuardPackagesTest {
         try (URLClassLoader bare = new URLClassLoader(new URL[] {guards, core}, ClassLoader.getPlatformClassLoader())) {
             for (JavaClass type : CLASSES) {
                 if (!type.getName().startsWith(FOR_SERVLETS)
+                        && !type.getName().startsWith(FOR_HIBERNATE)
                         && !type.getSimpleName().equals("package-info")) {
                     Class<?> alone = Class.forName(type.getName(), true, bare);
                     assertThat(alone.getClassLoader()).isSameAs(bare);

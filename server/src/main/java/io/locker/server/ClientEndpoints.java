@@ -65,7 +65,7 @@ final class ClientEndpoints implements AutoCloseable {
             ServerConfig config, Function<String, NodeAddress> nodes, NodeSecurity protection) {
         GrpcEndpoint.NodeDirectory clients = new GrpcEndpoint.NodeDirectory(
                 "locker/" + config.self().peer(), name -> nodes.apply(name).grpc());
-        int threads = Math.min(MOST_THREADS, Math.max(2, Runtime.getRuntime().availableProcessors()));
+        int threads = Math.clamp(Runtime.getRuntime().availableProcessors(), 2, MOST_THREADS);
         return new GrpcEndpoint.Settings(
                 new InetSocketAddress(config.listen(), config.self().grpcPort()),
                 clients,

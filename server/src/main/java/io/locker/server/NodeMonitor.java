@@ -33,8 +33,8 @@ final class NodeMonitor implements AutoCloseable {
         engine.recordWaitsTo(metrics::waitEnded);
         engine.observe(metrics);
         var _ = executor.scheduleWithFixedDelay(this::poll, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
-        var unusedToo = engine.leaderFound().thenRunAsync(this::pollUntilReady, executor);
-        var unusedAlso = engine.failure().thenAccept(ready::completeExceptionally);
+        var _ = engine.leaderFound().thenRunAsync(this::pollUntilReady, executor);
+        var _ = engine.failure().thenAccept(ready::completeExceptionally);
     }
 
     /** Returns a future that completes when the node is first ready, and fails if the node stops before that. */

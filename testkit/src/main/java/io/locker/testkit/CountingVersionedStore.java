@@ -79,7 +79,7 @@ final class CountingVersionedStore extends ForwardingVersionedStore {
 
     @Override
     public List<Result> writeAll(List<Write> writes, Duration timeout) {
-        return count("writeAll", writes.get(0).put().key(), () -> super.writeAll(writes, Await.EVENTUALLY));
+        return count("writeAll", writes.getFirst().put().key(), () -> super.writeAll(writes, Await.EVENTUALLY));
     }
 
     @Override

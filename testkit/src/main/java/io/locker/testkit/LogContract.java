@@ -89,7 +89,7 @@ public abstract class LogContract {
             recorder.await(2);
         }
         assertThat(recorder.texts()).containsExactly("a", "b");
-        assertThat(recorder.entries().get(0).index()).isEqualTo(first);
+        assertThat(recorder.entries().getFirst().index()).isEqualTo(first);
     }
 
     @Test
@@ -258,7 +258,7 @@ public abstract class LogContract {
             assertThat(subscription).isNotNull();
             recorder.await(1);
         }
-        assertThat(recorder.entries().get(0).index()).isEqualTo(second);
+        assertThat(recorder.entries().getFirst().index()).isEqualTo(second);
     }
 
     @Test

@@ -172,7 +172,7 @@ public abstract class ServiceContract {
             assertThat(a.carry(ManualServiceClient.release(first, 2, 1))).isEqualTo(Reply.RELEASED);
 
             awaitGrant(b, second);
-            SessionEvent told = (SessionEvent) b.words().get(b.words().size() - 1);
+            SessionEvent told = (SessionEvent) b.words().getLast();
             assertThat(((Event.Granted) told.event()).grant().token()).isGreaterThan(token);
             assertThat(told.lock()).isNotNull();
         }

@@ -106,7 +106,7 @@ abstract class StoreBatchTests extends StoreContractPart {
                 .allMatch(result -> result.applied() && result.record().isEmpty());
         assertThat(other.names("", "", 1)).isEmpty();
         assertThat(write(store(), row(0), "next").revision())
-                .isGreaterThan(taken.get(0).record().revision());
+                .isGreaterThan(taken.getFirst().record().revision());
         clear(store(), row(0));
     }
 
@@ -144,7 +144,7 @@ abstract class StoreBatchTests extends StoreContractPart {
         List<SwapResult> results = togetherOrAlone(store(), releases);
 
         assertThat(results).extracting(SwapResult::applied).containsExactly(false, true, true);
-        assertThat(results.get(0).record().document()).isEqualTo("other");
+        assertThat(results.getFirst().record().document()).isEqualTo("other");
         assertThat(requests(results.get(1).record())).containsExactly("request");
         assertThat(other.readAll(List.of(row(0), row(1), row(2))))
                 .extracting(LockRecord::document)
@@ -158,7 +158,7 @@ abstract class StoreBatchTests extends StoreContractPart {
                 .toArray();
         String request = store().post(row(1), List.of("one", "two"), Set.of())
                 .inbox()
-                .get(0)
+                .getFirst()
                 .id();
         String large = "x".repeat(Math.min(100_000, store().capabilities().maxDocument()));
         Swap handOver = new Swap(row(1), revisions[1], "next", Taken.of(List.of(request)), Set.of("absent"));

@@ -82,7 +82,8 @@ abstract class StoreInboxTests extends StoreContractPart {
         post("second");
         LockRecord found = post("third");
 
-        SwapResult result = take(found, List.of(ids(found).get(0), ids(found).get(2)), "folded");
+        SwapResult result =
+                take(found, List.of(ids(found).getFirst(), ids(found).get(2)), "folded");
 
         assertThat(result.applied()).isTrue();
         assertThat(requests(result.record())).containsExactly("second");

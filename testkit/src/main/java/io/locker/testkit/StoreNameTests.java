@@ -156,7 +156,7 @@ abstract class StoreNameTests extends StoreContractPart {
             if (page.size() < limit) {
                 return all;
             }
-            after = page.get(page.size() - 1).value();
+            after = page.getLast().value();
         }
     }
 }

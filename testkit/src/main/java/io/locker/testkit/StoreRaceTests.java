@@ -53,7 +53,7 @@ abstract class StoreRaceTests extends StoreContractPart {
 
             List<SwapResult> won = results.stream().filter(SwapResult::applied).toList();
             assertThat(won).hasSize(1);
-            LockRecord winner = won.get(0).record();
+            LockRecord winner = won.getFirst().record();
             assertThat(results)
                     .allSatisfy(result -> assertThat(result.record().document()).isEqualTo(winner.document()));
             assertThat(store().read(NAME).revision()).isEqualTo(winner.revision());

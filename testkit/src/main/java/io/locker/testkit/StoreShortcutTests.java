@@ -43,7 +43,7 @@ abstract class StoreShortcutTests extends StoreContractPart {
         List<LockRecord> records = store().readAll(List.of(posted, new LockName("absent"), NAME));
 
         assertThat(records).hasSize(3);
-        assertThat(requests(records.get(0))).containsExactly("one", "two");
+        assertThat(requests(records.getFirst())).containsExactly("one", "two");
         assertThat(records.get(1).isEmpty()).isTrue();
         assertThat(records.get(2).document()).isEqualTo("document");
         assertThat(store().readAll(List.of())).isEmpty();

@@ -112,7 +112,7 @@ abstract class StoreWakeTests extends StoreContractPart {
         WakeRecorder woken = open(waiter, "waiter");
         String taken = store().post(NAME, List.of("taken", "left 1:\u00e4", "left 2"), Set.of())
                 .inbox()
-                .get(0)
+                .getFirst()
                 .id();
 
         store().compareAndSet(new Swap(NAME, 0, "held\n7:\u20ac", Taken.of(List.of(taken)), Set.of("waiter")));

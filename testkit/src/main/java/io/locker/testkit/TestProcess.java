@@ -244,7 +244,7 @@ public final class TestProcess implements AutoCloseable {
     }
 
     private String describe() {
-        return " command=" + command.get(0) + " pid=" + pid() + " out=" + out() + " err=" + err();
+        return " command=" + command.getFirst() + " pid=" + pid() + " out=" + out() + " err=" + err();
     }
 
     /**

@@ -38,7 +38,7 @@ abstract class VersionedBackendTests extends VersionedStoreContractPart {
 
             @Override
             public List<Result> writeAll(List<Write> writes, Duration timeout) {
-                delay(writes.get(0).put());
+                delay(writes.getFirst().put());
                 return super.writeAll(writes, timeout);
             }
 

@@ -46,7 +46,7 @@ abstract class VersionedRequestTests extends VersionedStoreContractPart {
     @Test
     void aCycleOnANewNameTakesFourRequestsOrTwoWithBulkWrites() throws InterruptedException {
         Locker locker = open();
-        stores.get(0).drain();
+        stores.getFirst().drain();
 
         for (int i = 0; i < CYCLES; i++) {
             locker.lock("new/" + i).acquire().close();
@@ -54,8 +54,8 @@ abstract class VersionedRequestTests extends VersionedStoreContractPart {
         advanceTo(10 * SECOND);
         await("all keys are deleted", () -> isEmpty("l"));
 
-        List<String> requests = stores.get(0).drain();
-        boolean inBulk = stores.get(0).acceptsBulkWrites();
+        List<String> requests = stores.getFirst().drain();
+        boolean inBulk = stores.getFirst().acceptsBulkWrites();
         assertThat(requests)
                 .filteredOn(request -> request.matches("(get|put|writeAll) l|get f"))
                 .hasSize((inBulk ? 2 : 4) * CYCLES);
@@ -71,13 +71,13 @@ abstract class VersionedRequestTests extends VersionedStoreContractPart {
     void aCycleOnARecentNameTakesTwoRequests() throws InterruptedException {
         Locker locker = open();
         locker.lock("recent").acquire().close();
-        stores.get(0).drain();
+        stores.getFirst().drain();
 
         for (int i = 0; i < CYCLES; i++) {
             locker.lock("recent").acquire().close();
         }
 
-        assertThat(stores.get(0).drain()).hasSize(2 * CYCLES).containsOnly("put l");
+        assertThat(stores.getFirst().drain()).hasSize(2 * CYCLES).containsOnly("put l");
     }
 
     @Test
@@ -90,12 +90,12 @@ abstract class VersionedRequestTests extends VersionedStoreContractPart {
         await("the next check for idle sessions is scheduled", () -> time.hasTimerAt(2 * MINUTE));
         advanceTo(2 * MINUTE);
         await("the session is closed", () -> isEmpty("s"));
-        stores.get(0).drain();
+        stores.getFirst().drain();
 
         List<String> later = new ArrayList<>();
         Await.until("an hour passes without a request", () -> {
             advanceTo(time.nanos() + 60 * MINUTE);
-            return !later.addAll(stores.get(0).drain());
+            return !later.addAll(stores.getFirst().drain());
         });
         assertThat(later).hasSizeLessThanOrEqualTo(STRAGGLERS);
     }

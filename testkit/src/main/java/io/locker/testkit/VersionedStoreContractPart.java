@@ -42,7 +42,7 @@ abstract class VersionedStoreContractPart {
     }
 
     final VersionedStore store() {
-        return clients.get(0);
+        return clients.getFirst();
     }
 
     final VersionedStore anotherClient() {

@@ -6,6 +6,7 @@ import io.locker.replica.Replica;
 import io.locker.spi.LockRecord;
 import io.locker.spi.LogBackend;
 import io.locker.testsupport.compatibility.ReleasedData;
+import io.locker.testsupport.compatibility.ReleasesWith;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.LinkedHashMap;
@@ -13,25 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the lock documents, log entries and log snapshots of each release. */
 class ReleasedDataTest {
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "f686587",
-                "54d2a9c5",
-                "691226e5",
-                "abba17b7",
-                "5f69d555",
-                "c352309e",
-                "40cde9f6",
-                "d38c6225",
-                "f2aa323e",
-                "31ed0bea"
-            })
+    @ReleasesWith("store")
     void lockDocumentsAndInboxesAreRead(String release) throws IOException {
         ReleasedData data = ReleasedData.named(release + "/store");
         Map<LockName, LockRecord> records = new LinkedHashMap<>();
@@ -54,19 +42,7 @@ class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "f686587",
-                "54d2a9c5",
-                "691226e5",
-                "abba17b7",
-                "5f69d555",
-                "c352309e",
-                "40cde9f6",
-                "d38c6225",
-                "f2aa323e",
-                "31ed0bea"
-            })
+    @ReleasesWith("log")
     void aLogIsReplayedFromItsSnapshot(String release) throws IOException {
         ReleasedData data = ReleasedData.named(release + "/log");
         List<Section> sections = sections(data, "log.txt");

@@ -7,6 +7,7 @@ import io.locker.api.Hold;
 import io.locker.api.JobScheduleInfo;
 import io.locker.memory.VirtualTime;
 import io.locker.testsupport.compatibility.ReleasedData;
+import io.locker.testsupport.compatibility.ReleasesWith;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,11 +19,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads and changes the records of the jobs of each release, on a clock that stands still. */
 @ParameterizedClass
-@ValueSource(strings = {"c352309e", "40cde9f6", "d38c6225", "f2aa323e", "31ed0bea"})
+@ReleasesWith("jobs")
 final class ReleasedJobsTest {
     @AutoClose
     private final Locker locker =

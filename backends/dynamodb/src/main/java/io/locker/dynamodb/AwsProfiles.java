@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.profiles.Profile;
@@ -23,7 +22,7 @@ import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
  * Reads the two files of AWS profiles. The SDK's own reader refuses a byte order mark, and names no file in its errors.
  */
 final class AwsProfiles {
-    private static final ReentrantLock MUTEX = new ReentrantLock();
+    private static final Object MUTEX = new Object();
     private static final Deque<Copy> COPIES = new ConcurrentLinkedDeque<>();
 
     @GuardedBy("MUTEX")
@@ -36,16 +35,13 @@ final class AwsProfiles {
 
     /** Returns the profiles of both files. Like the SDK, it skips a file that is missing or unreadable. */
     static ProfileFile read() {
-        MUTEX.lock();
-        try {
+        synchronized (MUTEX) {
             ProfileFile.Aggregator all = ProfileFile.aggregator();
             ProfileFileLocation.credentialsFileLocation()
                     .ifPresent(file -> all.addFile(parse(file, ProfileFile.Type.CREDENTIALS)));
             ProfileFileLocation.configurationFileLocation()
                     .ifPresent(file -> all.addFile(parse(file, ProfileFile.Type.CONFIGURATION)));
             return all.build();
-        } finally {
-            MUTEX.unlock();
         }
     }
 
@@ -81,15 +77,12 @@ final class AwsProfiles {
     }
 
     private static void enter() {
-        MUTEX.lock();
-        try {
+        synchronized (MUTEX) {
             users++;
             ProfileFileLocation.credentialsFileLocation()
                     .ifPresent(file -> replaceIfMarked(file, ProfileFileSystemSetting.AWS_SHARED_CREDENTIALS_FILE));
             ProfileFileLocation.configurationFileLocation()
                     .ifPresent(file -> replaceIfMarked(file, ProfileFileSystemSetting.AWS_CONFIG_FILE));
-        } finally {
-            MUTEX.unlock();
         }
     }
 
@@ -113,8 +106,7 @@ final class AwsProfiles {
     }
 
     private static void leave() {
-        MUTEX.lock();
-        try {
+        synchronized (MUTEX) {
             users--;
             while (users == 0 && !COPIES.isEmpty()) {
                 Copy copy = COPIES.pop();
@@ -125,8 +117,6 @@ final class AwsProfiles {
                 }
                 copy.file.toFile().delete();
             }
-        } finally {
-            MUTEX.unlock();
         }
     }
 

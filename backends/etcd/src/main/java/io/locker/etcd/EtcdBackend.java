@@ -212,7 +212,8 @@ final class EtcdBackend implements StoreBackend, BatchingStore {
     private SwapResult swapTakingMany(EtcdLockKeys keys, Swap swap, long deadline) {
         List<Operation> markAndRead = new ArrayList<>(keys.getRecord());
         markAndRead.add(put(keys.inboxMarker(), new byte[0]));
-        TxnRequest mark = txn(List.of(exists(keys.request(swap.taken().ids().get(0)))), markAndRead, keys.getRecord());
+        TxnRequest mark =
+                txn(List.of(exists(keys.request(swap.taken().ids().getFirst()))), markAndRead, keys.getRecord());
         TxnResponse marked = client.callIdempotent(EtcdMethods.TXN, mark, deadline);
         LockRecord found = keys.record(marked);
         if (found.revision() != swap.expected() || !swap.taken().fits(found.inbox())) {
@@ -340,6 +341,11 @@ final class EtcdBackend implements StoreBackend, BatchingStore {
     @Override
     public Capabilities capabilities() {
         return CAPABILITIES;
+    }
+
+    @Override
+    public boolean wasReached() {
+        return true;
     }
 
     @Override

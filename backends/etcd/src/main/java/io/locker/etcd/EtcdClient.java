@@ -76,7 +76,7 @@ final class EtcdClient implements AutoCloseable {
         EtcdClient client = new EtcdClient(address, timeout, time);
         try {
             client.members.refresh(timeout.dividedBy(3));
-            client.transport.prepare(client.members.known().order().get(0));
+            client.transport.prepare(client.members.known().order().getFirst());
             client.range(EtcdRequests.KeyRange.only(address.prefix() + "/"), client.deadline());
             return client;
         } catch (RuntimeException e) {
@@ -343,7 +343,7 @@ final class EtcdClient implements AutoCloseable {
 
     /** Watches a key at the present member, as {@link EtcdTransport#watch} does. */
     CompletableFuture<?> watch(String key, Consumer<WatchResponse> responses) {
-        Target target = new Target(members.known().order().get(0), Objects.requireNonNullElse(token, ""));
+        Target target = new Target(members.known().order().getFirst(), Objects.requireNonNullElse(token, ""));
         return transport.watch(target, EtcdRequests.watch(key), responses);
     }
 

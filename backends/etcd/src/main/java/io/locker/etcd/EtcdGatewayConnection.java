@@ -105,12 +105,12 @@ final class EtcdGatewayConnection implements EtcdConnection {
 
     private void send(FullHttpRequest request, EtcdGatewayResponse<?> response) {
         calls.add(response);
-        CompletableFuture<?> unusedEnd = response.status().whenComplete((s, e) -> calls.remove(response));
+        CompletableFuture<?> _ = response.status().whenComplete((s, e) -> calls.remove(response));
         Socket reused = idle.pollFirst();
         CompletableFuture<Socket> socket = reused != null
                 ? CompletableFuture.completedFuture(reused)
                 : sockets.get().thenApply(Socket::new);
-        CompletableFuture<?> unusedStart = socket.thenAccept(open -> open.send(request, response))
+        CompletableFuture<?> _ = socket.thenAccept(open -> open.send(request, response))
                 .exceptionally(failure -> {
                     fail(response, failure.getCause() == null ? failure : failure.getCause());
                     return null;
@@ -156,7 +156,7 @@ final class EtcdGatewayConnection implements EtcdConnection {
                     return;
                 }
                 current = response;
-                var unusedWrite = channel.writeAndFlush(request).addListener((ChannelFutureListener) written -> {
+                var _ = channel.writeAndFlush(request).addListener((ChannelFutureListener) written -> {
                     if (!written.isSuccess()) {
                         fail(response, written.cause());
                     }

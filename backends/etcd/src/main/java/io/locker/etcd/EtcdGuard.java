@@ -96,7 +96,7 @@ public final class EtcdGuard implements AutoCloseable {
                     offer,
                     storedToken(
                             fence,
-                            EtcdLockKeys.found(response).get(0).getValue().toStringUtf8()));
+                            EtcdLockKeys.found(response).getFirst().getValue().toStringUtf8()));
         }
     }
 

@@ -89,7 +89,7 @@ final class EtcdQuota {
             if (tls != null && request instanceof HttpsURLConnection secure) {
                 secure.setSSLSocketFactory(tls.load().context().getSocketFactory());
             }
-            int millis = (int) Math.max(1, Math.min(Integer.MAX_VALUE, timeout.toMillis()));
+            int millis = Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
             request.setConnectTimeout(millis);
             request.setReadTimeout(millis);
             request.setInstanceFollowRedirects(false);

@@ -19,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +42,7 @@ final class EtcdTransport implements AutoCloseable {
     private final Map<CompletableFuture<Status>, HostAddress> watches = new ConcurrentHashMap<>();
 
     private final Set<HostAddress> withoutGrpc = ConcurrentHashMap.newKeySet();
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Object lock = new Object();
 
     @GuardedBy("lock")
     private final Map<HostAddress, Current> connections = new HashMap<>();
@@ -127,8 +126,7 @@ final class EtcdTransport implements AutoCloseable {
     }
 
     private EtcdConnection connection(HostAddress member) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             if (closed) {
                 throw BackendUnavailableException.lasting("The etcd client is closed.", null);
             }
@@ -143,8 +141,6 @@ final class EtcdTransport implements AutoCloseable {
             EtcdConnection connection = current == null ? open(member) : current.connection();
             connections.put(member, new Current(connection, now));
             return connection;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -176,23 +172,17 @@ final class EtcdTransport implements AutoCloseable {
 
     /** Closes each connection as soon as its calls have ended. */
     void disconnect() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             connections.values().forEach(current -> current.connection().retire());
             connections.clear();
-        } finally {
-            lock.unlock();
         }
     }
 
     @Override
     public void close() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             closed = true;
             connections.values().forEach(current -> current.connection().close());
-        } finally {
-            lock.unlock();
         }
         watches.keySet().forEach(call -> call.cancel(false));
         channels.close();

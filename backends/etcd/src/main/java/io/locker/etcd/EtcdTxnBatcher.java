@@ -75,7 +75,8 @@ final class EtcdTxnBatcher implements GroupCommit.Sender<EtcdTxnBatcher.Txn, Etc
         batch.forEach(each -> operations.add(EtcdRequests.nested(each.request())));
         // A put that is not nested makes sure that etcd checks the batch against its quota and the user's permissions.
         operations.add(EtcdRequests.put(batchKey, new byte[0]));
-        TxnResponse response = send(EtcdRequests.txn(operations), batch.get(0).deadline());
+        TxnResponse response =
+                send(EtcdRequests.txn(operations), batch.getFirst().deadline());
         if (response.getResultsCount() < batch.size()) {
             throw new OutcomeUnknownException("The response from etcd does not contain the result of the write.", null);
         }

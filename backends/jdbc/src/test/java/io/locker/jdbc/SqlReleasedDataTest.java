@@ -1,6 +1,7 @@
 package io.locker.jdbc;
 
 import io.locker.testsupport.compatibility.ReleasedData;
+import io.locker.testsupport.compatibility.ReleasesWith;
 import io.locker.testsupport.server.MariaDbLaunchConfig;
 import io.locker.testsupport.server.PostgresLaunchConfig;
 import io.locker.testsupport.server.TestServer;
@@ -12,14 +13,12 @@ import java.sql.DriverManager;
 import java.sql.Statement;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores the dump of the database that each release left behind, with its routines, and opens it. */
 class SqlReleasedDataTest {
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225", "f2aa323e", "31ed0bea"})
+    @ReleasesWith("postgresql")
     @Tag("ci")
     void theLocksInPostgresqlAreReadAndPassOn(String release) throws Exception {
         ReleasedData data = ReleasedData.named(release + "/postgresql");
@@ -35,8 +34,7 @@ class SqlReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"691226e5", "abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225", "f2aa323e", "31ed0bea"})
+    @ReleasesWith("mysql")
     @Tag("ci")
     void theLocksInMariaDbAreReadAndPassOn(String release) throws Exception {
         ReleasedData data = ReleasedData.named(release + "/mysql");
@@ -52,7 +50,7 @@ class SqlReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"abba17b7", "5f69d555", "c352309e", "40cde9f6", "d38c6225", "f2aa323e", "31ed0bea"})
+    @ReleasesWith("h2")
     void theLocksInAVersionedStoreAreReadAndPassOn(String release) throws Exception {
         ReleasedData data = ReleasedData.named(release + "/h2");
         String address = "jdbc:h2:mem:released_" + release;

@@ -12,7 +12,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KafkaAppender implements AutoCloseable {
     private final KafkaClientFactory clients;
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     @GuardedBy("mutex")
     private @Nullable KafkaProducer<byte[], byte[]> producer;
@@ -45,8 +44,7 @@ final class KafkaAppender implements AutoCloseable {
     }
 
     private KafkaProducer<byte[], byte[]> producer() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (closed) {
                 throw new BackendUnavailableException("The connection to Kafka is closed.", null);
             }
@@ -57,8 +55,6 @@ final class KafkaAppender implements AutoCloseable {
                 producer = present;
             }
             return present;
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -109,26 +105,20 @@ final class KafkaAppender implements AutoCloseable {
 
     /** Discards the current producer, with its connections and what it remembers of the topic. */
     void reset() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (producer != null) {
                 discard(producer);
             }
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Returns false if the producer had been discarded before. */
     private boolean discard(KafkaProducer<byte[], byte[]> used) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (!used.equals(producer)) {
                 return false;
             }
             producer = null;
-        } finally {
-            mutex.unlock();
         }
         DaemonThreads.start("locker-kafka-close", () -> used.close(Duration.ZERO));
         return true;
@@ -160,13 +150,10 @@ final class KafkaAppender implements AutoCloseable {
     @Override
     public void close() {
         KafkaProducer<byte[], byte[]> last;
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             closed = true;
             last = producer;
             producer = null;
-        } finally {
-            mutex.unlock();
         }
         if (last != null) {
             last.close(Duration.ZERO);

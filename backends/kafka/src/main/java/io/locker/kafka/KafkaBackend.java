@@ -52,7 +52,7 @@ final class KafkaBackend implements PartitionedLog {
                         null);
             }
             KafkaBackend backend = new KafkaBackend(shared, found);
-            backend.logs.get(0).checkPartitions();
+            backend.logs.getFirst().checkPartitions();
             shared.appender().warmUp(address.topic());
             return backend;
         } catch (RuntimeException | Error e) {
@@ -70,6 +70,11 @@ final class KafkaBackend implements PartitionedLog {
     /** Returns the logs, for callers that read more than their entries. */
     List<KafkaLog> logs() {
         return logs;
+    }
+
+    @Override
+    public boolean wasReached() {
+        return true;
     }
 
     @Override

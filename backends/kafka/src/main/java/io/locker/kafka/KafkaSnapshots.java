@@ -150,7 +150,7 @@ final class KafkaSnapshots {
                 }
                 return true;
             });
-            return heads.isEmpty() ? null : heads.get(heads.size() - 1);
+            return heads.isEmpty() ? null : heads.getLast();
         }
     }
 

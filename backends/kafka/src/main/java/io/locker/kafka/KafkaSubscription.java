@@ -7,7 +7,6 @@ import io.locker.kafka.KafkaRecordFormat.Origin;
 import io.locker.spi.LogBackend.Entry;
 import io.locker.spi.LogBackend.Follower;
 import io.locker.spi.LogBackend.Subscription;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -21,7 +20,7 @@ final class KafkaSubscription implements Subscription, Runnable {
     private final KafkaTailReader reader;
     private final SubscriptionSource source;
     private final RecordListener listener;
-    private final ReentrantLock calling = new ReentrantLock();
+    private final Object calling = new Object();
     private volatile boolean ended;
 
     /** A listener for entries and fenced writes. */
@@ -99,13 +98,10 @@ final class KafkaSubscription implements Subscription, Runnable {
         if (KafkaRecordFormat.index(record) < source.from || origin == Origin.FOREIGN) {
             return;
         }
-        calling.lock();
-        try {
+        synchronized (calling) {
             if (!ended) {
                 hand(record, origin);
             }
-        } finally {
-            calling.unlock();
         }
     }
 
@@ -121,16 +117,13 @@ final class KafkaSubscription implements Subscription, Runnable {
 
     /** Ends the delivery, and tells the follower why. */
     void end(@Nullable BackendUnavailableException why) {
-        calling.lock();
-        try {
+        synchronized (calling) {
             if (!ended) {
                 ended = true;
                 if (why != null) {
                     listener.ended(why);
                 }
             }
-        } finally {
-            calling.unlock();
         }
         reader.wakeUp();
     }

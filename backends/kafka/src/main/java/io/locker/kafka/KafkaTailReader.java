@@ -73,14 +73,15 @@ final class KafkaTailReader implements AutoCloseable {
 
     private List<ConsumerRecord<byte[], byte[]>> withoutRepeated(List<ConsumerRecord<byte[], byte[]>> records) {
         ConsumerRecord<byte[], byte[]> repeated = expected;
-        if (repeated != null && !KafkaRecordFormat.entry(repeated).equals(KafkaRecordFormat.entry(records.get(0)))) {
+        if (repeated != null
+                && !KafkaRecordFormat.entry(repeated).equals(KafkaRecordFormat.entry(records.getFirst()))) {
             throw new BackendUnavailableException(
                     "Kafka has lost records that it had delivered. place=" + partition, null);
         }
         progressAt = clients.nanos();
         starting = false;
         expected = null;
-        last = records.get(records.size() - 1);
+        last = records.getLast();
         return repeated == null ? records : records.subList(1, records.size());
     }
 

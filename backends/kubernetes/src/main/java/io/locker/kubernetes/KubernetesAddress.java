@@ -43,7 +43,7 @@ record KubernetesAddress(BackendUri uri, @Nullable HostPort server, String names
                 throw new IllegalArgumentException("The address must name either one API server or a kubeconfig, as in "
                         + EXAMPLE + ". address=" + uri);
             }
-            server = hosts.get(0);
+            server = hosts.getFirst();
             path = path.replaceFirst("//[^/]+", "");
         }
         String namespace = path.replaceAll("^/+|/$", "");

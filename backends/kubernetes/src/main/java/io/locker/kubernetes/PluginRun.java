@@ -29,7 +29,7 @@ final class PluginRun {
     record Command(List<String> words, Map<String, String> variables, String installHint) {
         @Override
         public String toString() {
-            return "command=" + words.get(0);
+            return "command=" + words.getFirst();
         }
     }
 

@@ -136,7 +136,7 @@ record MongoAddress(
     /** Returns the settings of a new client. For {@code mongodb+srv:}, this blocks for a DNS query. */
     MongoClientSettings settings(@Nullable String password, @Nullable SSLContext context, Duration timeout) {
         ConnectionString address = new ConnectionString(connectionString(password));
-        long millis = Math.max(1, Math.min(Integer.MAX_VALUE, timeout.toMillis()));
+        long millis = Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
         return MongoClientSettings.builder()
                 .applyConnectionString(address)
                 .applicationName(Objects.requireNonNullElse(address.getApplicationName(), DEFAULT_NAME))

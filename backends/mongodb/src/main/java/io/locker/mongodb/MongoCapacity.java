@@ -95,7 +95,7 @@ final class MongoCapacity {
             return;
         }
         BsonDocument options =
-                found.isEmpty() ? new BsonDocument() : found.get(0).getDocument("options", new BsonDocument());
+                found.isEmpty() ? new BsonDocument() : found.getFirst().getDocument("options", new BsonDocument());
         examineCap(options, ttlIndexes);
         if (!options.getDocument("validator", new BsonDocument()).isEmpty()) {
             checkup.notChecked(

@@ -134,7 +134,7 @@ record MongoErrors(MongoNamespace namespace, List<ServerDescription> servers, Mo
     /** Translates the error of one statement, which has the same fields as that of a command. */
     LockException translate(BsonDocument writeError, Attempt attempt) {
         ServerAddress server =
-                servers.isEmpty() ? new ServerAddress() : servers.get(0).getAddress();
+                servers.isEmpty() ? new ServerAddress() : servers.getFirst().getAddress();
         return translate(new MongoCommandException(writeError, server), attempt);
     }
 

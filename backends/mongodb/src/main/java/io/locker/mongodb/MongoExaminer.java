@@ -114,7 +114,8 @@ final class MongoExaminer {
             checkup.sound(Check.REPLICATION, "The server is standalone, so there is no failover.");
         } else {
             checkup.reportReplica(
-                    "replicaSet=" + configs.get(0).asDocument().getString("_id").getValue() + " runsAs=standalone",
+                    "replicaSet="
+                            + configs.getFirst().asDocument().getString("_id").getValue() + " runsAs=standalone",
                     "Restart it with --replSet, and resynchronize it if it has accepted writes. If it has left the"
                             + " replica set for good, drop its database local.");
         }

@@ -316,7 +316,7 @@ final class MongoStore extends AbstractVersionedStore implements BulkWriteStore 
                     || found.stream().mapToInt(MongoStore::size).sum() < WHOLE_RESPONSE_CHARACTERS) {
                 break;
             }
-            last = page.get(page.size() - 1).key();
+            last = page.getLast().key();
         }
         if (standalone) {
             readAndAwaitJournal(prefix, attempt);

@@ -116,7 +116,7 @@ final class MongoWriter {
         BsonArray statements = new BsonArray(List.of(MongoStatements.deleteIfUnchanged(versions)));
         if (send(command("delete").append("deletes", statements), attempt).get("writeErrors")
                 instanceof BsonArray errors) {
-            throw connection.errors().translate(errors.get(0).asDocument(), attempt);
+            throw connection.errors().translate(errors.getFirst().asDocument(), attempt);
         }
     }
 

@@ -30,7 +30,7 @@ final class AccountPasswordDeriver {
 
     /** Reads the secret, without white space at its ends; throws IllegalArgumentException if the file has none. */
     static AccountPasswordDeriver read(Path file) {
-        return readings(file).get(0);
+        return readings(file).getFirst();
     }
 
     /**

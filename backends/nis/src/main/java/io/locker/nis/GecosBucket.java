@@ -43,9 +43,9 @@ record GecosBucket(long version, Map<String, List<String>> items) {
             if (fields.size() < 3) {
                 throw new IllegalArgumentException("An item must have a key and at least two fields.");
             }
-            items.put(fields.get(0), fields.subList(1, fields.size()));
+            items.put(fields.getFirst(), fields.subList(1, fields.size()));
         }
-        return new GecosBucket(number(parts.get(0)), items);
+        return new GecosBucket(number(parts.getFirst()), items);
     }
 
     /** Parses a numeric field; throws IllegalArgumentException if it is not a number. */

@@ -27,7 +27,7 @@ final class LockRecordCodec {
         for (int i = 2; i < fields.size(); i += 2) {
             inbox.add(new InboxEntry(fields.get(i), fields.get(i + 1)));
         }
-        long revision = GecosBucket.number(fields.get(0));
+        long revision = GecosBucket.number(fields.getFirst());
         return new LockRecord(revision, 0, revision == 0 ? null : fields.get(1), inbox, 0);
     }
 

@@ -55,6 +55,11 @@ final class NisBackend implements StoreBackend {
     }
 
     @Override
+    public boolean wasReached() {
+        return true;
+    }
+
+    @Override
     public LockRecord read(LockName name) {
         return buckets.read(NisAccounts.ofLock(name), buckets.deadline(), bucket -> LockRecordCodec.read(bucket, name));
     }

@@ -22,7 +22,7 @@ final class RebuildPacer {
 
     /** Returns the schedule of a writer that starts to wait now. */
     synchronized Wait begin() {
-        return new Wait(Math.min(LONGEST_FIRST_WAIT, Math.max(SHORTEST_WAIT, buildTime + buildTime / 2)));
+        return new Wait(Math.clamp(buildTime + buildTime / 2, SHORTEST_WAIT, LONGEST_FIRST_WAIT));
     }
 
     /** The estimate rises at once and falls slowly, because a build that was nearly over looks short. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.Hold;
 import io.locker.testsupport.compatibility.ReleasedData;
+import io.locker.testsupport.compatibility.ReleasesWith;
 import io.locker.testsupport.server.NisLaunchConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,25 +12,13 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Serves the passwd file that each release left behind, reads its locks, and writes to its accounts. */
 @Tag("ci")
 class NisReleasedDataTest {
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "54d2a9c5",
-                "691226e5",
-                "abba17b7",
-                "5f69d555",
-                "c352309e",
-                "40cde9f6",
-                "d38c6225",
-                "f2aa323e",
-                "31ed0bea"
-            })
+    @ReleasesWith("passwd")
     void theLocksAreReadAndTheAccountsAcceptWrites(String release, @TempDir Path folder) throws Exception {
         ReleasedData data = ReleasedData.named(release);
         List<String> passwd = Files.readAllLines(data.directory().resolve("passwd"));

@@ -141,6 +141,11 @@ final class RabbitBackend implements LogBackend {
     }
 
     @Override
+    public boolean wasReached() {
+        return true;
+    }
+
+    @Override
     public long append(String entry) {
         long deadline = deadline();
         return link(deadline).append(Kind.ENTRY, entry, deadline) + 1;

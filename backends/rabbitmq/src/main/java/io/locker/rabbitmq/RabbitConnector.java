@@ -126,7 +126,7 @@ final class RabbitConnector {
         factory.setAutomaticRecoveryEnabled(false);
         factory.setTopologyRecoveryEnabled(false);
         factory.setRequestedHeartbeat(HEARTBEAT);
-        int millis = (int) Math.max(1, Math.min(Integer.MAX_VALUE, timeout.toMillis()));
+        int millis = Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
         factory.setConnectionTimeout(Math.max(1, millis / location.nodes().size()));
         factory.setHandshakeTimeout(millis);
         factory.setChannelRpcTimeout(millis);

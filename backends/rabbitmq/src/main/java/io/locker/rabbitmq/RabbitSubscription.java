@@ -11,7 +11,6 @@ import io.locker.spi.LogBackend.Follower;
 import io.locker.spi.LogBackend.Subscription;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** Delivers entries to one follower, on a dedicated thread. */
@@ -22,7 +21,7 @@ final class RabbitSubscription implements Subscription {
     private final long from;
     private final long begin;
     private final Follower follower;
-    private final ReentrantLock calling = new ReentrantLock();
+    private final Object calling = new Object();
     private final RabbitStreamReader reading;
     private volatile boolean live;
     private volatile boolean stopped;
@@ -82,8 +81,7 @@ final class RabbitSubscription implements Subscription {
 
     /** Delivers a message if it is an entry, and returns whether to continue. */
     private boolean take(Arrival arrival, boolean forgotten) {
-        calling.lock();
-        try {
+        synchronized (calling) {
             if (over) {
                 return false;
             }
@@ -100,8 +98,6 @@ final class RabbitSubscription implements Subscription {
                 follower.entry(new Entry(arrival.offset() + 1, 0, 0, message.text()));
             }
             return !over;
-        } finally {
-            calling.unlock();
         }
     }
 
@@ -122,14 +118,11 @@ final class RabbitSubscription implements Subscription {
 
     private void end(BackendUnavailableException why) {
         stop();
-        calling.lock();
-        try {
+        synchronized (calling) {
             if (!over) {
                 over = true;
                 follower.ended(why);
             }
-        } finally {
-            calling.unlock();
         }
     }
 
@@ -147,11 +140,8 @@ final class RabbitSubscription implements Subscription {
     @Override
     public void close() {
         stop();
-        calling.lock();
-        try {
+        synchronized (calling) {
             over = true;
-        } finally {
-            calling.unlock();
         }
     }
 }

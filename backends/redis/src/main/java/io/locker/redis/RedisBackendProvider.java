@@ -51,7 +51,7 @@ public final class RedisBackendProvider implements BackendProvider {
 
     @Override
     public Backend open(OpenRequest request) {
-        return connect(request);
+        return connect(request).whenReady();
     }
 
     @Override

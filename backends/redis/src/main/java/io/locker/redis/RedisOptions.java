@@ -127,7 +127,9 @@ public final class RedisOptions {
             credentials.prefetch(requestTimeout);
         }
         return Startup.open(
-                requestTimeout, () -> RedisBackend.open(location, overrides(), requestTimeout, TimeSource.system()));
+                        requestTimeout,
+                        () -> RedisBackend.open(location, overrides(), requestTimeout, TimeSource.system()))
+                .whenReady();
     }
 
     ConnectionOverrides overrides() {

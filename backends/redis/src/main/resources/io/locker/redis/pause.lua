@@ -24,25 +24,28 @@ local function longestLease(key)
 end
 
 -- Returns a time by which the change had happened. Redis tells when it started, but not when it was promoted. Nor does
--- its start count if the client heard from the former server after that, and no record has come from there.
-local function changeTime(info, hasRecord)
+-- its start count if the client heard from the former server after that, as after a switch to a copy.
+local function changeTime(info)
     local uptime = tonumber(string.match(info, 'uptime_in_seconds:(%d+)'))
     if not uptime or not string.find(info, 'master_replid2:0+%s') then
         return now()
     end
     local start = math.min(now(), (math.floor(now() / 1000000) - uptime + 1) * 1000000)
-    return (hasRecord or start > tonumber(knownAt)) and start or now()
+    return start > tonumber(knownAt) and start or now()
 end
 
 -- Returns the ID of this cluster node, and whether the slot has been moved here from the given node, which loses
--- nothing. That node then still has other slots; a promotion would have taken them all.
-local function findNode(info, former)
+-- nothing. That node then still has other slots, which a promotion would have taken. Or it was drained, and may have
+-- become a replica: then it has not failed, and this node was never promoted.
+local function findNode(info, former, promoted)
     local nodes = string.find(info, '_mode:cluster', 1, true) and redis.pcall('CLUSTER', 'NODES')
     if type(nodes) ~= 'string' then
         return '-', false
     end
-    return string.match(nodes, '(%x+) %S+ myself') or '-',
-        former ~= '-' and string.find(nodes, former .. ' %S+ master %S+ %d+ %d+ %d+ %S+ %d') ~= nil
+    local flags = former ~= '-' and string.match(nodes, former .. ' %S+ (%S+) %S+ %d+ %d+ %d+ ')
+    local hasSlots = flags == 'master' and string.find(nodes, former .. ' %S+ master %S+ %d+ %d+ %d+ %S+ %d') ~= nil
+    local isDrained = not promoted and (flags == 'master' or flags == 'slave')
+    return string.match(nodes, '(%x+) %S+ myself') or '-', hasSlots or isDrained
 end
 
 -- Brings the record up to date with the text of INFO, and returns the run ID, the time of the change and the length.
@@ -64,16 +67,21 @@ local function identify(key, stored, info, lease)
     end
     local hasMoved = false
     if run ~= present then
-        node, hasMoved = findNode(info, node or '-')
+        node, hasMoved = findNode(info, node or '-', promoted)
     end
     if hasMoved then
         -- A change long ago keeps the clients that knew the other node from writing a pause.
-        since = math.max(since, 1)
+        since = now() < since + length * 1000 and since or 1
     elseif isOther or (knewOther and since == 0) then
         length = math.max(now() < since + length * 1000 and length or 0, known, longestLease(key))
-        since = changeTime(info, isOther)
+        since = changeTime(info)
     elseif knewOther then
         length = math.max(length, tonumber(knownLease))
+        -- A new client took the start of a copy for the switch, but the former server has worked until a moment ago.
+        local heardAt = tonumber(knownAt)
+        if not promoted and since > 1 and heardAt > since and now() < heardAt + length * 1000 then
+            since = now()
+        end
     end
     if since > 0 and length == 0 then
         length = known

@@ -176,6 +176,30 @@ final class RedisClusterTest {
         }
     }
 
+    @Test
+    void drainingTheNodeOfTheLocksCausesNoPause() {
+        int from = owner();
+        int to = (from + 1) % 3;
+        int slot = Integer.parseInt(slot());
+        String[] others = {
+            "" + from * 5_462, "" + (slot - 1), "" + (slot + 1), "" + Math.min(16_383, from * 5_462 + 5_461)
+        };
+        try (StoreBackend store = RedisTestStore.open(uri())) {
+            store.sessions().open(new NewSession("me", LONG, "me"), new WakeRecorder());
+            for (int node = 0; node < 3; node++) {
+                ask(node, "CONFIG", "SET", "cluster-require-full-coverage", "no");
+                ask(node, "CONFIG", "SET", "cluster-allow-replica-migration", "no");
+            }
+            for (int node : List.of(from, to, 3 - from - to)) {
+                ask(node, "CLUSTER", "DELSLOTSRANGE", others[0], others[1], others[2], others[3]);
+            }
+
+            moveSlot(from, to);
+
+            assertThat(store.read(NAME).isPaused()).isFalse();
+        }
+    }
+
     /** This is the state that an aborted resharding leaves. */
     @Test
     void holdsOutliveASlotThatStaysHalfMoved() throws Exception {

@@ -32,6 +32,7 @@ final class RedisExaminerTest extends HealthContract {
     void aHealthyServerHasNoFindingsAndGetsNoKey() {
         try (TestServer server = TestServers.own(SOUND);
                 RedisConsole console = RedisConsole.of(server.port())) {
+            console.ask("FLUSHALL");
             Examination examination = examine(server.url());
 
             assertThat(examination.results()).hasSize(7).allMatch(result -> result.status() == Status.SOUND);

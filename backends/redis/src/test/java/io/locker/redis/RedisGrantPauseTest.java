@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
+import io.locker.api.AcquireOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.Loss;
+import io.locker.api.MultiHold;
 import io.locker.redis.support.NoInfoInScripts;
 import io.locker.redis.support.RedisConsole;
 import io.locker.spi.LockRecord;
@@ -31,12 +33,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a promotion or a restart, the server makes no new grant for a lease. */
 @Tag("ci")
@@ -238,6 +244,65 @@ class RedisGrantPauseTest {
     }
 
     @Test
+    void aNewClientWaitsUntilAnEmptyServerHasBeenUpForThreeSeconds() throws Exception {
+        Locker openedBefore = client(server.url());
+        long before = System.nanoTime();
+        restart();
+        assertThat(client(server.url() + "?prefix=eager&maxGrantPause=0")
+                        .lock("a")
+                        .tryAcquire())
+                .isPresent();
+        Future<Long> grantedAt = CompletableFuture.supplyAsync(() -> {
+            openedBefore.lock("a").tryAcquire().orElseThrow().close();
+            return System.nanoTime();
+        });
+
+        assertThat(client(server.url() + "?prefix=other").lock("a").tryAcquire())
+                .isPresent();
+
+        assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThan(Duration.ofSeconds(3));
+        assertThat(Duration.ofNanos(Await.get(grantedAt) - before)).isGreaterThan(Duration.ofSeconds(3));
+    }
+
+    /** The record names another process, and the client has heard from that one since this server started. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void afterASwitchToACopyThePauseCountsFromNow(boolean newClientComesFirst) {
+        TestServer copy = start();
+        try (RedisConsole console = RedisConsole.of(copy.port())) {
+            console.assumeVersion(7); // older ones cannot change their port
+            Await.until("it has run", () -> Long.parseLong(console.fact("server", "uptime_in_seconds")) >= 2);
+        }
+        StoreBackend store = storeWithSession("s", LEASE);
+        ask("MIGRATE", "127.0.0.1", Integer.toString(copy.port()), "{locker}:server", "0", "5000", "COPY", "REPLACE");
+        long lastHeard = store.read(NAME).now();
+        server.kill();
+        if (newClientComesFirst) {
+            assertThat(pauseOf(store(copy.url()))).isPositive();
+        }
+
+        ReplicatedShard.ask(copy, "CONFIG", "SET", "port", Integer.toString(server.port()));
+
+        assertThat(store.read(NAME).pausedUntil()).isGreaterThan(lastHeard + LEASE.toNanos() / 1_000);
+    }
+
+    @Test
+    void releasedLocksThatASnapshotRevivesAreFreedDuringThePause() throws InterruptedException {
+        Locker client = client(server.url());
+        String[] names = IntStream.range(0, 600).mapToObj(row -> "rows/" + row).toArray(String[]::new);
+        try (MultiHold _ = client.all(names).acquire(within(Await.SOON))) {
+            ask("SAVE");
+        }
+        Await.letPass(Duration.ofMillis(2_500)); // the client forgets all but its last locks
+
+        restart();
+
+        StoreBackend store = store(server.url());
+        Await.until("all are free", () -> store.names("rows/", "", 1).isEmpty());
+        assertThat(pauseOf(store)).isPositive();
+    }
+
+    @Test
     void theScriptsRefuseANewGrantAndNothingElse() {
         StoreBackend store = storeWithSession("s", LEASE);
         promoteInPlace();
@@ -284,6 +349,54 @@ class RedisGrantPauseTest {
         for (Future<Hold> waiter : waiters) {
             Await.get(waiter).close();
         }
+    }
+
+    @Test
+    void callsThatWaitOutThePauseOutlastTheirLimitButNotAHolder() throws Exception {
+        Locker client = client(server.url());
+        assertThat(client.lock("held").tryAcquire()).isPresent();
+        promoteInPlace();
+        assertPaused(() -> client.lock("free").tryAcquire());
+        AcquireOptions scheduled = within(Duration.ZERO).waitOutPause(true);
+        assertThat(client(server.url()).lock("held").tryAcquire(scheduled)).isEmpty();
+        letPauseEndIn(Duration.ofSeconds(2));
+
+        Future<Hold> limited = client.lock("limited").acquireAsync(scheduled.waitAtMost(Duration.ofMillis(50)));
+        Future<MultiHold> several = client.all("a", "b", "c").acquireAsync(scheduled);
+
+        assertThat(client.lock("free").tryAcquire(scheduled)).isPresent();
+        assertThat(Await.get(limited).isValid()).isTrue();
+        assertThat(Await.get(several).isValid()).isTrue();
+    }
+
+    @Test
+    void closingTheClientEndsACallThatWaitsOutThePause() {
+        Locker client = client(server.url());
+        assertThat(client.lock("before").tryAcquire()).isPresent();
+        promoteInPlace();
+        Future<Hold> waiting =
+                client.lock("free").acquireAsync(within(Duration.ZERO).waitOutPause(true));
+        assertPaused(() -> client.lock("free").acquire(within(Duration.ofMillis(200))));
+
+        client.close();
+
+        Await.until("the call ends", waiting::isDone);
+        assertThat(waiting.exceptionNow()).hasMessageContaining("closed");
+    }
+
+    @Test
+    void aLeaseThatIsLeftOutDoesNotLengthenThePause() {
+        Locker client = client(server.url());
+        AcquireOptions day = AcquireOptions.defaults().lease(Duration.ofDays(1));
+        assertThat(client.lock("derived").tryAcquire(day.leaseLengthensPause(false)))
+                .isPresent();
+        promoteInPlace();
+        assertThat(pauseOf(store(server.url()))).isBetween(LEASE.dividedBy(2), LEASE);
+
+        letPauseEndIn(Duration.ZERO);
+        assertThat(client.lock("chosen").tryAcquire(day)).isPresent();
+        promoteInPlace();
+        assertThat(pauseOf(store(server.url()))).isGreaterThan(Duration.ofHours(12));
     }
 
     @Test

@@ -52,6 +52,7 @@ final class RedisHostedTest {
 
     @Test
     void aKeyPrefixSatisfiesAnApplicationsPatternsForKeysAndChannels() throws InterruptedException {
+        console.ask("RENAME", "{locker}:server", "app:{locker}:server");
         console.ask("ACL", "SETUSER", "app", "on", ">word", "~app:*", "resetchannels", "&app:*", "+@all");
         String address = as("app:word", "?keyPrefix=app:");
 

@@ -488,7 +488,7 @@ public final class ClusterAdminClient implements AutoCloseable {
         return all.stream()
                 .filter(address -> all.size() == 1 || responds(address))
                 .findFirst()
-                .orElse(all.get(0));
+                .orElse(all.getFirst());
     }
 
     private boolean responds(HostAddress address) {

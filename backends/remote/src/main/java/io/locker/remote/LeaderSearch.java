@@ -305,7 +305,7 @@ final class LeaderSearch implements AutoCloseable {
         HostPort silent = pending.keySet().stream()
                 .map(Target::node)
                 .findFirst()
-                .orElse(location.nodes().get(0));
+                .orElse(location.nodes().getFirst());
         return failure != null
                 ? failure
                 : RemoteErrors.unreachable(silent, new TimeoutException("No response arrived in time."));

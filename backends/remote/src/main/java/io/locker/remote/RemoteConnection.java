@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,12 +44,12 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     private final HostPort node;
     private final ManagedChannel channel;
     private final CompletableFuture<Proto.Welcome> welcome = new CompletableFuture<>();
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     @GuardedBy("mutex")
     private final FrameQueue<Proto.Call, Proto.Calls> outgoing = FrameQueue.ofClient();
 
-    private final ReentrantLock listenerMutex = new ReentrantLock();
+    private final Object listenerMutex = new Object();
     private volatile @Nullable ServiceListener listener;
     private volatile boolean closed;
     private volatile @Nullable BackendUnavailableException over;
@@ -149,8 +148,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     private void enqueue(List<Proto.Call> written) {
         boolean first;
         boolean tooMuch;
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (ended) {
                 return;
             }
@@ -158,8 +156,6 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
             first = !flushScheduled;
             flushScheduled = true;
             tooMuch = outgoing.bytes() > MOST_BYTES;
-        } finally {
-            mutex.unlock();
         }
         if (tooMuch) {
             end(new BackendUnavailableException(
@@ -171,12 +167,9 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     }
 
     private void flush() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             flushScheduled = false;
             flushGuarded();
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -223,14 +216,11 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     }
 
     private void tell(List<ServiceMessage> messages) {
-        listenerMutex.lock();
-        try {
+        synchronized (listenerMutex) {
             ServiceListener hearing = listener;
             if (hearing != null && !closed && !toldEnd && !messages.isEmpty()) {
                 hearing.heard(messages);
             }
-        } finally {
-            listenerMutex.unlock();
         }
     }
 
@@ -256,23 +246,19 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     }
 
     private void tellEnd() {
-        listenerMutex.lock();
-        try {
+        synchronized (listenerMutex) {
             ServiceListener hearing = listener;
             BackendUnavailableException why = over;
             if (hearing != null && why != null && !closed && !toldEnd) {
                 toldEnd = true;
                 hearing.ended(why);
             }
-        } finally {
-            listenerMutex.unlock();
         }
     }
 
     /** Stops the stream; returns false if it was already stopped. */
     private boolean stopStream() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (ended) {
                 return false;
             }
@@ -281,8 +267,6 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
             if (timer != null) {
                 timer.cancel();
             }
-        } finally {
-            mutex.unlock();
         }
         channel.shutdownNow();
         return true;
@@ -298,23 +282,17 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         flush();
         stopStream();
         // Wait for a listener call that is in progress.
-        listenerMutex.lock();
-        try {
+        synchronized (listenerMutex) {
             toldEnd = true;
-        } finally {
-            listenerMutex.unlock();
         }
     }
 
     private void watch() {
         heardAt = context.time().nanos();
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             checkedAt = heardAt;
             askedAt = heardAt;
             scheduleCheck();
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -333,8 +311,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         long now = context.time().nanos();
         long step = context.keepAlive().step();
         boolean dead;
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             // If this process was paused, the silence is not the node's fault, so restart the count.
             if (now - checkedAt > 3 * step) {
                 heardAt = now;
@@ -348,8 +325,6 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
                 flushGuarded();
             }
             scheduleCheck();
-        } finally {
-            mutex.unlock();
         }
         if (dead) {
             end(new BackendUnavailableException(

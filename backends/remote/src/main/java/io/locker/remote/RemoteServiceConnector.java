@@ -75,6 +75,11 @@ final class RemoteServiceConnector implements ServiceConnector {
         return CAPABILITIES;
     }
 
+    @Override
+    public boolean wasReached() {
+        return true;
+    }
+
     /** The client closes the connection that it uses, so only the spare one can be left. */
     @Override
     public void suspend() {

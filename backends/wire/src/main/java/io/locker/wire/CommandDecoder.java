@@ -24,7 +24,6 @@ final class CommandDecoder {
             case ACQUIRE -> acquire(call.getAcquire());
             case WITHDRAW -> withdraw(call.getWithdraw());
             case RELEASE -> release(call.getRelease());
-            case LET_GO -> releaseOne(call.getLetGo());
             case CONVERT -> convert(call.getConvert());
             case SETTLE -> settle(call.getSettle());
             case ATTACH -> attach(call.getAttach());
@@ -39,6 +38,10 @@ final class CommandDecoder {
     }
 
     private static Command acquire(Proto.Acquire command) {
+        if (command.getClaim().getTogetherCount() > 0) {
+            throw new IllegalArgumentException(
+                    "A claim must not name several locks; acquire them one by one, in the order of their names.");
+        }
         RequestId request = CommonFieldCodec.request(command.getRequest());
         return new Command.Acquire(
                 request,
@@ -56,12 +59,6 @@ final class CommandDecoder {
         RequestId request = CommonFieldCodec.request(command.getRequest());
         return new Command.Release(
                 request, CommonFieldCodec.id(command.getClaim(), request.session()), command.getAtLeast());
-    }
-
-    private static Command releaseOne(Proto.LetGo command) {
-        RequestId request = CommonFieldCodec.request(command.getRequest());
-        return new Command.ReleaseOne(
-                request, CommonFieldCodec.id(command.getClaim(), request.session()), new LockName(command.getLock()));
     }
 
     private static Command convert(Proto.Convert command) {

@@ -1,7 +1,6 @@
 package io.locker.wire;
 
 import io.locker.api.LockMode;
-import io.locker.api.LockName;
 import io.locker.service.ServiceMessage.LockDetails;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
@@ -11,7 +10,6 @@ import io.locker.statemachine.Demand;
 import io.locker.statemachine.Grant;
 import io.locker.statemachine.LockAttachment;
 import io.locker.wire.proto.Proto;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +66,7 @@ final class CommonFieldCodec {
     static Proto.Claim claim(Claim claim, String asking) {
         Demand demand = claim.demand();
         ClaimOrigin origin = claim.origin();
-        Proto.Claim.Builder out = Proto.Claim.newBuilder()
+        return Proto.Claim.newBuilder()
                 .setId(id(claim.id(), asking))
                 .setDemand(Proto.Demand.newBuilder()
                         .setMode(mode(demand.mode()))
@@ -77,25 +75,18 @@ final class CommonFieldCodec {
                 .setHolder(origin.holder())
                 .setPurpose(origin.purpose())
                 .setActor(origin.actor())
-                .setPayload(claim.payload());
-        for (LockName other : claim.together()) {
-            out.addTogether(other.value());
-        }
-        return out.build();
+                .setPayload(claim.payload())
+                .build();
     }
 
     static Claim claim(Proto.Claim claim, String asking) {
         Proto.Demand demand = claim.getDemand();
-        List<LockName> together = new ArrayList<>(claim.getTogetherCount());
-        for (String other : claim.getTogetherList()) {
-            together.add(new LockName(other));
-        }
         return new Claim(
                 id(claim.getId(), asking),
                 demand(demand),
                 new ClaimOrigin(claim.getHolder(), claim.getPurpose(), claim.getActor()),
                 claim.getPayload(),
-                together);
+                List.of());
     }
 
     /** Decodes a demand. One without permits or a limit is a shared constant, which avoids an allocation. */

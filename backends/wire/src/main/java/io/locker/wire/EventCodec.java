@@ -39,7 +39,6 @@ final class EventCodec {
                 out.setSessionEnded(Proto.Event.SessionEnded.newBuilder()
                         .setSession(ended.session())
                         .setExpired(ended.expired()));
-            default -> throw new IllegalArgumentException("The event cannot be encoded. event=" + event);
         }
         return out.build();
     }

@@ -1,9 +1,12 @@
 package io.locker.wire;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.CommittedDespiteLossException;
 import io.locker.api.DeadlockException;
 import io.locker.api.LimitReachedException;
 import io.locker.api.LockException;
+import io.locker.api.LockLostException;
+import io.locker.api.LockTimeoutException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.wire.proto.Proto;
@@ -26,16 +29,17 @@ final class FailureCodec {
     }
 
     private static Code code(LockException why) {
-        if (why instanceof LimitReachedException) {
-            return Code.LIMIT_REACHED;
-        }
-        if (why instanceof NotPermittedException) {
-            return Code.NOT_PERMITTED;
-        }
-        if (why instanceof DeadlockException) {
-            return Code.DEADLOCK;
-        }
-        return why.effect() == LockException.Effect.NOTHING_CHANGED ? Code.UNAVAILABLE : Code.OUTCOME_UNKNOWN;
+        return switch (why) {
+            case LimitReachedException _ -> Code.LIMIT_REACHED;
+            case NotPermittedException _ -> Code.NOT_PERMITTED;
+            case DeadlockException _ -> Code.DEADLOCK;
+            case LockTimeoutException _,
+                    LockLostException _,
+                    CommittedDespiteLossException _,
+                    BackendUnavailableException _,
+                    OutcomeUnknownException _ ->
+                why.effect() == LockException.Effect.NOTHING_CHANGED ? Code.UNAVAILABLE : Code.OUTCOME_UNKNOWN;
+        };
     }
 
     static LockException read(Proto.Failed failed) {

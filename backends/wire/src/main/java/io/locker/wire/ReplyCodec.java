@@ -28,64 +28,43 @@ final class ReplyCodec {
     private ReplyCodec() {}
 
     static Proto.Reply write(Reply reply) {
-        if (reply instanceof Reply.Granted granted) {
-            return Proto.Reply.newBuilder()
-                    .setGranted(Proto.Reply.Granted.newBuilder()
-                            .setGrant(CommonFieldCodec.grant(granted.grant()))
-                            .setNumber(granted.number()))
-                    .build();
-        }
-        if (reply instanceof Reply.Queued queued) {
-            return Proto.Reply.newBuilder()
-                    .setQueued(Proto.Reply.Queued.newBuilder()
-                            .setPosition(queued.position())
-                            .setNumber(queued.number()))
-                    .build();
-        }
-        if (reply instanceof Reply.Converted converted) {
-            return Proto.Reply.newBuilder()
-                    .setConverted(
-                            Proto.Reply.Converted.newBuilder().setGrant(CommonFieldCodec.grant(converted.grant())))
-                    .build();
-        }
-        return isPlain(reply) ? plain(reply) : rareReply(reply);
-    }
-
-    private static boolean isPlain(Reply reply) {
-        return reply instanceof Reply.Busy
-                || reply instanceof Reply.Released
-                || reply instanceof Reply.Withdrawn
-                || reply instanceof Reply.Done
-                || reply instanceof Reply.Unknown;
-    }
-
-    private static Proto.Reply plain(Reply reply) {
-        if (reply instanceof Reply.Released) {
-            return RELEASED;
-        }
-        if (reply instanceof Reply.Done) {
-            return DONE;
-        }
-        if (reply instanceof Reply.Withdrawn) {
-            return WITHDRAWN;
-        }
-        return reply instanceof Reply.Busy ? BUSY : UNKNOWN;
-    }
-
-    private static Proto.Reply rareReply(Reply reply) {
-        Proto.Reply.Builder out = Proto.Reply.newBuilder();
-        switch (reply) {
+        return switch (reply) {
+            case Reply.Granted(var grant, var number) ->
+                Proto.Reply.newBuilder()
+                        .setGranted(Proto.Reply.Granted.newBuilder()
+                                .setGrant(CommonFieldCodec.grant(grant))
+                                .setNumber(number))
+                        .build();
+            case Reply.Queued queued ->
+                Proto.Reply.newBuilder()
+                        .setQueued(Proto.Reply.Queued.newBuilder()
+                                .setPosition(queued.position())
+                                .setNumber(queued.number()))
+                        .build();
+            case Reply.Converted(var grant) ->
+                Proto.Reply.newBuilder()
+                        .setConverted(Proto.Reply.Converted.newBuilder().setGrant(CommonFieldCodec.grant(grant)))
+                        .build();
             case Reply.Refused refused ->
-                out.setRefused(Proto.Reply.Refused.newBuilder()
-                        .setReason(reason(refused.reason()))
-                        .setDetail(refused.detail()));
-            case Reply.Broken broken -> out.setBroken(broken(broken));
-            case Reply.Settled settled ->
-                out.setSettled(Proto.Reply.Settled.newBuilder().setResult(settled.result()));
-            case Reply.Deadlock deadlock -> out.setDeadlock(deadlock(deadlock));
-            default -> throw new IllegalArgumentException("The reply cannot be encoded. reply=" + reply);
-        }
-        return out.build();
+                Proto.Reply.newBuilder()
+                        .setRefused(Proto.Reply.Refused.newBuilder()
+                                .setReason(reason(refused.reason()))
+                                .setDetail(refused.detail()))
+                        .build();
+            case Reply.Broken broken ->
+                Proto.Reply.newBuilder().setBroken(broken(broken)).build();
+            case Reply.Settled(var result) ->
+                Proto.Reply.newBuilder()
+                        .setSettled(Proto.Reply.Settled.newBuilder().setResult(result))
+                        .build();
+            case Reply.Deadlock deadlock ->
+                Proto.Reply.newBuilder().setDeadlock(deadlock(deadlock)).build();
+            case Reply.Released _ -> RELEASED;
+            case Reply.Done _ -> DONE;
+            case Reply.Withdrawn _ -> WITHDRAWN;
+            case Reply.Busy _ -> BUSY;
+            case Reply.Unknown _ -> UNKNOWN;
+        };
     }
 
     private static Proto.Reply.Deadlock deadlock(Reply.Deadlock deadlock) {

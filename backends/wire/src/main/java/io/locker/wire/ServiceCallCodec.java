@@ -12,20 +12,22 @@ public final class ServiceCallCodec {
     /** Encodes a call. The result has no kind if a client may not send it, so that the receiver refuses it. */
     public static Proto.Call write(ServiceCall call) {
         Proto.Call.Builder out = Proto.Call.newBuilder().setId(call.id());
-        if (call instanceof ServiceCall.ExecuteCommand carry) {
-            carry.command().dispatch(new CommandEncoder(out));
-            if (carry.mayDefer() && out.hasRelease()) {
-                out.getReleaseBuilder().setMayDefer(true);
+        switch (call) {
+            case ServiceCall.ExecuteCommand carry -> {
+                new CommandEncoder(out).encode(carry.command());
+                if (carry.mayDefer() && out.hasRelease()) {
+                    out.getReleaseBuilder().setMayDefer(true);
+                }
             }
-        } else if (call instanceof ServiceCall.ResumeSession resume) {
-            out.setResume(Proto.Resume.newBuilder().setSession(resume.session()));
-        } else if (call instanceof ServiceCall.InspectLock inspect) {
-            out.setLook(Proto.Look.newBuilder().setLock(inspect.name().value()));
-        } else if (call instanceof ServiceCall.ListNames list) {
-            out.setListNames(Proto.ListNames.newBuilder()
-                    .setPrefix(list.prefix())
-                    .setAfter(list.after())
-                    .setLimit(list.limit()));
+            case ServiceCall.ResumeSession resume ->
+                out.setResume(Proto.Resume.newBuilder().setSession(resume.session()));
+            case ServiceCall.InspectLock inspect ->
+                out.setLook(Proto.Look.newBuilder().setLock(inspect.name().value()));
+            case ServiceCall.ListNames list ->
+                out.setListNames(Proto.ListNames.newBuilder()
+                        .setPrefix(list.prefix())
+                        .setAfter(list.after())
+                        .setLimit(list.limit()));
         }
         return out.build();
     }

@@ -36,13 +36,6 @@ public final class ServiceMessageCodec {
             }
             case ServiceMessage.ReleaseAccepted accepted ->
                 out.setReleaseAccepted(Proto.ReleaseAccepted.newBuilder().setId(accepted.id()));
-            default -> writeRareMessage(message, out);
-        }
-        return out.build();
-    }
-
-    private static void writeRareMessage(ServiceMessage message, Proto.Word.Builder out) {
-        switch (message) {
             case ServiceMessage.SessionResumed resumed -> {
                 Proto.Resumed.Builder inner =
                         Proto.Resumed.newBuilder().setId(resumed.id()).setAlive(resumed.alive());
@@ -66,8 +59,8 @@ public final class ServiceMessageCodec {
                 out.setListed(inner);
             }
             case ServiceMessage.Failed failed -> out.setFailed(FailureCodec.write(failed.id(), failed.why()));
-            default -> throw new IllegalArgumentException("The message cannot be encoded. word=" + message);
         }
+        return out.build();
     }
 
     private static Proto.Standing standing(ClaimStatus standing) {

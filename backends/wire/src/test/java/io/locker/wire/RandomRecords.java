@@ -95,7 +95,7 @@ final class RandomRecords {
             return name.equals("session") ? "s" + random.nextInt(1_000_000) : text(random.nextInt(20));
         }
         if (type instanceof ParameterizedType generic) {
-            return several(generic);
+            return name.equals("together") ? List.of() : several(generic); // only stored claims name several locks
         }
         return single((Class<?>) type);
     }

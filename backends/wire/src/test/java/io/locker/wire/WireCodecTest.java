@@ -25,9 +25,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class WireCodecTest {
     private static final int TIMES = 300;
 
-    /** The commands that only the server may issue. */
-    private static final Set<Class<?>> NO_BUSINESS_OF_A_CLIENT =
-            Set.of(Command.ExpireSession.class, Command.NewTerm.class, Command.Tick.class, Command.RaiseTokens.class);
+    /** The commands that only the server may issue, or that only stored logs contain. */
+    private static final Set<Class<?>> NO_BUSINESS_OF_A_CLIENT = Set.of(
+            Command.ExpireSession.class,
+            Command.NewTerm.class,
+            Command.Tick.class,
+            Command.RaiseTokens.class,
+            Command.ReleaseOne.class);
 
     private final RandomRecords samples = new RandomRecords(1);
 
@@ -232,9 +236,8 @@ class WireCodecTest {
         }
 
         @Test
-        void aLockThatIsNamedTwiceIsRefused() {
-            refused(acquire(claim().addTogether("a")), "A claim must not name a lock twice.");
-            refused(acquire(claim().addTogether("b").addTogether("b")), "A claim must not name a lock twice.");
+        void aClaimOnSeveralLocksIsRefused() {
+            refused(acquire(claim().addTogether("b")), "A claim must not name several locks");
         }
 
         @Test

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 
 /**
@@ -29,7 +28,7 @@ final class BatchQueue<T extends BatchQueue.Transaction> {
 
     private final BiConsumer<List<T>, Runnable> sender;
     private final TimeSource time;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Object lock = new Object();
 
     @GuardedBy("lock")
     private final Queue<T> waiting = new ArrayDeque<>();
@@ -72,14 +71,11 @@ final class BatchQueue<T extends BatchQueue.Transaction> {
 
     /** Returns whether the transaction begins a gathering. */
     private boolean enqueue(T transaction) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             boolean begins = !gathering && waiting.isEmpty() && inFlight > 0 && inFlight < MAX_IN_FLIGHT;
             gathering |= begins;
             waiting.add(transaction);
             return begins;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -91,22 +87,18 @@ final class BatchQueue<T extends BatchQueue.Transaction> {
     }
 
     private void onEnd(List<T> batch) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             inFlight--;
             for (T transaction : batch) {
                 bytesInFlight -= transaction.bytes();
             }
-        } finally {
-            lock.unlock();
         }
         sendDueBatches();
     }
 
     /** A gathering holds nothing back once the connection is idle, because its thread may lack a processor. */
     private List<T> takeBatch() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             if (inFlight >= (gathering ? 1 : MAX_IN_FLIGHT)) {
                 return List.of();
             }
@@ -120,23 +112,18 @@ final class BatchQueue<T extends BatchQueue.Transaction> {
             }
             inFlight += batch.isEmpty() ? 0 : 1;
             return batch;
-        } finally {
-            lock.unlock();
         }
     }
 
     @GuardedBy("lock")
     private boolean fits(T next, List<T> batch) {
         return bytesInFlight + next.bytes() <= MAX_BYTES
-                && (batch.isEmpty() || batch.get(0).client().equals(next.client()));
+                && (batch.isEmpty() || batch.getFirst().client().equals(next.client()));
     }
 
     private void endGathering() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             gathering = false;
-        } finally {
-            lock.unlock();
         }
     }
 }

@@ -80,7 +80,7 @@ final class LockZnodeReader {
     CompletableFuture<LockZnode> fetch(ZooKeeper client, String path, Consumer<LockRecord> beforeInbox) {
         return send(client, reads(path)).thenCompose(found -> {
             if (found.size() != 2
-                    || !(found.get(0) instanceof OpResult.GetDataResult data)
+                    || !(found.getFirst() instanceof OpResult.GetDataResult data)
                     || !(found.get(1) instanceof OpResult.GetChildrenResult children)) {
                 return CompletableFuture.completedFuture(LockZnode.ABSENT);
             }
@@ -149,7 +149,7 @@ final class LockZnodeReader {
             String path, List<OpResult> results, List<InboxEntry> known, long nowMillis, long deadline) {
         List<OpResult> found = results;
         while (true) {
-            if (!(found.get(0) instanceof OpResult.GetDataResult data)
+            if (!(found.getFirst() instanceof OpResult.GetDataResult data)
                     || !(found.get(1) instanceof OpResult.GetChildrenResult children)) {
                 return remember(path, LockZnode.absent(nowMillis));
             }

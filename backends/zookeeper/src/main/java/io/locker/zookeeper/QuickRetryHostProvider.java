@@ -51,7 +51,7 @@ final class QuickRetryHostProvider implements HostProvider {
     public InetSocketAddress next(long spinDelay) {
         reportFailure();
         servers.refresh(Duration.ofMillis(MIN_HANDSHAKE_MILLIS));
-        HostAddress server = servers.known().order().get(0);
+        HostAddress server = servers.known().order().getFirst();
         current = server;
         return server.socketAddress();
     }

@@ -124,6 +124,11 @@ final class ZooKeeperBackend implements StoreBackend, BatchingStore {
     }
 
     @Override
+    public boolean wasReached() {
+        return true;
+    }
+
+    @Override
     public LockRecord read(LockName name) {
         return root.call(deadline -> store.read(name, deadline).record());
     }

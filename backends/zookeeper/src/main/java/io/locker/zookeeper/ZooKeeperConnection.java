@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException.Code;
@@ -53,7 +52,7 @@ final class ZooKeeperConnection implements AutoCloseable {
     private final LoginBackoff logins;
     private final AtomicLong connects = new AtomicLong();
     private volatile long silentSince;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Object lock = new Object();
     private volatile Runnable onConnected = () -> {};
     private volatile @Nullable Handle handle;
 
@@ -139,8 +138,7 @@ final class ZooKeeperConnection implements AutoCloseable {
     }
 
     private Handle currentHandle() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             if (closed) {
                 throw BackendUnavailableException.lasting("The backend is closed. address=" + address, null);
             }
@@ -157,8 +155,6 @@ final class ZooKeeperConnection implements AutoCloseable {
                 handle = new Handle(client, state, keyStore);
             }
             return handle;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -233,7 +229,7 @@ final class ZooKeeperConnection implements AutoCloseable {
     }
 
     List<String> children(String path, long deadline) {
-        if (read(List.of(Op.getChildren(path)), deadline).get(0) instanceof OpResult.GetChildrenResult found) {
+        if (read(List.of(Op.getChildren(path)), deadline).getFirst() instanceof OpResult.GetChildrenResult found) {
             return found.getChildren();
         }
         throw ZooKeeperErrors.refused(Code.NONODE, address);
@@ -248,39 +244,30 @@ final class ZooKeeperConnection implements AutoCloseable {
      * that client can connect before it is recorded.
      */
     boolean isStarted() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             return handle != null;
-        } finally {
-            lock.unlock();
         }
     }
 
     /** Closes the client in the background. The next request creates a new one. */
     void disconnect() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             if (handle != null) {
                 boolean connected = handle.state().settled.isDone();
                 handle.state().end(Code.SESSIONEXPIRED);
                 CompletableFuture<?> _ = handle.closeInBackground(connected);
                 handle = null;
             }
-        } finally {
-            lock.unlock();
         }
     }
 
     @Override
     public void close() {
         Handle last;
-        lock.lock();
-        try {
+        synchronized (lock) {
             closed = true;
             last = handle;
             handle = null;
-        } finally {
-            lock.unlock();
         }
         if (last != null) {
             boolean wasConnecting = last.state().settled.complete(Code.SESSIONEXPIRED);

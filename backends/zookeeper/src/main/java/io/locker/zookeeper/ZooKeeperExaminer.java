@@ -68,7 +68,7 @@ final class ZooKeeperExaminer {
                 new ZooKeeperVoters(address, request, checkup).examine(connection);
             }
             ZooKeeperQuotas.examine(connection, layout, checkup);
-            if (found.get(0) instanceof OpResult.ErrorResult) {
+            if (found.getFirst() instanceof OpResult.ErrorResult) {
                 checkup.reportNotSetUp();
                 rehearseCreation(connection, layout, layout.clock());
                 if (address.tls() == null) {
@@ -108,7 +108,7 @@ final class ZooKeeperExaminer {
     /** Sends {@code srvr}, the only four-letter command that ZooKeeper allows by default. */
     private static String status(HostPort server, Duration timeout) throws IOException {
 
-        int millis = (int) Math.max(1, Math.min(Integer.MAX_VALUE, timeout.toMillis()));
+        int millis = Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
         try (Socket socket = HostAddress.connect(server, millis)) {
             socket.setSoTimeout(millis);
             socket.getOutputStream().write("srvr".getBytes(US_ASCII));
@@ -160,7 +160,7 @@ final class ZooKeeperExaminer {
         List<Op> tick = List.of(Op.setData(layout.clock(), new byte[0], ZnodeLayout.ANY_VERSION));
         ZooKeeperConnection.Reply written = connection.sendIdempotent(
                 connection.deadline(), (client, reply) -> ZooKeeperConnection.multi(client, tick, reply::complete));
-        if (written.code() == Code.OK && written.results().get(0) instanceof OpResult.SetDataResult result) {
+        if (written.code() == Code.OK && written.results().getFirst() instanceof OpResult.SetDataResult result) {
             return Instant.ofEpochMilli(result.getStat().getMtime());
         }
         throw ZooKeeperErrors.refused(written.code(), connection.address());

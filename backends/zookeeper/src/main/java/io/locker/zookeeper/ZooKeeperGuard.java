@@ -108,7 +108,7 @@ public final class ZooKeeperGuard {
     private static boolean failedAtFence(KeeperException failure) {
         List<OpResult> results = failure.getResults();
         return results != null
-                && results.get(0) instanceof OpResult.ErrorResult first
+                && results.getFirst() instanceof OpResult.ErrorResult first
                 && ZooKeeperErrors.isConflict(Code.get(first.getErr()));
     }
 

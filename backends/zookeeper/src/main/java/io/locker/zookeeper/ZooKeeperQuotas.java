@@ -46,7 +46,7 @@ final class ZooKeeperQuotas {
 
     /** Returns the text of a znode; empty if the znode does not exist. */
     static String read(ZooKeeperConnection connection, String path) {
-        return connection.read(List.of(Op.getData(path)), connection.deadline()).get(0)
+        return connection.read(List.of(Op.getData(path)), connection.deadline()).getFirst()
                         instanceof OpResult.GetDataResult found
                 ? ZnodeLayout.text(found.getData())
                 : "";

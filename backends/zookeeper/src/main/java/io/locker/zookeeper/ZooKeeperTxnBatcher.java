@@ -57,7 +57,7 @@ final class ZooKeeperTxnBatcher {
         /** Returns the commit as if it had only the operations in the given range. */
         Commit part(int from, int to) {
             List<OpResult> own = new ArrayList<>(results.subList(from, to));
-            own.add(results.get(results.size() - 1));
+            own.add(results.getLast());
             return new Commit(own, List.of());
         }
 
@@ -172,7 +172,7 @@ final class ZooKeeperTxnBatcher {
 
     private static boolean clockIsMissing(List<OpResult> results) {
         return !results.isEmpty()
-                && results.get(results.size() - 1) instanceof OpResult.ErrorResult last
+                && results.getLast() instanceof OpResult.ErrorResult last
                 && last.getErr() == Code.NONODE.intValue();
     }
 
@@ -207,7 +207,7 @@ final class ZooKeeperTxnBatcher {
     private void send(List<Pending> batch, Runnable afterwards) {
         List<Op> ops = new ArrayList<>();
         batch.forEach(transaction -> ops.addAll(transaction.ops()));
-        ZooKeeper client = batch.get(0).client();
+        ZooKeeper client = batch.getFirst().client();
         List<CompletableFuture<List<OpResult>>> reads = new ArrayList<>();
         batch.forEach(transaction -> reads.add(new CompletableFuture<>()));
         sendWithTick(client, ops, reply -> {
@@ -257,7 +257,7 @@ final class ZooKeeperTxnBatcher {
                 List<OpResult> own = new ArrayList<>(
                         all.subList(from, from + transaction.ops().size()));
                 from += own.size();
-                own.add(all.get(all.size() - 1));
+                own.add(all.getLast());
                 CompletableFuture<?> _ = reads.get(i).thenAccept(found -> {
                     own.addAll(found);
                     transaction.reply().complete(new Reply(Code.OK, own));

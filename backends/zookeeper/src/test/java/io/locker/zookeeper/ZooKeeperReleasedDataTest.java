@@ -7,6 +7,7 @@ import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.locker.testsupport.compatibility.ReleasedData;
+import io.locker.testsupport.compatibility.ReleasesWith;
 import io.locker.testsupport.server.TestServers;
 import io.locker.testsupport.server.ZooKeeperLaunchConfig;
 import java.net.URLEncoder;
@@ -16,25 +17,13 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Loads the znodes that each release wrote into a server, and reads them. */
 @Tag("ci")
 class ZooKeeperReleasedDataTest {
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "54d2a9c5",
-                "691226e5",
-                "abba17b7",
-                "5f69d555",
-                "c352309e",
-                "40cde9f6",
-                "d38c6225",
-                "f2aa323e",
-                "31ed0bea"
-            })
+    @ReleasesWith("values.txt")
     void theLocksAreRead(String release) throws Exception {
         ReleasedData data = ReleasedData.named(release);
         String url = TestServers.shared(ZooKeeperLaunchConfig.PLAIN).url();

@@ -27,6 +27,7 @@ public record SpringJdbcLocks(HikariDataSource pool, DefaultLockRepository repos
               region varchar(100) not null,
               client_id char(36),
               created_date timestamp not null,
+              expired_after timestamp not null,
               constraint int_lock_pk primary key (lock_key, region))""";
 
     /** What its manual recommends for PostgreSQL. */
@@ -35,7 +36,6 @@ public record SpringJdbcLocks(HikariDataSource pool, DefaultLockRepository repos
     static SpringJdbcLocks open(String address, Optional<Duration> lease) throws SQLException {
         HikariDataSource pool = SqlConnections.pool(address);
         DefaultLockRepository repository = new DefaultLockRepository(pool);
-        lease.ifPresent(time -> repository.setTimeToLive((int) time.toMillis()));
         repository.setTransactionManager(new DataSourceTransactionManager(pool));
         if (SqlConnections.isPostgres(address)) {
             repository.setInsertQuery(repository.getInsertQuery() + NO_ERROR_IF_TAKEN);
@@ -43,7 +43,9 @@ public record SpringJdbcLocks(HikariDataSource pool, DefaultLockRepository repos
         repository.afterPropertiesSet();
         repository.afterSingletonsInstantiated();
         repository.start();
-        return new SpringJdbcLocks(pool, repository, new JdbcLockRegistry(repository));
+        JdbcLockRegistry registry = lease.map(time -> new JdbcLockRegistry(repository, time))
+                .orElseGet(() -> new JdbcLockRegistry(repository));
+        return new SpringJdbcLocks(pool, repository, registry);
     }
 
     /** Makes the table. */

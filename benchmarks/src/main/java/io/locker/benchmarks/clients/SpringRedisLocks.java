@@ -40,7 +40,7 @@ record SpringRedisLocks(LettuceConnectionFactory connections, RedisLockRegistry 
 
     private static RedisLockRegistry registry(
             LettuceConnectionFactory connections, String key, Optional<Duration> lease, RedisLockType type) {
-        RedisLockRegistry registry = lease.map(time -> new RedisLockRegistry(connections, key, time.toMillis()))
+        RedisLockRegistry registry = lease.map(time -> new RedisLockRegistry(connections, key, time))
                 .orElseGet(() -> new RedisLockRegistry(connections, key));
         registry.setRedisLockType(type);
         return registry;

@@ -1,6 +1,7 @@
 package io.locker.benchmarks.cluster;
 
 import io.locker.testkit.Await;
+import io.locker.testsupport.server.LockerNodeLaunchConfig;
 import io.locker.testsupport.server.ServerLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
@@ -35,8 +36,8 @@ public final class Cluster implements AutoCloseable {
             for (ServerLaunchConfig kind : kinds) {
                 TestServer server = TestServers.own(kind);
                 cluster.nodes.add(new Node(server, port(server)));
-                if (kind instanceof LockerLaunchConfig node) {
-                    cluster.httpUrls.add(node.httpUrl());
+                if (kind instanceof LockerNodeLaunchConfig node) {
+                    cluster.httpUrls.add("http://127.0.0.1:" + node.self().httpPort());
                 }
             }
             Node _ = cluster.leader();

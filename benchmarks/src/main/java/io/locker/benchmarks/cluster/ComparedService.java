@@ -27,8 +27,7 @@ public enum ComparedService {
                     case LOCKER -> {
                         Ports ports = Ports.free(nodes);
                         yield IntStream.range(0, nodes)
-                                .<ServerLaunchConfig>mapToObj(
-                                        i -> new LockerLaunchConfig("127.0.0.1", ports, i, javaOptions))
+                                .<ServerLaunchConfig>mapToObj(i -> LockerNodes.node("127.0.0.1", ports, i, javaOptions))
                                 .toList();
                     }
                     case ETCD -> EtcdLaunchConfig.cluster(nodes);
@@ -49,7 +48,7 @@ public enum ComparedService {
     /** Finds out whether a node leads. */
     boolean leads(Cluster.Node node) {
         return switch (this) {
-            case LOCKER -> LockerLaunchConfig.leads(node);
+            case LOCKER -> LockerNodes.leads(node);
             case ETCD -> EtcdLaunchConfig.leads(node.port());
             case ZOOKEEPER -> ZooKeeperLaunchConfig.leads(node.port());
         };

@@ -17,19 +17,14 @@ final class JavaNodeCommand {
 
     private JavaNodeCommand() {}
 
-    static Path program() {
-        return Path.of(ChildJvm.java());
-    }
-
-    static List<String> command(List<String> options, String main, List<String> arguments) {
+    /** Returns the command that starts a JVM, up to the main class. */
+    static List<String> launcher(List<String> options) {
         List<String> command = new ArrayList<>(List.of(ChildJvm.java()));
         if (options.stream().noneMatch(option -> option.startsWith("-XX:MaxRAM="))) {
             command.addAll(HEAP);
         }
         command.addAll(List.of("-cp", classPath()));
         command.addAll(options); // may have another class path
-        command.add(main);
-        command.addAll(arguments);
         return command;
     }
 
@@ -49,11 +44,5 @@ final class JavaNodeCommand {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .map(entry -> Path.of(entry).toAbsolutePath().toString())
                 .collect(Collectors.joining(File.pathSeparator));
-    }
-
-    /** The version stands in the name of the file, which is faster than to ask it. */
-    static List<String> version(Class<?> one) {
-        String file = one.getProtectionDomain().getCodeSource().getLocation().getPath();
-        return List.of("echo", file.replaceFirst(".*/[a-z-]+", ""));
     }
 }

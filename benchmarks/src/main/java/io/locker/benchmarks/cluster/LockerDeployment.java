@@ -39,7 +39,7 @@ public final class LockerDeployment implements Deployment {
         List<ServerLaunchConfig> nodes = new ArrayList<>();
         for (int node = 0; node < NODES; node++) {
             network.addProxy(node, ports.peers().get(node));
-            nodes.add(new LockerLaunchConfig(HOST, ports, node, javaOptions));
+            nodes.add(LockerNodes.node(HOST, ports, node, javaOptions));
         }
         return new LockerDeployment(Cluster.of(ComparedService.LOCKER, nodes), Optional.of(network));
     }
@@ -48,7 +48,7 @@ public final class LockerDeployment implements Deployment {
     public static LockerDeployment startWithoutProxies(List<String> javaOptions) {
         Ports ports = Ports.free(NODES);
         List<ServerLaunchConfig> nodes = IntStream.range(0, NODES)
-                .<ServerLaunchConfig>mapToObj(node -> new LockerLaunchConfig(HOST, ports, node, javaOptions))
+                .<ServerLaunchConfig>mapToObj(node -> LockerNodes.node(HOST, ports, node, javaOptions))
                 .toList();
         return new LockerDeployment(Cluster.of(ComparedService.LOCKER, nodes), Optional.empty());
     }

@@ -2,6 +2,7 @@ package io.locker.benchmarks.forgetting;
 
 import io.locker.benchmarks.clients.ComparedClient;
 import io.locker.benchmarks.clients.ComparedLock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import java.util.function.Supplier;
  */
 final class WatchedLoad implements AutoCloseable {
     private static final int CLIENTS = 4;
-    private static final long STEP_MILLIS = 100;
+    private static final long RETRY_MILLIS = 100;
 
     /**
      * The steps in one hold of each lock. Short holds meet a failover in mid-grant, and long ones outlast a restart.
@@ -29,6 +30,7 @@ final class WatchedLoad implements AutoCloseable {
 
     private static final int LANES = 4;
 
+    private final Duration step;
     private final List<ComparedClient> clients = new ArrayList<>();
     private final List<Thread> workers = new ArrayList<>();
     private final Map<String, Resource> resources = new ConcurrentHashMap<>();
@@ -51,6 +53,10 @@ final class WatchedLoad implements AutoCloseable {
 
     /** What the holders of one lock see of each other. */
     private record Resource(int steps, AtomicLong lastGrant, AtomicInteger working) {}
+
+    WatchedLoad(Duration step) {
+        this.step = step;
+    }
 
     /** Opens the clients, and starts a thread for each client and each lasting lock or lane. */
     void start(Callable<ComparedClient> open) throws Exception {
@@ -97,7 +103,7 @@ final class WatchedLoad implements AutoCloseable {
                     lock.release();
                 }
             } catch (Exception outageOrLoss) {
-                sleep(STEP_MILLIS); // a library that fails at once must not take the processor
+                sleep(RETRY_MILLIS); // a library that fails at once must not take the processor
             }
         }
     }
@@ -114,7 +120,7 @@ final class WatchedLoad implements AutoCloseable {
                 hasMetAnother = true;
                 workingTogether.incrementAndGet();
             }
-            sleep(STEP_MILLIS);
+            sleep(step.toMillis());
             resource.working.decrementAndGet();
             boolean hasSuccessor = resource.lastGrant.get() != own;
             if (!lock.isValid()) {

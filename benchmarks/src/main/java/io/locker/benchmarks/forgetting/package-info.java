@@ -1,4 +1,4 @@
-/** The part of the fault matrix in which Redis forgets grants under load. */
+/** The part of the fault matrix in which a backend forgets grants under load. */
 @NullMarked
 package io.locker.benchmarks.forgetting;
 

@@ -70,7 +70,7 @@ final class Stage implements AutoCloseable {
     /** Starts an acquire for each index, and waits until all of them wait. */
     List<CompletableFuture<Hold>> queue(IntFunction<CompletableFuture<Hold>> acquire) {
         List<CompletableFuture<Hold>> turns = each(acquire);
-        turns.forEach(turn -> ((PendingHold) turn).waiting().join());
+        turns.forEach(turn -> ((PendingHold<?>) turn).waiting().join());
         return keep(turns);
     }
 

@@ -24,7 +24,7 @@ record Libraries(List<Path> entries) {
             "grpc-(api|context|core|protobuf|stub|util)|proto-google|protobuf|guava|failureaccess|gson|perfmark";
     private static final String NETTY = "netty-(buffer|codec|common|handler|resolver|transport(?!.*epoll))|slf4j";
     private static final String REACTOR = "reactor|reactive-streams";
-    private static final String SPRING = "spring-(aop|beans|context|core|expression|jcl|messaging|retry|tx)"
+    private static final String SPRING = "spring-(aop|beans|context|core|expression|messaging|tx)|commons-logging"
             + "|spring-integration-core|micrometer|slf4j|" + REACTOR;
     private static final String AWS = "dynamodb|aws|sdk-core|auth|checksums|endpoints|eventstream|http-auth|http-client"
             + "|identity|json-utils|metrics-spi|profiles|protocol-core|regions|retries|third-party|utils"

@@ -12,7 +12,7 @@ import org.springframework.integration.support.leader.LockRegistryLeaderInitiato
 import org.springframework.integration.support.locks.LockRegistry;
 
 /** Code with a registry of Spring Integration, and code that takes both locks. */
-record FromSpring(LockRegistry registry, Locker locker) {
+record FromSpring(LockRegistry<?> registry, Locker locker) {
 
     void before(Runnable work) {
         Lock lock = registry.obtain("orders:42");
@@ -39,7 +39,7 @@ record FromSpring(LockRegistry registry, Locker locker) {
 
     LockRegistryLeaderInitiator election(Candidate candidate) {
         Map<Object, Lock> views = new ConcurrentHashMap<>(); // a view for each name, made once and kept
-        LockRegistry locks = role -> views.computeIfAbsent(
+        LockRegistry<Lock> locks = role -> views.computeIfAbsent(
                 role, name -> locker.lock("leader/" + name).asJucLock());
         return new LockRegistryLeaderInitiator(locks, candidate);
     }

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code .ci/check} on this project's list of modules, with shell scripts in place of Maven and all tools. */
 @EnabledOnOs(OS.LINUX)
@@ -34,6 +36,7 @@ final class CheckScriptTest {
     void createCheckout() throws IOException {
         Programs.need("flock", "flock");
         script(".ci/check", Files.readString(Path.of("../../.ci/check")));
+        script(".ci/queue", Files.readString(Path.of("../../.ci/queue")));
         script("tests/linkage/check", "true");
         script(".ci/watchdog", "shift; exec \"$@\"");
         script("mvnw", "echo \"$*\" >>\"$CALLS\"; eval \"$MAVEN\"");
@@ -87,6 +90,27 @@ final class CheckScriptTest {
         assertThat(result.exitCode()).isEqualTo(1);
         assertThat(result.output()).containsPattern("tests:cli +FAILED").containsPattern("tests:ui +passed");
         assertThat(root.resolve(".ci/target/check/passed")).doesNotExist();
+    }
+
+    @Test
+    void aSecondRunOnOneCommitRepeatsOnlyWhatHasFailed() throws IOException {
+        script("bin/git", "[ $1 = status ] || echo 4711");
+        check("", CLI_FAILS);
+        Files.delete(root.resolve("calls"));
+
+        assertThat(check("", "").requireSuccess()).containsPattern("tests:ui +passed +before");
+        assertThat(calls()).contains("-pl cli ").doesNotContain("-pl ui ");
+        assertThat(root.resolve(".ci/target/check/passed")).hasContent("4711");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[ $1 = status ] || echo 4712", "[ $1 = status ] && echo '?? New.java' || echo 4711"})
+    void anotherCommitOrAnUncommittedFileRunsEachStepAgain(String git) throws IOException {
+        script("bin/git", "[ $1 = status ] || echo 4711");
+        check("", "").requireSuccess();
+        script("bin/git", git);
+
+        assertThat(check("", "").requireSuccess()).doesNotContain("before");
     }
 
     @Test

@@ -40,6 +40,7 @@ final class FullTierScriptTest {
         Files.createDirectory(root.resolve(".ci"));
         Files.writeString(root.resolve("pom.xml"), "<module>core</module>\n");
         script(".ci/full", Files.readString(Path.of("../../.ci/full")));
+        script(".ci/queue", Files.readString(Path.of("../../.ci/queue")));
         script(".ci/provision", "");
         script(".ci/jvm.config", "");
         script("mvnw", "case $* in *' test') eval \"$TESTS\" ;; esac");

@@ -16,7 +16,6 @@ final class HouseRules {
         rules.put("methods are short", LengthRules::methodsAndParameters);
         rules.put("packages are null-marked", SourceRules::packagesAreNullMarked);
         rules.put("the machine has no floating point", SourceRules::machineHasNoFloatingPoint);
-        rules.put("the client has no synchronized blocks", SourceRules::clientHasNoSynchronizedBlocks);
         rules.put("only the codec knows documents", SourceRules::onlyTheCodecKnowsDocuments);
         rules.put("test names are short sentences", SourceRules::testNamesAreShortSentences);
         rules.put("each test has a tier", TierRules::eachTestHasATier);

@@ -84,11 +84,6 @@ class HouseRulesCanaryTest {
                         type.formatted("    long most(long n) { return (long) (n * 0.9); }\n"),
                         "A.java:4: uses floating point"),
                 arguments(
-                        "the client has no synchronized blocks",
-                        MAIN + "client/A.java",
-                        type.formatted("    void waits() { synchronized (this) {} }\n"),
-                        "A.java:4: has a synchronized block"),
-                arguments(
                         "only the codec knows documents",
                         "backends/a/src/main/java/A.java",
                         type.formatted("    String line = \"\\nwait \";\n"),

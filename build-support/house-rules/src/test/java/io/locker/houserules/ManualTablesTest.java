@@ -169,11 +169,12 @@ final class ManualTablesTest {
     @Test
     void theFrameworksAreThoseOfThePoms() throws IOException {
         ManualTable table = ManualTable.inVersions("frameworks", "Framework or library", "Version");
-        table.row("Spring Boot", version("integrations", "boot"));
-        table.row("Spring Boot, for some of the tests", version("integrations", "newest-boot"));
-        table.row("Quarkus", version("integrations/quarkus", "quarkus"));
+        table.row("Spring Boot", version("integrations", "newest-boot"));
+        table.row("Spring Boot, the oldest", version("integrations", "boot"));
+        table.row("Quarkus", version("integrations/quarkus", "newest-quarkus"));
+        table.row("Quarkus, the oldest", version("integrations/quarkus", "quarkus"));
         table.row("Kotlin", version("integrations", "kotlin"));
-        table.row("Micrometer", version("integrations", "micrometer"));
+        table.row("Micrometer, the oldest", version("integrations", "micrometer"));
         table.row("ShedLock", version("integrations", "shedlock"));
         table.check();
     }

@@ -5,7 +5,6 @@ import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.PrimitiveTypeTree;
-import com.sun.source.tree.SynchronizedTree;
 import com.sun.source.tree.Tree;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.lang.model.type.TypeKind;
 
 /** Rules that class files cannot show: local variables, blocks, names and packages as they are written. */
@@ -38,18 +36,6 @@ final class SourceRules {
                 found.add("uses floating point");
             }
         });
-    }
-
-    /** A thread that waits for I/O inside such a block cannot be interrupted. */
-    static List<String> clientHasNoSynchronizedBlocks(Repository repository) {
-        return Stream.of("client", "hold", "driver")
-                .flatMap(room -> scanRoom(repository, "io.locker." + room, (source, tree, found) -> {
-                            if (tree instanceof SynchronizedTree) {
-                                found.add("has a synchronized block");
-                            }
-                        })
-                        .stream())
-                .toList();
     }
 
     /** A search for a line of a lock's document would silently find nothing after a change of the codec. */

@@ -17,7 +17,7 @@ final class CommandExamples {
                     "locker run",
                     List.of(
                             "locker run --wait 10s --purpose nightly backup -- ./backup.sh",
-                            "locker run --once-per 20h report -- ./report.sh --all")),
+                            "locker run --at redis://db --once-per 20h report -- ./report.sh --all")),
             entry("locker ls", List.of("locker ls orders/")),
             entry("locker show", List.of("locker show --json orders/42")),
             entry("locker wait", List.of("locker wait --timeout 5m backup")),

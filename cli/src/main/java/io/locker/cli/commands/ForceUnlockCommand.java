@@ -55,6 +55,9 @@ final class ForceUnlockCommand implements Callable<Integer> {
         if (reason.isBlank()) {
             throw CommandException.usage("--reason must not be blank.");
         }
+        if (reason.chars().anyMatch(Character::isISOControl)) {
+            throw CommandException.usage("--reason must be one line, without control characters.");
+        }
         FencingToken expected = token == null ? null : parseToken(token);
         if (where.reportMissingStore()) {
             return ExitCode.OK;

@@ -62,7 +62,7 @@ final class JobOutput {
         } else if (state == JobState.OVERDUE) {
             parts.add("overdue: " + history.whyOverdue(Durations::describe));
         } else if (state != JobState.RUNNING) {
-            parts.add(result(history.runs().get(0)));
+            parts.add(result(history.runs().getFirst()));
         }
         history.running().stream().findFirst().ifPresent(oldest -> {
             int others = history.running().size() - 1;

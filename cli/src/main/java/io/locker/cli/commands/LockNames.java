@@ -27,7 +27,7 @@ final class LockNames {
         List<LockName> page = locker.names(prefix, after, PAGE);
         while (!page.isEmpty()) {
             page.forEach(name -> action.accept(name.value()));
-            after = page.get(page.size() - 1).value();
+            after = page.getLast().value();
             page = page.size() < PAGE ? List.of() : locker.names(prefix, after, PAGE);
         }
     }

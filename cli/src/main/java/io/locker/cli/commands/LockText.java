@@ -38,7 +38,7 @@ final class LockText {
             line.append("free");
         } else {
             line.append(HolderText.heldBy(info.holders()));
-            line.append(", token ").append(info.holders().get(0).token()).append(holderLiveness(status));
+            line.append(", token ").append(info.holders().getFirst().token()).append(holderLiveness(status));
         }
         if (!info.waiters().isEmpty()) {
             line.append(", ").append(info.waiters().size()).append(" waiting");

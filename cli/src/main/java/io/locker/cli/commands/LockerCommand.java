@@ -96,7 +96,7 @@ public final class LockerCommand implements Callable<Integer> {
         List<String> unmatched = failure instanceof UnmatchedArgumentException unknown
                 ? unknown.getUnmatched()
                 : command.getUnmatchedArguments();
-        String word = unmatched.isEmpty() ? "" : ArgumentRedactor.withoutValue(unmatched.get(0));
+        String word = unmatched.isEmpty() ? "" : ArgumentRedactor.withoutValue(unmatched.getFirst());
         if (word.startsWith("-") && isOptionOfASubcommand(command, word)) {
             return "An option must follow its command, as in: " + name + " COMMAND " + word + ". option=" + word + help;
         }

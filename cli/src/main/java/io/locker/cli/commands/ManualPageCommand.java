@@ -6,7 +6,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
-import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -29,12 +28,15 @@ final class ManualPageCommand implements Callable<Integer> {
                             .getHelp()
                             .synopsis(0));
             print(".PP", spec.usageMessage().description());
-            spec.positionalParameters().forEach(parameter -> printItem(parameter.paramLabel(), parameter));
+            spec.positionalParameters()
+                    .forEach(parameter ->
+                            printItem(parameter.paramLabel(), parameter.hidden(), parameter.description()));
             for (OptionSpec option : spec.options()) {
                 if (!option.usageHelp()) {
                     printItem(
                             option.longestName() + (option.arity().max() == 0 ? "" : " " + option.paramLabel()),
-                            option);
+                            option.hidden(),
+                            option.description());
                 }
             }
             CommandExamples.of(spec).forEach(example -> print(".PP", "Example:", example));
@@ -42,10 +44,11 @@ final class ManualPageCommand implements Callable<Integer> {
         }
     }
 
-    private static void printItem(String label, ArgSpec argument) {
-        if (!argument.hidden()) {
+    /** Takes no {@code ArgSpec}, because the JVM would then load picocli for every command, to verify this class. */
+    private static void printItem(String label, boolean hidden, String[] description) {
+        if (!hidden) {
             print(".TP\n.B", label);
-            Terminal.out().println(textLine(argument.description()));
+            Terminal.out().println(textLine(description));
         }
     }
 

@@ -39,7 +39,7 @@ final class ShowCommand implements Callable<Integer> {
             return LockChanges.unused(lock);
         }
         try (Locker locker = where.open()) {
-            return locker.statusOf(List.of(lock)).get(0);
+            return locker.statusOf(List.of(lock)).getFirst();
         }
     }
 }

@@ -12,6 +12,7 @@ import io.locker.cli.support.CommandException;
 import io.locker.cli.support.Durations;
 import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.WaitAndRetryPolicy;
+import io.locker.internal.store.PausableLock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +48,6 @@ final class WaitCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         String checked = LockNames.checked(name);
         Duration longest = timeout == null ? null : Durations.parse("--timeout", timeout);
-        long start = System.nanoTime();
         WaitAndRetryPolicy retryDeadline = new WaitAndRetryPolicy(longest, false);
         Optional<Locker> opened = retryDeadline.openUntilDeadline(
                 () -> where.reportMissingStore() ? Optional.empty() : Optional.of(where.open()),
@@ -57,19 +57,38 @@ final class WaitCommand implements Callable<Integer> {
         }
         try (Locker locker = opened.get()) {
             DistributedLock lock = locker.lock(checked);
-            LockInfo info = retryDeadline.retryUntilDeadline(lock::inspect, WaitCommand::pauseUntil);
-            while (!info.isFree() && !isKeptUnused(lock, info)) {
-                if (longest != null && System.nanoTime() - start >= longest.toNanos()) {
-                    if (isHeldOnlyByTheDead(locker, lock.name())) {
-                        break;
-                    }
-                    throw new CommandException(ExitCode.BUSY, "The lock is still held. " + info.explain());
-                }
-                TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-                info = retryDeadline.retryUntilDeadline(lock::inspect, WaitCommand::pauseUntil);
-            }
+            do {
+                awaitFree(locker, lock, retryDeadline);
+            } while (sitOutPause(lock, retryDeadline));
         }
         return ExitCode.OK;
+    }
+
+    private static void awaitFree(Locker locker, DistributedLock lock, WaitAndRetryPolicy retryDeadline)
+            throws InterruptedException {
+        LockInfo info = retryDeadline.retryUntilDeadline(lock::inspect, WaitCommand::pauseUntil);
+        while (!info.isFree() && !isKeptUnused(lock, info)) {
+            Long end = retryDeadline.end();
+            if (end != null && System.nanoTime() - end >= 0) {
+                if (isHeldOnlyByTheDead(locker, lock.name())) {
+                    return;
+                }
+                throw new CommandException(ExitCode.BUSY, "The lock is still held. " + info.explain());
+            }
+            TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+            info = retryDeadline.retryUntilDeadline(lock::inspect, WaitCommand::pauseUntil);
+        }
+    }
+
+    /** Returns whether there was a pause, during which a lock looks free although a forgotten holder may work. */
+    private static boolean sitOutPause(DistributedLock lock, WaitAndRetryPolicy retryDeadline)
+            throws InterruptedException {
+        Duration pause =
+                retryDeadline.retryUntilDeadline(() -> PausableLock.remainingPauseOf(lock), WaitCommand::pauseUntil);
+        if (pause.isPositive()) {
+            pauseUntil(retryDeadline.postponeFor(pause));
+        }
+        return pause.isPositive();
     }
 
     /** May outlast the timeout, because otherwise no series of short waits would ever find a holder dead. */

@@ -43,7 +43,7 @@ final class ActDirector implements AutoCloseable {
 
     /** Starts the processes of those who take part. */
     void start(List<Act> acts) throws IOException {
-        List<String> names = new ArrayList<>(acts.get(acts.size() - 1).people());
+        List<String> names = new ArrayList<>(acts.getLast().people());
         if (acts.contains(Act.MERGING)) {
             names.add(Act.GUEST);
         }
@@ -70,14 +70,14 @@ final class ActDirector implements AutoCloseable {
     }
 
     private void withoutLock(Act act) throws InterruptedException {
-        CompletableFuture<Void> alice = people.get(0).perform(act, prefix, 5);
+        CompletableFuture<Void> alice = people.getFirst().perform(act, prefix, 5);
         await(people.get(1).perform(act, prefix, 5));
         await(alice);
     }
 
     /** Freezes the sleeper before the others start, so that it cannot block them within the backend. */
     private void withSleep(Act act) throws InterruptedException {
-        PersonProcessHandle sleeper = people.get(0);
+        PersonProcessHandle sleeper = people.getFirst();
         CompletableFuture<Void> asleep = sleeper.fallAsleep();
         CompletableFuture<Void> late = sleeper.perform(act, prefix + act, 1);
         await(asleep);
@@ -89,7 +89,7 @@ final class ActDirector implements AutoCloseable {
     /** The guest has the lock until all the others wait for it. */
     private void together(Act act) throws InterruptedException {
         String name = prefix + act;
-        PersonProcessHandle guest = people.get(people.size() - 1);
+        PersonProcessHandle guest = people.getLast();
         CompletableFuture<Void> busy = guest.stay();
         CompletableFuture<Void> _ = guest.perform(Act.LEASE, name, 1);
         await(busy);

@@ -27,7 +27,7 @@ record ActOutcome(String text, boolean expected, boolean good) {
     static ActOutcome of(List<DemoEvent> events) {
         TokenNumbering tokens = new TokenNumbering();
         events.forEach(tokens::see);
-        ActOutcome found = switch (events.get(0).act()) {
+        ActOutcome found = switch (events.getFirst().act()) {
             case NO_LOCK -> new ActOutcome(damage(events), damaged(events) > 0);
             case LEASE -> overwritten(events, tokens);
             case TOKEN -> refused(events, tokens);

@@ -119,7 +119,7 @@ final class EventFile implements DemoEventDisplay {
 
     /** Each act has a beginning, and time does not go back in it. */
     private static void checkOrder(List<DemoEvent> events) {
-        DemoEvent now = events.get(events.size() - 1);
+        DemoEvent now = events.getLast();
         DemoEvent before = events.size() == 1 ? null : events.get(events.size() - 2);
         boolean begins = now.kind() == Kind.BEGAN;
         boolean goesOn = before != null

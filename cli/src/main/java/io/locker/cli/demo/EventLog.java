@@ -45,7 +45,7 @@ final class EventLog {
 
     /** Reports the current time to the displays while nothing happens. */
     synchronized void tick() {
-        if (!ofAct.isEmpty() && ofAct.get(ofAct.size() - 1).kind() != Kind.ENDED) {
+        if (!ofAct.isEmpty() && ofAct.getLast().kind() != Kind.ENDED) {
             audience.passTo(now());
         }
     }

@@ -98,7 +98,7 @@ public final class SampleActivity {
         for (String name : WEB) {
             client(name).lock("catalog").shared().acquire(purpose("browse"));
         }
-        var unusedWriter = client(BATCH).lock("catalog").acquireAsync(purpose("reindex"));
+        var _ = client(BATCH).lock("catalog").acquireAsync(purpose("reindex"));
         for (String name : WORKERS) {
             client(name).semaphore("exports", 4).acquire(1, purpose("CSV export"));
         }

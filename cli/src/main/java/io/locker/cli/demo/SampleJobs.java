@@ -25,7 +25,7 @@ final class SampleJobs {
     /** Records a job in each state. The client is running one of them. */
     static void record(Locker client) throws InterruptedException {
         Hold backup = client.lock("backup").acquire(AcquireOptions.defaults().purpose("pg_dump"));
-        String holder = client.lock("backup").inspect().holders().get(0).holder();
+        String holder = client.lock("backup").inspect().holders().getFirst().holder();
         store(
                 client,
                 history("backup", DAY, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0)

@@ -27,7 +27,7 @@ final class SvgTimeline {
             ActDrawing drawing = new ActDrawing(ofAct, top, WIDTH);
             drawing.draw(acts);
             top += drawing.height();
-            Act act = ofAct.get(0).act();
+            Act act = ofAct.getFirst().act();
             told.append("Act ")
                     .append(act.number())
                     .append(", ")
@@ -56,7 +56,7 @@ final class SvgTimeline {
             if (event.kind() == Kind.BEGAN) {
                 acts.add(new ArrayList<>());
             }
-            acts.get(acts.size() - 1).add(event);
+            acts.getLast().add(event);
         }
         return acts;
     }
@@ -83,10 +83,10 @@ final class SvgTimeline {
 
         ActDrawing(List<DemoEvent> events, int top, int width) {
             this.events = events;
-            act = events.get(0).act();
+            act = events.getFirst().act();
             this.top = top;
             right = width - 10;
-            lasts = Math.max(1, events.get(events.size() - 1).atMillis());
+            lasts = Math.max(1, events.getLast().atMillis());
             events.forEach(tokens::see);
         }
 

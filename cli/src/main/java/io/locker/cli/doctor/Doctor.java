@@ -7,6 +7,8 @@ import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.FailureReporter;
 import io.locker.cli.support.WaitAndRetryPolicy;
 import io.locker.internal.setup.NotSetUp;
+import io.locker.internal.store.PausableLock;
+import io.locker.internal.store.PauseReport;
 import io.locker.internal.text.UnusableFileException;
 import io.locker.spi.BackendUri;
 import io.locker.spi.Check;
@@ -75,9 +77,7 @@ public final class Doctor {
                         List.of(Check.RIGHTS, Check.ACQUIRE, Check.HAND_OVER),
                         "No lock was tried, because a write to a replica can stop its replication.");
             } else if (hasFinding(Check.ACQUIRE)) {
-                fillIn(
-                        List.of(Check.RIGHTS, Check.HAND_OVER),
-                        "No lock was tried, because the backend grants none now.");
+                skipTrials();
             } else {
                 runTrials(scratchName, mayCreate);
             }
@@ -88,6 +88,10 @@ public final class Doctor {
         }
         return new DoctorReport(
                 CliLockerFactory.displayAddress(at), CliLockerFactory.address(at), checkup, failureCode);
+    }
+
+    private void skipTrials() {
+        fillIn(List.of(Check.RIGHTS, Check.HAND_OVER), "No lock was tried, because the backend grants none now.");
     }
 
     private void runTrials(String scratchName, boolean mayCreate) throws InterruptedException {
@@ -101,7 +105,9 @@ public final class Doctor {
                     List.of(Check.CONNECTION, Check.RIGHTS, Check.ACQUIRE, Check.HAND_OVER),
                     "Locker has not been used at this address; add --create to set it up and try a lock.");
         }
-        tryEachHost(scratchName, mayCreate);
+        if (!hasFinding(Check.ACQUIRE)) {
+            tryEachHost(scratchName, mayCreate);
+        }
     }
 
     /** Returns the results of the last run. */
@@ -187,8 +193,14 @@ public final class Doctor {
         try (Locker first = retry(() -> open(mayCreate));
                 Locker second = retry(() -> open(mayCreate))) {
             reportOpened();
-            LockTrial trial = new LockTrial(name, checkup);
             running = Check.ACQUIRE;
+            Duration pause = PausableLock.remainingPauseOf(first.lock(name));
+            if (pause.isPositive()) {
+                PauseReport.reportRunning(checkup, "The backend", pause);
+                skipTrials();
+                return;
+            }
+            LockTrial trial = new LockTrial(name, checkup);
             trial.measureAcquire(first);
             running = Check.HAND_OVER;
             trial.measureHandOver(first, second);

@@ -77,7 +77,7 @@ final class HostTrial implements AutoCloseable {
             addresses.forEach((host, address) -> {
                 try {
                     clients.add(opener.apply(address));
-                    tryThrough(host, clients.get(clients.size() - 1));
+                    tryThrough(host, clients.getLast());
                 } catch (LockException e) {
                     noteFailure(host, e);
                 }

@@ -33,7 +33,7 @@ final class Remedy {
             return "Correct the host's name, or make it known to this machine's name service.";
         }
         // Some clients wrap any failure to connect in this exception.
-        if (causes.get(causes.size() - 1) instanceof ConnectException) {
+        if (causes.getLast() instanceof ConnectException) {
             return "Start the server, or correct the host and the port.";
         }
         Matcher advice = ADVICE.matcher(String.valueOf(failure.getMessage()));

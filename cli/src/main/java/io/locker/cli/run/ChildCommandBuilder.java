@@ -20,7 +20,7 @@ final class ChildCommandBuilder {
      * @throws CommandException if there is no such command, or it was to die with this process and cannot
      */
     static List<String> prepare(RunOptions options, Executables executables) {
-        String command = options.command().get(0);
+        String command = options.command().getFirst();
         executables.check(command);
         Watchdog.requireIfDemanded(options.care().dieWithParent(), Watchdog.programs());
         List<String> words = new ArrayList<>(withSignals(executables, Long.getLong("locker.caller.ignored", 0)));

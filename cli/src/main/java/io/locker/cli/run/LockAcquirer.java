@@ -17,6 +17,7 @@ import io.locker.cli.support.CommandException;
 import io.locker.cli.support.WaitAndRetryPolicy;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.failure.Causes;
+import io.locker.internal.failure.GrantsPaused;
 import io.locker.ui.jobs.RunPurpose;
 import java.time.Duration;
 import java.util.Objects;
@@ -44,6 +45,7 @@ final class LockAcquirer {
     private final WaitAndRetryPolicy retryDeadline;
     private final WaitProgress line;
     private boolean isInLine;
+    private boolean isListening;
 
     LockAcquirer(
             LockOrSemaphore target,
@@ -65,6 +67,17 @@ final class LockAcquirer {
      * @throws LockException if the backend failed or refused
      */
     Hold take(SignalListener signals) throws InterruptedException {
+        while (true) {
+            try {
+                return takeUnlessPaused(signals);
+            } catch (BackendUnavailableException failure) {
+                Duration pause = GrantsPaused.remainingAt(failure).orElseThrow(() -> failure);
+                SignalListener.pauseUntil(retryDeadline.postponeFor(pause), events);
+            }
+        }
+    }
+
+    private Hold takeUnlessPaused(SignalListener signals) throws InterruptedException {
         try {
             Hold hold = acquireIfFree();
             signals.attend();
@@ -84,6 +97,7 @@ final class LockAcquirer {
             if (isOver() || !WaitAndRetryPolicy.mayPass(away)) {
                 throw away;
             }
+            GrantsPaused.remainingAt(away).ifPresent(retryDeadline::postponeFor);
             return waitInLine();
         }
     }
@@ -122,8 +136,11 @@ final class LockAcquirer {
     }
 
     private Hold waitInLine() throws InterruptedException {
-        QuitSignalListener.begin(events);
-        target.onRetry(failure -> events.add(new RunEvent.Retrying(failure)));
+        if (!isListening) {
+            isListening = true;
+            QuitSignalListener.begin(events);
+            target.onRetry(failure -> events.add(new RunEvent.Retrying(failure)));
+        }
         Thread looking = DaemonThreads.start("locker-look", this::keepLooking);
         try {
             return waitAgainAndAgain();
@@ -185,21 +202,25 @@ final class LockAcquirer {
             RunEvent next = end == null
                     ? events.take()
                     : events.poll(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
-            if (next == null && turn.cancel(true)) {
-                events.removeIf(NotGranted.class::isInstance);
-                return lastLook();
-            } else if (next instanceof Granted granted) {
-                return granted.hold();
-            } else if (next instanceof NotGranted refused) {
-                throw failure(refused.why());
-            } else if (next instanceof Signalled signal) {
-                SignalListener.endSoon(signal);
-                turn.cancel(true);
-                throw SignalListener.endedBy(signal);
-            } else if (next instanceof RunEvent.Retrying retry) {
-                reportRetry(retry.failure());
-            } else if (next instanceof Seen seen) {
-                line.show(seen.info());
+            switch (next) {
+                case null -> {
+                    if (turn.cancel(true)) {
+                        events.removeIf(NotGranted.class::isInstance);
+                        return lastLook();
+                    }
+                }
+                case Granted(Hold hold) -> {
+                    return hold;
+                }
+                case NotGranted(Throwable why) -> throw failure(why);
+                case Signalled signal -> {
+                    SignalListener.endSoon(signal);
+                    turn.cancel(true);
+                    throw SignalListener.endedBy(signal);
+                }
+                case RunEvent.Retrying retry -> reportRetry(retry.failure());
+                case Seen seen -> line.show(seen.info());
+                case RunEvent.SessionsChecked _, RunEvent.InDanger _, RunEvent.Lost _, RunEvent.Ended _ -> {}
             }
         }
     }

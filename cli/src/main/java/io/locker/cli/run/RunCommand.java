@@ -52,10 +52,11 @@ public final class RunCommand {
     }
 
     private int run() throws InterruptedException {
+        requireAddressIfShared();
         RunWarnings.checkCommandLine(options);
         Executables executables = new Executables();
         try {
-            executables.check(options.command().get(0));
+            executables.check(options.command().getFirst());
         } catch (CommandException cannotStart) {
             RunRecorder.recordNotStarted(options, cannotStart.exitCode());
             throw cannotStart;
@@ -69,6 +70,26 @@ public final class RunCommand {
                 () -> CliLockerFactory.open(options.place(), options.claim().lease()),
                 end -> SignalListener.pauseUntil(end, events))) {
             return runWith(locker, preloader, retryDeadline, signals);
+        }
+    }
+
+    /**
+     * These runs are meant to exclude other users or machines, which the default store does not. They often lack their
+     * address by accident, because neither cron nor {@code sudo} passes {@code LOCKER_AT} on.
+     */
+    private void requireAddressIfShared() {
+        if (CliLockerFactory.hasAddress(options.place())) {
+            return;
+        }
+        String advice = "; name a shared backend with --at, or write --at file: for this user's own store. name="
+                + options.name();
+        if (options.claim().oncePer() != null) {
+            throw CommandException.usage(
+                    "--once-per needs an address, because the default store excludes no other machine" + advice);
+        }
+        if (options.name().value().startsWith("/")) {
+            throw CommandException.usage("A name that is an absolute path needs an address, because it locks no file,"
+                    + " and the default store excludes no other user" + advice);
         }
     }
 

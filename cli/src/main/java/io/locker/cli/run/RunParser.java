@@ -90,7 +90,9 @@ final class RunParser {
 
     /** A name that looks like an option stands between two separators: {@code -- -name -- command}. */
     private static boolean isEscapedName(List<String> rest) {
-        return rest.size() >= 2 && rest.get(0).startsWith("-") && rest.get(1).equals("--");
+        return rest.size() >= 2
+                && rest.getFirst().startsWith("-")
+                && rest.get(1).equals("--");
     }
 
     private static LockName lockName(String name) {

@@ -23,8 +23,8 @@ final class RunWarnings {
             }
         }
         String name = options.name().value();
-        boolean looksLikeFile = name.startsWith("/") || name.startsWith("./") || name.endsWith(".lock");
-        if (looksLikeFile && Terminal.isTerminal() && CliLockerFactory.isDefaultStore(options.place())) {
+        boolean looksLikeFile = name.startsWith("./") || name.endsWith(".lock");
+        if (looksLikeFile && Terminal.isTerminal() && !CliLockerFactory.hasAddress(options.place())) {
             Terminal.say("A lock's name is not a file, and the default store belongs to this user alone; to exclude"
                     + " other users, give all of them the same --at. name=" + name);
         }

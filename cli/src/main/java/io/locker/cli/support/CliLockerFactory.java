@@ -268,6 +268,11 @@ public final class CliLockerFactory {
         return set == null ? DEFAULT_ADDRESS : set;
     }
 
+    /** Returns whether the user has named a backend, in the argument or in {@code LOCKER_AT}. */
+    public static boolean hasAddress(@Nullable String at) {
+        return at != null || System.getenv("LOCKER_AT") != null;
+    }
+
     /** Returns the name by which other clients know this process: its host and id, such as {@code web-2:811}. */
     public static String holder() {
         return host() + ":" + processId();

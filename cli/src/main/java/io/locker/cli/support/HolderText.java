@@ -33,7 +33,7 @@ public final class HolderText {
         if (holders.isEmpty()) {
             return "not held";
         }
-        LockInfo.Holder first = holders.get(0);
+        LockInfo.Holder first = holders.getFirst();
         StringBuilder text = new StringBuilder(first.isKept() ? "kept by " : "held by ")
                 .append(who(first.holder(), first.purpose()));
         if (holders.size() > 1) {

@@ -1,6 +1,7 @@
 package io.locker.cli.support;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.DurationText;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.credentials.CredentialsDelayed;
@@ -15,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * The policy for how long a command waits for a lock or for the backend. The backend may be restarting, electing a
  * leader, or overloaded by jobs that all start on the hour.
  *
- * <p>A command can exceed {@code --wait} while it fetches credentials, on a slow start, and on some backends if the
- * holder is dead.
+ * <p>A command can exceed {@code --wait} while it fetches credentials, on a slow start, during a pause of grants, and
+ * on some backends if the holder is dead.
  *
  * <p>With neither {@code --wait} nor {@code --no-wait}, a command retries a refused connection for 5 s, and a
  * connection that times out for 9 s.
@@ -49,6 +50,8 @@ public final class WaitAndRetryPolicy {
     private final boolean isQuiet;
     private final LongSupplier processorWait;
     private long quietUntil = start;
+    private long waitBegins = start;
+    private boolean hasToldOfPause;
 
     /** Creates a policy whose wait starts now, and has no limit if that is null. A quiet one reports no progress. */
     public WaitAndRetryPolicy(@Nullable Duration longest, boolean isQuiet) {
@@ -70,7 +73,24 @@ public final class WaitAndRetryPolicy {
 
     /** Returns the deadline of the wait, on the clock of {@link System#nanoTime()}; null if it has none. */
     public @Nullable Long end() {
-        return longest == null ? null : start + longest.toNanos();
+        return longest == null ? null : waitBegins + longest.toNanos();
+    }
+
+    /**
+     * Lets the wait begin when a pause of grants ends, because its limit concerns other holders. Tells the user once.
+     *
+     * @return the end of the pause, on the clock of {@link System#nanoTime()}
+     */
+    public long postponeFor(Duration pause) {
+        if (!isQuiet && !hasToldOfPause) {
+            hasToldOfPause = true;
+            Terminal.say("The backend grants no lock for now, because a failover or a restart may have made it forget"
+                    + " holders; waiting until that pause ends. remaining="
+                    + DurationText.of(
+                            Duration.ofSeconds(pause.plusNanos(999_999_999).toSeconds())));
+        }
+        waitBegins = System.nanoTime() + pause.toNanos();
+        return waitBegins;
     }
 
     /**

@@ -171,7 +171,7 @@ public final class TopFrame {
                 "such name",
                 wait -> "UNCLEAR: " + HolderText.who(wait.client(), "")
                         + " waits for " + count(wait.locks().size(), "lock") + " held under the same name, such as "
-                        + wait.locks().get(0)
+                        + wait.locks().getFirst()
                         + ". A deadlock among the threads or clients of one name looks like this.");
     }
 
@@ -242,7 +242,7 @@ public final class TopFrame {
                 SafeText.of(lock.name().value()),
                 lock.waiters().isEmpty() ? "-" : Integer.toString(lock.waiters().size()),
                 lock.longestWait().map(this::time).orElse("-"),
-                lock.holders().isEmpty() ? "-" : time(lock.holders().get(0).since()),
+                lock.holders().isEmpty() ? "-" : time(lock.holders().getFirst().since()),
                 notes(lock) + holders(lock));
     }
 
@@ -261,7 +261,7 @@ public final class TopFrame {
         if (lock.holders().isEmpty()) {
             return "free";
         }
-        ObservedLock.Holder first = lock.holders().get(0);
+        ObservedLock.Holder first = lock.holders().getFirst();
         String liveness = first.who().liveness() == Liveness.UNKNOWN ? ", liveness unknown" : "";
         return HolderText.who(first.who().client().name(), first.who().purpose())
                 + (first.released() ? ", released" : liveness)
@@ -278,7 +278,7 @@ public final class TopFrame {
 
     /** On a narrow screen, the names leave some room for the last column, which has the holder. */
     private static List<String> table(List<List<String>> rows, int columns) {
-        int[] widths = IntStream.range(0, rows.get(0).size())
+        int[] widths = IntStream.range(0, rows.getFirst().size())
                 .map(column -> rows.stream()
                         .mapToInt(row -> TextWidth.of(row.get(column)))
                         .max()
@@ -291,7 +291,7 @@ public final class TopFrame {
         for (List<String> row : rows) {
             StringBuilder line = new StringBuilder();
             for (int column = 0; column < widths.length; column++) {
-                String cell = column == 0 ? TextWidth.cutMiddle(row.get(0), nameRoom) : row.get(column);
+                String cell = column == 0 ? TextWidth.cutMiddle(row.getFirst(), nameRoom) : row.get(column);
                 line.append(TextWidth.pad(cell, widths[column])).append("  ");
             }
             lines.add(line.toString().stripTrailing());

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
@@ -34,7 +33,7 @@ public final class TopScreen implements AutoCloseable {
     private final long pid = ProcessHandle.current().pid();
     private final Semaphore redraw = new Semaphore(0);
     private final Semaphore continued = new Semaphore(0);
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     // Guarded by the mutex.
     private final Tty tty = new Tty();
@@ -72,25 +71,19 @@ public final class TopScreen implements AutoCloseable {
         String text = frame.apply(size.rows(), size.columns() - 1).stream()
                 .map(line -> CSI + "2K" + line)
                 .collect(Collectors.joining("\n", CSI + "H", CSI + "J"));
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (!readsKeys && !isInBackground()) {
                 change(this::enter);
             }
             if (shown) {
                 print(text);
             }
-        } finally {
-            mutex.unlock();
         }
     }
 
     private Tty.Size size() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return tty.size();
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -107,23 +100,17 @@ public final class TopScreen implements AutoCloseable {
     }
 
     private boolean isQuitTyped() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return readsKeys && !isInBackground() && Tty.typedKeys().contains("q");
-        } finally {
-            mutex.unlock();
         }
     }
 
     /** Runs a step unless the screen is closed. */
     private void change(Runnable step) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (!closed) {
                 step.run();
             }
-        } finally {
-            mutex.unlock();
         }
     }
 

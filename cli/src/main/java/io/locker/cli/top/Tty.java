@@ -10,9 +10,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The controlling terminal. Java can neither query it nor set its mode, so a helper shell runs {@code stty}.
+ * The controlling terminal. A helper shell runs {@code stty} to query it and to set its mode.
  *
- * <p>A terminal library would add native code to every installation only to read one keystroke.
+ * <p>A terminal library would add native code to every installation only to read one keystroke. The foreign function
+ * API would need the layout of {@code termios}, which differs between systems.
  *
  * <p>Ctrl-Z and Ctrl-C reach the whole job, and must neither stop nor kill an {@code stty} that this process waits for.
  * The helper ignores them, so that this process need not, and misses none. It does not outlive this process.

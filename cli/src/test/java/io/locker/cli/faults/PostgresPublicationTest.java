@@ -164,7 +164,8 @@ final class PostgresPublicationTest {
             shop.assertOrdersArrive();
         }
 
-        assertThat(PostgresDatabase.token(subscriber.address())).isGreaterThan(before);
+        String withoutPause = subscriber.address() + "?maxGrantPause=0";
+        assertThat(PostgresDatabase.token(withoutPause)).isGreaterThan(before);
     }
 
     @Test

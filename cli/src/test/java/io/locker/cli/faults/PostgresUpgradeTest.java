@@ -63,7 +63,7 @@ final class PostgresUpgradeTest {
             green.subscribeTo(blue, published);
             awaitTurns(clients);
             cutOver(blue, green);
-            assertThat(PostgresDatabase.token(green.address()))
+            assertThat(PostgresDatabase.token(green.address() + "?maxGrantPause=0"))
                     .as("the token of a new client, before a running one can raise the epoch")
                     .isGreaterThan(blue.number("select max(token) from turn"));
             assertThatThrownBy(() -> addOne(green, former)).isInstanceOf(StaleTokenException.class);
@@ -136,7 +136,8 @@ final class PostgresUpgradeTest {
 
     /** The guard may refuse a holder whose lock was not copied. If it refused all, nobody would have a turn. */
     private void count(PostgresDatabase front, AtomicInteger own) {
-        try (Locker locker = Locker.open(front.address(), PostgresDatabase.PATIENT.withLease(Duration.ofSeconds(30)))) {
+        String address = front.address() + "?maxGrantPause=1s";
+        try (Locker locker = Locker.open(address, PostgresDatabase.PATIENT.withLease(Duration.ofSeconds(30)))) {
             while (!isOver) {
                 try (Hold hold = locker.lock("counter").acquire()) {
                     addOne(front, hold);

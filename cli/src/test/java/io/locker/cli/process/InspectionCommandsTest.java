@@ -173,11 +173,15 @@ final class InspectionCommandsTest extends CommandTest {
         @Test
         void theReasonCannotControlTheHoldersTerminal() {
             TestProcess holder = hold("a");
-            assertThat(locker("unlock", "--force", "a", "--reason", "one\n\u001b[2Jtwo")
+            TestProcess refused = locker("unlock", "--force", "a", "--reason", "one\n\u001b[2Jtwo");
+            assertThat(refused.exitCode()).isEqualTo(64);
+            assertThat(refused.err()).contains("one line");
+
+            assertThat(locker("unlock", "--force", "a", "--reason", "one\u202etwo")
                             .exitCode())
                     .isZero();
             assertThat(holder.exitCode()).isEqualTo(79);
-            assertThat(holder.err()).contains("why=one ?[2Jtwo\n");
+            assertThat(holder.err()).contains("why=one?two\n");
         }
 
         @Test

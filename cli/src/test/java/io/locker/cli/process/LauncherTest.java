@@ -67,8 +67,13 @@ final class LauncherTest extends CommandTest {
         }
 
         private void assertRuns() {
-            TestProcess run =
-                    launch(launcher(), Map.of("XDG_CACHE_HOME", cache().toString()), "run", "a", "--", "echo", "ran");
+            assertRunsWith("");
+        }
+
+        private void assertRunsWith(String options) {
+            Map<String, String> variables =
+                    Map.of("XDG_CACHE_HOME", cache().toString(), "LOCKER_JAVA_OPTIONS", options);
+            TestProcess run = launch(launcher(), variables, "run", "a", "--", "echo", "ran");
             assertThat(run.exitCode(FILLS_CACHE)).as(run.err()).isZero();
             assertThat(run.out()).isEqualTo("ran\n");
             assertThat(run.err()).isEmpty();
@@ -107,6 +112,25 @@ final class LauncherTest extends CommandTest {
                 Files.write(archive, bytes);
                 assertRuns();
             }
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = {"-Xshare:off", "-Xshare:auto", "-XX:SharedArchiveFile=missing"})
+        void isLeftOutIfJavaRefusesItBesideAnOption(String option) throws IOException {
+            copyFromTheOthers();
+            assertRunsWith(option);
+        }
+
+        /** Such code crashes an older processor that shares the cache. */
+        @Test
+        void suppliesClassesButNoMachineCode() throws IOException {
+            copyFromTheOthers();
+            Path log = file("log");
+            assertRunsWith("-XX:+AOTAdapterCaching -Xlog:class+load,aot+codecache*=debug:file=" + log);
+            assertThat(log)
+                    .content()
+                    .contains("io.locker.cli.Main source: shared objects file")
+                    .doesNotContain("AOT code entries");
         }
 
         @Test

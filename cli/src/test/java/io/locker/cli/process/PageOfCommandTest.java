@@ -153,6 +153,7 @@ final class PageOfCommandTest extends CommandTest {
     void aNodeThatIsDownIsUnreachableInPlainWords() {
         address = "locker://127.0.0.1:" + TestServers.freePort();
         browser.open(urlOf(locker("ui", "--listen", "0")));
+        browser.awaitText(".banner[data-key=unavailable]", "The backend is unavailable.");
 
         browser.click(".banner[data-key=nodes] a");
 

@@ -56,6 +56,18 @@ final class PostgresCommandTest extends ServerBackendCommandTest {
         assertThat(Long.parseLong(second.out().strip())).isPositive();
     }
 
+    /** The epoch of another system stands for a failover. */
+    @Test
+    void theDoctorReportsAPause() throws SQLException {
+        run("--ttl", "10m", "a", "--", "sh", "-c", "echo began; sleep 600").awaitOut("began");
+        sql(server, "update " + SCHEMA + ".locker_epoch set base = base + 1, system = system + 1");
+
+        TestProcess doctor = locker("doctor");
+
+        assertThat(doctor.exitCode()).isOne();
+        assertThat(doctor.out()).contains("The backend grants no lock for now", "No lock was tried");
+    }
+
     @Test
     void theSchemaIsPrintedForAnAdministrator() throws Exception {
         TestProcess printed = locker("schema", "--schema", SCHEMA);

@@ -60,12 +60,35 @@ final class RedisCommandTest extends ServerBackendCommandTest {
             assertThat(holder.exitCode()).isEqualTo(79);
 
             TestProcess run = run("--no-wait", "b", "--", "true");
+            TestProcess wait = locker("wait", "--timeout", "100ms", "b");
             TestProcess doctor = locker("doctor");
 
-            assertThat(run.exitCode()).isEqualTo(69);
-            assertThat(run.err()).contains("because a failover or a restart", "remaining=");
+            wait.awaitErr("waiting until that pause ends. remaining=");
+            run.awaitErr("waiting until that pause ends. remaining=");
+            assertThat(run.err()).contains("because a failover or a restart");
             assertThat(doctor.exitCode()).isOne();
             assertThat(doctor.out()).contains("Redis grants no lock for now", "No lock was tried");
+        }
+
+        @Test
+        void runAndWaitSitOutAPauseWhateverTheirLimit() {
+            TestProcess holder = run("--ttl", "2m", "a", "--", "sh", "-c", "echo began; sleep 600");
+            holder.awaitOut("began");
+            server.kill();
+            server.restart();
+            assertThat(holder.exitCode()).isEqualTo(79);
+
+            // The pause counts from the restart, so a slow machine may find it over.
+            String shorter = at() + "?maxGrantPause=5s";
+            List<TestProcess> delayed = List.of(
+                    locker("run", "--at", shorter, "--no-wait", "b", "--", "true"),
+                    locker("run", "--at", shorter, "--wait", "100ms", "c", "--", "true"),
+                    locker("wait", "--at", shorter, "--timeout", "100ms", "d"));
+
+            for (TestProcess command : delayed) {
+                assertThat(command.exitCode()).as(command.err()).isZero();
+                assertThat(command.err().lines()).hasSizeLessThan(2);
+            }
         }
 
         @Test

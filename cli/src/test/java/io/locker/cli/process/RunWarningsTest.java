@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code locker run} says to a user who expects the behaviour of {@code flock}, or that of a pause. */
 @Tag("ci")
@@ -37,11 +39,31 @@ final class RunWarningsTest extends CommandTest {
 
     @Test
     void aLockFileInTheDefaultStoreGetsAWarningInATerminal() {
-        String command = locker + " run /var/lock/backup.lock -- true";
+        String command = locker + " run backup.lock -- true";
 
         assertThat(finish(withTerminal(command), defaultStore()).out()).contains("belongs to this user alone", "--at");
         assertThat(finish(withTerminal(command), Map.of()).out()).isEmpty();
         assertThat(finish(List.of("sh", "-c", command), defaultStore()).err()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/var/lock/backup.lock", "--once-per 20h report"})
+    void aRunThatMustExcludeOthersNeedsAnAddress(String words) {
+        TestProcess refused = finish(List.of("sh", "-c", locker + " run " + words + " -- echo ran"), defaultStore());
+
+        assertThat(refused.exitCode()).isEqualTo(64);
+        assertThat(refused.out()).isEmpty();
+        assertThat(refused.err()).contains("needs an address", "--at file:");
+        assertThat(finish(List.of("sh", "-c", locker + " run --at file: " + words + " -- echo ran"), defaultStore())
+                        .out())
+                .isEqualTo("ran\n");
+    }
+
+    @Test
+    void theReadmesFirstCommandNeedsNoAddress() {
+        String command = locker + " run hello -- sh -c 'echo \"I hold $LOCKER_NAME\"'";
+
+        assertThat(finish(List.of("sh", "-c", command), defaultStore()).out()).isEqualTo("I hold hello\n");
     }
 
     @Test

@@ -30,7 +30,7 @@ public final class PasswordFile {
         } catch (IllegalArgumentException notText) {
             throw new IOException(notText.getMessage(), notText);
         }
-        String password = lines.isEmpty() ? "" : lines.get(0);
+        String password = lines.isEmpty() ? "" : lines.getFirst();
         String oddity = oddity(password, lines.size() > 1 && !lines.get(1).isBlank());
         String hint = oddity.isEmpty() ? "" : " hint=\"" + oddity + "\" file=" + file;
         return new PasswordFile(password, hint, UserFile.hasByteOrderMark(bytes));

@@ -35,7 +35,7 @@ public final class ColdCall {
         this.phase = phase;
         this.time = time;
         this.logs = logs;
-        timesOutAfter = Math.max(MIN_TIMEOUT, Math.min(MAX_TIMEOUT, timeout.toNanos() / 2));
+        timesOutAfter = Math.clamp(timeout.toNanos() / 2, MIN_TIMEOUT, MAX_TIMEOUT);
         hasShortTimeout = timeout.toNanos() / 2 < MAX_TIMEOUT;
         attemptStart = time.nanos();
         backoffEnd = attemptStart;

@@ -84,7 +84,7 @@ public final class SlowStart {
 
     /** Loads Locker's code, and returns the phase that lasts until a type of backend has answered an acquire. */
     public Phase firstCalls(String type) {
-        long unusedNanos = loading.getAsLong();
+        long _ = loading.getAsLong();
         return clients.computeIfAbsent(
                 type, _ -> new Phase(openings.isEmpty() || !WITHOUT_DRIVER.containsAll(openings.keySet())));
     }

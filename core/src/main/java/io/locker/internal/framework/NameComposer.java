@@ -1,13 +1,9 @@
 package io.locker.internal.framework;
 
 import io.locker.api.LockName;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,11 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param adviceOnNull what to tell the user whose value is null
  */
 public record NameComposer(String template, Method method, boolean perElement, String adviceOnNull) {
-    private static final Logger LOG = System.getLogger(NameComposer.class.getName());
-
-    /** Static, because a framework may parse a method anew for each instance of its bean. */
-    private static final Set<String> WARNED_METHODS = ConcurrentHashMap.newKeySet();
-
     /** Returns one name, or with {@link #perElement} one for each combination of the values' elements. */
     public List<LockName> namesOf(List<@Nullable Object> values) {
         Stream<String> names = Stream.of("");
@@ -40,14 +31,20 @@ public record NameComposer(String template, Method method, boolean perElement, S
             throw new IllegalArgumentException(
                     "A part of the lock's name is null. " + adviceOnNull + " template=" + template);
         }
-        String text = NamePart.textOf(value, template, method);
-        if (!perElement && value instanceof Collection<?> && WARNED_METHODS.add(method.toString())) {
-            LOG.log(
-                    Level.WARNING,
-                    "A whole collection names one lock, so calls whose collections merely overlap do not exclude each"
-                            + " other; to lock each element, write the name in the attribute all. template=" + template
-                            + " method=" + method.getDeclaringClass().getName() + "." + method.getName());
+        checkType(value.getClass());
+        return NamePart.textOf(value, template, method);
+    }
+
+    /**
+     * Refuses a collection in the name of a single lock. Calls whose collections overlap, or differ only in their
+     * order, would not exclude each other.
+     */
+    public void checkType(Class<?> part) {
+        if (!perElement && Collection.class.isAssignableFrom(part)) {
+            throw new IllegalArgumentException("A collection cannot be part of the name of a single lock;"
+                    + " to lock each element, write the name in the attribute all. template=" + template + " type="
+                    + part.getTypeName() + " method="
+                    + method.getDeclaringClass().getName() + "." + method.getName());
         }
-        return text;
     }
 }

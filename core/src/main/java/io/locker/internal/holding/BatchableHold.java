@@ -27,7 +27,7 @@ public interface BatchableHold extends Hold {
             return;
         }
         try {
-            batch.get().get(0).releaseBatch(batch.get());
+            batch.get().getFirst().releaseBatch(batch.get());
         } catch (LockException | IllegalStateException unconfirmed) {
             // The caller could do nothing.
         }
@@ -36,13 +36,13 @@ public interface BatchableHold extends Hold {
     /** Releases holds, which are in the order of their names. The future fails if a release is not confirmed. */
     static CompletableFuture<?> releaseAllAsync(List<Hold> holds) {
         return asBatch(holds)
-                .<CompletableFuture<?>>map(batch -> batch.get(0).releaseBatchAsync(batch))
+                .<CompletableFuture<?>>map(batch -> batch.getFirst().releaseBatchAsync(batch))
                 .orElseGet(() -> CompletableFuture.allOf(
                         holds.stream().map(Hold::releaseAsync).toArray(CompletableFuture<?>[]::new)));
     }
 
     private static Optional<List<BatchableHold>> asBatch(List<Hold> holds) {
-        if (holds.size() < 2 || !(holds.get(0) instanceof BatchableHold first)) {
+        if (holds.size() < 2 || !(holds.getFirst() instanceof BatchableHold first)) {
             return Optional.empty();
         }
         return holds.stream().allMatch(hold -> hold instanceof BatchableHold other && first.hasSameClient(other))

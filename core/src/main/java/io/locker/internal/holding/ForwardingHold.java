@@ -7,6 +7,7 @@ import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.Loss;
 import io.locker.api.NotPermittedException;
+import io.locker.internal.work.WatchedHold;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,10 +16,7 @@ import java.util.concurrent.CompletableFuture;
  * A view of another hold, which forwards queries and callbacks to it. Whether a view may extend, convert or release
  * that hold differs from view to view, so those methods are not forwarded.
  */
-public interface ForwardingHold extends Hold {
-
-    /** Returns the hold to which calls are forwarded. */
-    Hold delegate();
+public interface ForwardingHold extends Hold, WatchedHold.View {
 
     @Override
     default LockName name() {

@@ -5,13 +5,18 @@ import io.locker.api.LockException;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.spi.Backend;
+import io.locker.spi.LogBackend;
 import io.locker.spi.PartitionedLog;
+import io.locker.spi.ServiceBackend;
 import io.locker.spi.StoreBackend;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The backend that granted a hold, as the client got it, and how a guard reads a lock from it. */
-public record HoldOrigin(Backend backend, Function<LockName, LockInfo> reader) {
+/**
+ * The backend that granted a hold, as the client got it, how a guard reads a lock from it, and how a guard reaches the
+ * client's observers.
+ */
+public record HoldOrigin(Backend backend, Function<LockName, LockInfo> reader, Runnable onFrozenTransactionEnded) {
 
     /** A hold that knows its origin, and how long a guard may wait on its behalf. */
     public interface Known {
@@ -22,6 +27,11 @@ public record HoldOrigin(Backend backend, Function<LockName, LockInfo> reader) {
 
         /** Returns the client's request timeout, or what is left of the maximum hold time if that is less. */
         long requestLimitNanos();
+
+        /** Returns the time since the grant, before which no work of this hold can have run. */
+        long heldNanos();
+
+        long leaseNanos();
     }
 
     /** Returns the origin of a hold or of a view of it; empty for an application's own implementation. */
@@ -39,10 +49,17 @@ public record HoldOrigin(Backend backend, Function<LockName, LockInfo> reader) {
 
     /** Returns the id of a backend in memory; empty for any other. */
     public Optional<String> memoryId() {
-        Object part = backend instanceof StoreBackend store
-                ? store.sessions()
-                : backend instanceof PartitionedLog log ? log.partitions().get(0) : backend;
+        Object part = switch (backend) {
+            case StoreBackend store -> store.sessions();
+            case PartitionedLog log -> log.partitions().getFirst();
+            case LogBackend _, ServiceBackend _ -> backend;
+        };
         return part instanceof InMemory memory ? Optional.of(memory.id()) : Optional.empty();
+    }
+
+    /** Returns whether the locks are divided among several logs, each of which counts its own tokens. */
+    public boolean isPartitioned() {
+        return backend instanceof PartitionedLog log && log.partitions().size() > 1;
     }
 
     /**

@@ -3,10 +3,10 @@ package io.locker.internal.holding;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.work.WorkRunner;
 import io.locker.spi.TimeSource;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -83,9 +83,7 @@ public final class RunningCalls {
         /** A call that itself stops the application cannot end before the shutdown does. */
         private boolean awaitsShutdown() {
             Thread running = thread;
-            return running != null
-                    && (running.equals(Thread.currentThread())
-                            || Arrays.stream(running.getStackTrace()).anyMatch(RunningCalls::isExit));
+            return running != null && (running.equals(Thread.currentThread()) || WorkRunner.isExiting(running));
         }
 
         /** Ends the call, without blocking. Repeating this has no effect. */
@@ -100,11 +98,6 @@ public final class RunningCalls {
     /** Creates an instance without calls. */
     public RunningCalls(TimeSource time) {
         this.time = time;
-    }
-
-    private static boolean isExit(StackTraceElement frame) {
-        return frame.getClassName().equals(Runtime.class.getName())
-                && frame.getMethodName().equals("exit");
     }
 
     /**
@@ -172,7 +165,15 @@ public final class RunningCalls {
 
     /** Begins the shutdown. The limit counts from the first call of this method. */
     public void stop(Duration limit) {
+        spareCallOfCurrentThread();
         deadline.complete(time.nanos() + limit.toNanos());
+    }
+
+    /** A call that is itself stopping the application has yet to destroy the beans. */
+    private void spareCallOfCurrentThread() {
+        if (all().anyMatch(call -> Thread.currentThread().equals(call.thread))) {
+            WorkRunner.spareCurrentThread();
+        }
     }
 
     /** Returns whether no call runs, other than one that is itself stopping the application. */
@@ -237,11 +238,10 @@ public final class RunningCalls {
      */
     public void closeAfterLastCall(Runnable closeClient) {
         all().filter(Call::awaitsShutdown).forEach(call -> call.needsLock = false);
-        // A call that is itself stopping the application loses its hold here, and has yet to destroy the other beans.
-        InterruptOnLoss.spareCurrentThread();
+        spareCallOfCurrentThread();
         closer = closeClient;
         if (tryMarkAsClosed()) {
-            closeClient.run();
+            WorkRunner.closeApplication(closeClient);
             return;
         }
         List<String> names = namesOf(awaited(call -> call.needsLock));

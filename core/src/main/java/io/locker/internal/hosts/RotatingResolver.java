@@ -29,7 +29,7 @@ public final class RotatingResolver {
                 rotations.computeIfAbsent(name, absent -> new HostRotation<>(found, System::nanoTime));
         rotation.replace(any -> true, found);
         List<InetAddress> order = rotation.order();
-        offered.put(name, order.get(0));
+        offered.put(name, order.getFirst());
         return order;
     }
 

@@ -42,7 +42,7 @@ public final class SilentHosts {
 
     private static boolean accepts(InetSocketAddress address, Duration timeout) {
         try (Socket socket = new Socket()) {
-            socket.connect(address, (int) Math.max(1, Math.min(Integer.MAX_VALUE, timeout.toMillis())));
+            socket.connect(address, Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE));
             return true;
         } catch (IOException e) {
             return false;

@@ -69,7 +69,7 @@ public final class MixedVersions {
 
     private static boolean differ(List<LockerJar> jars) {
         for (LockerJar jar : jars) {
-            if (!jar.build().equals(jars.get(0).build())) {
+            if (!jar.build().equals(jars.getFirst().build())) {
                 return true;
             }
         }

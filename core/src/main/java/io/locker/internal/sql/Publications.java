@@ -98,13 +98,13 @@ public final class Publications {
 
     /** Returns the problem and its remedy; empty if there is no such publication, or this user cannot see any. */
     public Optional<String> advice(Queries queries) throws SQLException {
-        List<String> readable = queries.rows(READABLE).get(0);
-        if (!Boolean.parseBoolean(readable.get(0))) {
+        List<String> readable = queries.rows(READABLE).getFirst();
+        if (!Boolean.parseBoolean(readable.getFirst())) {
             return Optional.empty();
         }
         List<List<String>> rows = queries.rows(
                 query.replace("@schemas@", Boolean.parseBoolean(readable.get(1)) ? LISTS_SCHEMA : "false"));
-        List<String> names = rows.stream().map(row -> row.get(0)).toList();
+        List<String> names = rows.stream().map(row -> row.getFirst()).toList();
         return rows.stream().findFirst().map(row -> advice(names.toString(), creation.apply(row.get(1))));
     }
 

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -112,7 +111,7 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
     private final Limits limits;
     private final TimeSource time;
     private final InterruptShield shield;
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
     private final Lane flushed = new Lane();
     private final Lane unflushed = new Lane();
 
@@ -187,8 +186,7 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
 
     /** Returns null if the write may be sent at once, and counts it as in flight. */
     private @Nullable Caller enqueueUnlessRoom(Lane lane, W write) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (lane.queue.isEmpty() && hasRoom(lane)) {
                 lane.inFlight++;
                 requests++;
@@ -198,8 +196,6 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
             lane.queue.add(caller);
             signalIfRoom(lane);
             return caller;
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -253,11 +249,8 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
 
     /** Returns the result of {@link #awaitTurn}, or null if the write is in another caller's batch. */
     private @Nullable List<Caller> afterWait(Lane lane, Caller own) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return resume(lane, own);
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -344,8 +337,7 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
 
     /** Ends the request of this thread's write, and wakes the other callers of that request. */
     private void finish(Lane lane, List<Caller> others) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             lane.inFlight -= others.size() + 1;
             requests--;
             for (Caller other : others) {
@@ -354,8 +346,6 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
             }
             signalIfRoom(flushed);
             signalIfRoom(unflushed);
-        } finally {
-            mutex.unlock();
         }
         others.forEach(other -> other.signal.release());
     }

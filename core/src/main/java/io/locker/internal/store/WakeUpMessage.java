@@ -69,7 +69,7 @@ public record WakeUpMessage(LockName name, @Nullable LockRecord record) {
             parts.add(new InboxEntry(part.group(1), new String(body, part.end(), length, StandardCharsets.UTF_8)));
             at = part.end() + length;
         }
-        long revision = parts.isEmpty() ? 0 : Long.parseLong(parts.get(0).id());
+        long revision = parts.isEmpty() ? 0 : Long.parseLong(parts.getFirst().id());
         if (revision == 0 || revision >= 1L << 53) {
             return null;
         }

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Reads the files that users write: passwords, tokens, settings, rules, certificates and keys.
@@ -48,19 +47,16 @@ public final class UserFile {
 
     /** A pipe yields its data once, but Locker reads its files again to notice changes. */
     private static final class Pipe {
-        private final ReentrantLock reading = new ReentrantLock();
+        private final Object reading = new Object();
 
         @GuardedBy("reading")
         private byte[] last = new byte[0];
 
         byte[] read(Path file) throws IOException {
-            reading.lock();
-            try {
+            synchronized (reading) {
                 byte[] fresh = readUpToLimit(file);
                 last = fresh.length == 0 ? last : fresh;
                 return last.clone();
-            } finally {
-                reading.unlock();
             }
         }
     }

@@ -139,7 +139,7 @@ public final class TlsOptions {
             KeyManagerFactory keys = null;
             if (cert != null && key != null) {
                 List<X509Certificate> chain = parseFile(cert, () -> Pem.certificates(certBytes));
-                keys = TlsContexts.keyManagers(chain, parseFile(key, () -> Pem.key(keyBytes, chain.get(0))));
+                keys = TlsContexts.keyManagers(chain, parseFile(key, () -> Pem.key(keyBytes, chain.getFirst())));
             }
             SSLContext context =
                     keys == null && trust == null ? SSLContext.getDefault() : TlsContexts.create(keys, trust);

@@ -123,7 +123,7 @@ final class AnnouncedSchedule {
         Doubt change = doubt;
         return sameInterval
                 && Stream.concat(pending.stream(), Stream.of(horizon))
-                        .skip(pending.size() > 1 && !pending.get(0).at().isAfter(now) ? 1 : 0)
+                        .skip(pending.size() > 1 && !pending.getFirst().at().isAfter(now) ? 1 : 0)
                         .filter(tick -> change == null
                                 || tick.equals(horizon)
                                 || tick.at().isAfter(change.after))
@@ -188,7 +188,7 @@ final class AnnouncedSchedule {
         Instant from = Collections.max(List.of(listedUntil.minus(Tick.LONGEST_DELAY), time.minus(upFor)));
         if (missedCount > misses.size() && !misses.isEmpty()) {
             from = Collections.max(
-                    List.of(from, Collections.min(List.of(misses.get(0).tick.at(), time))));
+                    List.of(from, Collections.min(List.of(misses.getFirst().tick.at(), time))));
         }
         replace(timetable, from, time);
         pending.removeIf(tick ->
@@ -329,7 +329,7 @@ final class AnnouncedSchedule {
     boolean hasUnlistedMiss(Tick tick) {
         return missedCount > misses.size()
                 && !misses.isEmpty()
-                && tick.at().isBefore(misses.get(0).tick.at())
+                && tick.at().isBefore(misses.getFirst().tick.at())
                 && !pending.contains(tick)
                 && !isExempt(tick);
     }
@@ -440,7 +440,7 @@ final class AnnouncedSchedule {
         }
         Duration due = pending.isEmpty()
                 ? Duration.ZERO
-                : Duration.between(now, pending.get(0).next()).abs();
+                : Duration.between(now, pending.getFirst().next()).abs();
         return JobRecord.retention(due.plus(interval == null ? Duration.ZERO : interval.length())
                 .plus(Objects.requireNonNullElse(overdueAfter, Duration.ZERO)));
     }

@@ -49,8 +49,7 @@ final class AnnouncedScheduleCodec {
         lines.add("clock " + schedule.now.toEpochMilli() + " " + Instant.now().toEpochMilli());
         schedule.pending.forEach(tick -> lines.add("tick " + text(tick)));
         List<Tick> pending = schedule.pending;
-        if (schedule.horizon != null
-                && (pending.isEmpty() || !pending.get(pending.size() - 1).equals(schedule.horizon))) {
+        if (schedule.horizon != null && (pending.isEmpty() || !pending.getLast().equals(schedule.horizon))) {
             lines.add("horizon " + text(schedule.horizon));
         }
         Interval interval = schedule.interval;
@@ -101,7 +100,7 @@ final class AnnouncedScheduleCodec {
     static Optional<AnnouncedSchedule> decode(AttachedValue value, boolean backendHasClock) {
         List<String> lines = value.text().lines().toList();
         if (lines.size() < 2
-                || !lines.get(0).startsWith(HEADER)
+                || !lines.getFirst().startsWith(HEADER)
                 || !lines.get(1).startsWith("clock ")) {
             return Optional.empty();
         }
@@ -109,7 +108,7 @@ final class AnnouncedScheduleCodec {
             String[] clock = lines.get(1).split(" ", -1);
             Duration age = backendHasClock ? value.age() : Duration.between(time(clock, 2), Instant.now());
             AnnouncedSchedule schedule = new AnnouncedSchedule(
-                    new LockName(lines.get(0).substring(HEADER.length())),
+                    new LockName(lines.getFirst().substring(HEADER.length())),
                     time(clock, 1).plus(age));
             lines.stream().skip(2).forEach(line -> read(line, schedule));
             return Optional.of(schedule);

@@ -20,6 +20,9 @@ public interface JobClient {
     /** Returns an exclusive lock. */
     DistributedLock lock(LockName name);
 
+    /** Tries a shared hold for the client's own use. Neither observers nor the log hear of it. */
+    Optional<Hold> tryShare(LockName name, String purpose);
+
     /** Reads a lock for a change of its value. A backend without swaps returns empty, and sends no request. */
     Optional<ValueSwap.Reading> readForSwap(LockName name);
 

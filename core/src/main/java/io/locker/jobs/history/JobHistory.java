@@ -63,8 +63,8 @@ public record JobHistory(
 
     /** Returns the state of the job, as of the ages in this history. */
     public JobState state() {
-        if (!runs.isEmpty() && !runs.get(0).succeeded()) {
-            return runs.get(0).state();
+        if (!runs.isEmpty() && !runs.getFirst().succeeded()) {
+            return runs.getFirst().state();
         }
         if (isOverdue()) {
             return JobState.OVERDUE;
@@ -109,7 +109,7 @@ public record JobHistory(
 
     /** A job may take longer than its limit, so a run hangs only if it also takes twice as long as each success. */
     private boolean hangs(Duration limit) {
-        Duration age = running.get(0).age().abs();
+        Duration age = running.getFirst().age().abs();
         return age.compareTo(limit) > 0
                 && age.compareTo(SHORTEST_HANG) > 0
                 && runs.stream()
@@ -120,7 +120,7 @@ public record JobHistory(
     /** A run from far in the future was recorded with a wrong clock, and must not keep the job from being late. */
     private boolean restsLongerThan(Duration limit) {
         return !runs.isEmpty()
-                && runs.get(0).timing().sinceEnd().abs().compareTo(limit) > 0
+                && runs.getFirst().timing().sinceEnd().abs().compareTo(limit) > 0
                 && status.sinceResume().map(time -> time.compareTo(limit) > 0).orElse(true);
     }
 

@@ -92,7 +92,7 @@ final class JobHistoryCodec {
         List<String> lines = text.lines().toList();
         LockName job;
         try {
-            job = new LockName(lines.get(0).substring(HEADER.length()));
+            job = new LockName(lines.getFirst().substring(HEADER.length()));
         } catch (IllegalArgumentException invalidName) {
             return Optional.empty();
         }

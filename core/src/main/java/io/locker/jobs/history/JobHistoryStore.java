@@ -122,7 +122,7 @@ public final class JobHistoryStore {
         }
         try {
             return history.checkedAgainst(
-                            client.statusOf(List.of(history.job())).get(0))
+                            client.statusOf(List.of(history.job())).getFirst())
                     .withDeadRunsEnded();
         } catch (NotPermittedException refused) {
             return history.withLiveness(start -> Liveness.DEAD).withDeadRunsEnded();

@@ -200,7 +200,8 @@ public final class JobRecord {
 
     /** Writers are brief, so one that outlasts the wait may have died. */
     private Hold acquire() throws InterruptedException {
-        AcquireOptions options = client.briefWait().purpose("job history").nameTemplate("{job}" + kind.suffix());
+        AcquireOptions options =
+                client.briefWait().purpose(JobRecordKind.WRITER_PURPOSE).nameTemplate("{job}" + kind.suffix());
         try {
             return lock.acquire(options);
         } catch (LockTimeoutException busy) {

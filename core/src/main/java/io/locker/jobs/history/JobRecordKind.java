@@ -18,6 +18,9 @@ public enum JobRecordKind {
     /** The announced and the missed ticks, and the pause. */
     SCHEDULE("schedule");
 
+    /** The purpose with which a client holds the lock of a record while it writes. */
+    static final String WRITER_PURPOSE = "job history";
+
     private final String word;
 
     JobRecordKind(String word) {
@@ -27,6 +30,12 @@ public enum JobRecordKind {
     /** Returns whether a lock has the name and the value of any record of a job. */
     public static boolean isAnyStoredIn(LockInfo lock) {
         return lock.value().isPresent() && Stream.of(values()).anyMatch(kind -> kind.isStoredIn(lock));
+    }
+
+    /** Returns whether a claim on a lock has the name and the purpose with which a client writes any record. */
+    public static boolean isAnyWrittenBy(LockName lock, String purpose) {
+        return purpose.equals(WRITER_PURPOSE)
+                && Stream.of(values()).anyMatch(kind -> lock.value().endsWith(kind.suffix()));
     }
 
     boolean isStoredIn(LockInfo lock) {
@@ -48,10 +57,15 @@ public enum JobRecordKind {
     }
 
     LockName lockOf(LockName job) {
+        return lockBeside(job, suffix());
+    }
+
+    /** Returns the name of a lock that belongs to a job. */
+    public static LockName lockBeside(LockName job, String suffix) {
         try {
-            return new LockName(job.value() + suffix());
+            return new LockName(job.value() + suffix);
         } catch (IllegalArgumentException tooLong) {
-            return new LockName(LockName.encode(job.value() + suffix()).value() + suffix());
+            return new LockName(LockName.encode(job.value() + suffix).value() + suffix);
         }
     }
 }

@@ -40,9 +40,6 @@ public final class ScheduleAnnouncer {
             return Optional.empty();
         }
 
-        /** Called with the application that has last written the record. */
-        default void sawApplication(String name) {}
-
         /** Called with the fields of a message, after the instance has replaced a different schedule. */
         default void replacedSchedule(String fields) {}
 
@@ -90,7 +87,6 @@ public final class ScheduleAnnouncer {
                 schedule.agreesWith(timetable) && !schedule.isStaleFor(timetable) && isSigned.test(schedule);
         return () -> {
             Optional<AnnouncedSchedule> found = store.read();
-            found.map(schedule -> schedule.application).ifPresent(witness::sawApplication);
             if (found.filter(isCurrent).isPresent()) {
                 agreedAt = client.time().nanos();
                 return;
@@ -184,10 +180,9 @@ public final class ScheduleAnnouncer {
         agreedAt = client.time().nanos();
     }
 
-    /** Returns a change that also reads and writes the name of the application. */
+    /** Returns a change that also writes the name of the application. */
     private BiPredicate<AnnouncedSchedule, TickEvidence> signed(BiPredicate<AnnouncedSchedule, TickEvidence> change) {
         return (schedule, evidence) -> {
-            Optional.ofNullable(schedule.application).ifPresent(witness::sawApplication);
             boolean changed = change.test(schedule, evidence);
             witness.application().ifPresent(name -> schedule.application = name);
             return changed;

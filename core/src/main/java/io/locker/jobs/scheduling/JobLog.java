@@ -21,8 +21,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +48,6 @@ final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
     private final Throttle strayTicks = new Throttle(HOUR);
     private final Throttle lateCalls = new Throttle(HOUR);
     private final Throttle disagreements = new Throttle(HOUR);
-    private final Set<String> otherApplications = ConcurrentHashMap.newKeySet();
     private final AtomicReference<@Nullable Long> outageSince = new AtomicReference<>();
     private final AtomicReference<@Nullable Period> disagreement = new AtomicReference<>();
     private volatile @Nullable Long failedAt;
@@ -227,18 +224,6 @@ final class JobLog implements OutageListener, ScheduleAnnouncer.Witness {
     @Override
     public Optional<String> application() {
         return host.name();
-    }
-
-    @Override
-    public void sawApplication(String other) {
-        String own = host.name().orElse(other);
-        if (!own.equals(other) && otherApplications.add(other)) {
-            warn(
-                    "An application with another name also schedules this job, so each tick runs in only one of the"
-                            + " two. Unless it was renamed, give each its own job name, or its own locker.namespace."
-                            + " Setting that is a migration; see docs/guide/leases-and-guards.md#moving-the-locks.",
-                    "application=" + own + " other=" + other);
-        }
     }
 
     @Override

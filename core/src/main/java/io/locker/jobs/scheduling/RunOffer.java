@@ -3,6 +3,7 @@ package io.locker.jobs.scheduling;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
+import io.locker.internal.framework.OwnTransaction;
 import io.locker.internal.holding.RunningCalls.Call;
 import io.locker.jobs.IntervalCondition;
 import io.locker.jobs.LockJob;
@@ -73,9 +74,15 @@ public final class RunOffer {
      * Handles a call of the scheduler like {@link #begin}, runs the work if it is to run, and returns whether it did.
      */
     public <X extends Throwable> boolean run(LockJob.Work<X> work) throws X, InterruptedException {
+        return run(new OwnTransaction(), work);
+    }
+
+    /** Runs an annotated method likewise, whose transaction decides whether a loss fails the run. */
+    public <X extends Throwable> boolean run(OwnTransaction transaction, LockJob.Work<X> work)
+            throws X, InterruptedException {
         ScheduledRun run = begin().orElse(null);
         if (run != null) {
-            work.runAndThen(run.hold(), run::end);
+            work.runAndThen(run.hold(), failure -> run.end(failure, transaction));
         }
         return run != null;
     }

@@ -1,11 +1,13 @@
 package io.locker.jobs.scheduling;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.locker.api.CommittedDespiteLossException;
 import io.locker.api.DurationText;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.api.LockLostException;
 import io.locker.api.NotPermittedException;
+import io.locker.internal.framework.OwnTransaction;
 import io.locker.internal.holding.RunningCalls;
 import io.locker.jobs.IntervalCondition;
 import io.locker.jobs.JobExecution;
@@ -272,10 +274,14 @@ public final class ScheduledJob {
         return interval;
     }
 
+    private JobExecution execution(Hold hold, OwnTransaction transaction) {
+        return job.execution(hold, () -> scheduleAfter(Instant.MIN)).endingWith(transaction);
+    }
+
     /** Runs and records a direct call, under a hold that the caller has acquired and will release. */
-    public <X extends Throwable> void runUnder(Hold hold, LockJob.Work<X> work) throws X {
+    public <X extends Throwable> void runUnder(Hold hold, OwnTransaction transaction, LockJob.Work<X> work) throws X {
         try {
-            job.runUnder(hold, () -> scheduleAfter(Instant.MIN), work);
+            execution(hold, transaction).run(work);
         } finally {
             protectBacklog();
         }
@@ -285,13 +291,13 @@ public final class ScheduledJob {
      * Records the start of a direct call like {@link #runUnder}, and returns what records its end, given its failure or
      * null. The caller reports a loss itself.
      */
-    public Consumer<@Nullable Throwable> beginUnder(Hold hold) {
-        JobExecution execution = job.execution(hold, () -> scheduleAfter(Instant.MIN));
+    public Consumer<@Nullable Throwable> beginUnder(Hold hold, OwnTransaction transaction) {
+        JobExecution execution = execution(hold, transaction);
         execution.recordStart();
         return failure -> {
             try {
                 execution.finish(failure, () -> {});
-            } catch (LockLostException recorded) {
+            } catch (LockLostException | CommittedDespiteLossException recorded) {
                 // The history shows the loss.
             } finally {
                 protectBacklog();

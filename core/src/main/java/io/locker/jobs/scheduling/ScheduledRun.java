@@ -1,7 +1,10 @@
 package io.locker.jobs.scheduling;
 
+import io.locker.api.CommittedDespiteLossException;
 import io.locker.api.Hold;
 import io.locker.api.LockLostException;
+import io.locker.api.Loss;
+import io.locker.internal.framework.OwnTransaction;
 import io.locker.internal.holding.RunningCalls.Call;
 import io.locker.jobs.RunAttempt;
 import io.locker.jobs.history.JobBacklog;
@@ -68,6 +71,12 @@ public final class ScheduledRun {
         call.detach();
     }
 
+    /** Ends the run of an annotated method, whose transaction decides whether a loss fails it. */
+    public void end(@Nullable Throwable failure, OwnTransaction transaction) {
+        attempt.endsWith(transaction);
+        end(failure);
+    }
+
     /**
      * Records the end, and releases the lock. May block. The failure is null unless the work has thrown it.
      *
@@ -111,12 +120,17 @@ public final class ScheduledRun {
         try {
             attempt.throwIfLost();
         } catch (LockLostException lost) {
-            System.getLogger("io.locker.jobs")
-                    .log(
-                            Level.WARNING,
-                            "The job has lost its lock during its run. name=" + hold().name() + " reason="
-                                    + lost.loss().reason());
+            warnOf(lost.loss());
+        } catch (CommittedDespiteLossException lost) {
+            warnOf(lost.loss());
         }
+    }
+
+    private static void warnOf(Loss loss) {
+        System.getLogger("io.locker.jobs")
+                .log(
+                        Level.WARNING,
+                        "The job has lost its lock during its run. name=" + loss.name() + " reason=" + loss.reason());
     }
 
     private void finish(Runnable afterRecords) {

@@ -2,7 +2,7 @@ package io.locker.canary.client;
 
 import io.locker.canary.RootType;
 
-final class ImportsRoot {
+public final class ImportsRoot {
 
     RootType door() {
         return new RootType();

@@ -1,10 +1,10 @@
 package io.locker.canary.memory;
 
-import io.locker.canary.client.SynchronizedMethod;
+import io.locker.canary.client.ImportsRoot;
 
 final class ImportsSibling {
 
-    SynchronizedMethod neighbour() {
-        return new SynchronizedMethod();
+    ImportsRoot neighbour() {
+        return new ImportsRoot();
     }
 }

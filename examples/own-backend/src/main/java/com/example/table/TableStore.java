@@ -60,7 +60,7 @@ record TableStore(JdbcConnectionPool pool, ServerClock serverClock) implements V
     public void readClock(Duration timeout) {
         long sentAt = serverClock.nanos();
         String select = "select 'now', floor(extract(epoch from current_timestamp) * 1000), ''";
-        long millis = Long.parseLong(run(select).get(0).value());
+        long millis = Long.parseLong(run(select).getFirst().value());
         serverClock.observe(Instant.ofEpochMilli(millis), sentAt);
     }
 

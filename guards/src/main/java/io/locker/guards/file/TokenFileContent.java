@@ -31,10 +31,10 @@ final class TokenFileContent {
             return table;
         }
         try {
-            if (lines.isEmpty() || !lines.get(0).startsWith(MAGIC)) {
+            if (lines.isEmpty() || !lines.getFirst().startsWith(MAGIC)) {
                 throw new IOException("The file is not a token table. file=" + file);
             }
-            table.floor = Long.parseLong(lines.get(0).substring(MAGIC.length()));
+            table.floor = Long.parseLong(lines.getFirst().substring(MAGIC.length()));
             for (String line : lines.subList(1, lines.size())) {
                 String[] fields = line.split(" ", 3);
                 table.entries.put(fields[2], new Entry(Long.parseLong(fields[0]), Long.parseLong(fields[1])));

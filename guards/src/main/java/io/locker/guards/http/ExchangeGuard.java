@@ -55,10 +55,9 @@ public final class ExchangeGuard extends Filter {
             Thread.currentThread().interrupt();
             throw new IOException("Interrupted before the request was handled; nothing was changed.", e);
         }
-        if (decision instanceof RequestGuard.Decision.Refuse refusal) {
-            answer(exchange, refusal.problem());
-        } else if (decision instanceof RequestGuard.Decision.Enter entry) {
-            handle(exchange, chain, entry.stay());
+        switch (decision) {
+            case RequestGuard.Decision.Refuse(Problem problem) -> answer(exchange, problem);
+            case RequestGuard.Decision.Enter(Stay stay) -> handle(exchange, chain, stay);
         }
     }
 

@@ -52,7 +52,8 @@ final class RequestGuard {
             if (headers.size() > 1) {
                 return refuse(Problem.malformed("The request must not contain more than one token."));
             }
-            offer = new Offer(resource.get(), FencingToken.parse(headers.get(0).strip()));
+            offer = new Offer(
+                    resource.get(), FencingToken.parse(headers.getFirst().strip()));
         } catch (IllegalArgumentException e) {
             return refuse(Problem.malformed(String.valueOf(e.getMessage())));
         }

@@ -90,11 +90,12 @@ public final class ServletGuard implements Filter {
             Thread.currentThread().interrupt();
             throw new ServletException("Interrupted before the request was handled; nothing was changed.", e);
         }
-        if (decision instanceof RequestGuard.Decision.Refuse refusal) {
-            answer(answer, refusal.problem());
-        } else if (decision instanceof RequestGuard.Decision.Enter entry) {
-            asked.setAttribute(inside, true);
-            handle(asked, answer, chain, entry.stay());
+        switch (decision) {
+            case RequestGuard.Decision.Refuse(Problem problem) -> answer(answer, problem);
+            case RequestGuard.Decision.Enter(Stay stay) -> {
+                asked.setAttribute(inside, true);
+                handle(asked, answer, chain, stay);
+            }
         }
     }
 

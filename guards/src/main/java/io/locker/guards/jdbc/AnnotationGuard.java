@@ -29,6 +29,8 @@ public final class AnnotationGuard {
     /** What creates the table again, for each data source or connection factory in which this guard has done so. */
     private final Map<Object, Runnable> creations = new ConcurrentHashMap<>();
 
+    private final Map<Object, DailyCleanUp> cleanUps = new ConcurrentHashMap<>();
+
     /** Works with a connection that it does not close. */
     public interface Use {
         /**
@@ -126,16 +128,23 @@ public final class AnnotationGuard {
         } else {
             new TableRepair(guard.get(), connection, creation).run(holds, check);
         }
+        DailyCleanUp cleanUp = cleanUps.get(source);
+        String table = guard.get().table();
+        if (cleanUp != null && table != null) { // a mock has no table
+            cleanUp.startIfDue(table, connection, holds, System.nanoTime());
+        }
     }
 
     /**
-     * Creates the table unless it exists. A failure is only logged, because the user may lack the privilege.
+     * Creates the table unless it exists. A failure is only logged, because the user may lack the privilege. Later
+     * checks in this database start its daily clean-up.
      *
      * @param source the data source or connection factory that later checks will name
      * @param database lends its connections
      * @param log the framework's logger
      */
     public void tryToCreateTable(Object source, Database database, Logger log) {
+        cleanUps.putIfAbsent(source, new DailyCleanUp(database, log, System.nanoTime()));
         if (create(database, log)) {
             creations.put(source, () -> create(database, log));
         }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Offers for distinct resources, which one statement checks in their order.
@@ -48,6 +49,14 @@ record Batch(List<Offer> offers) {
     /** Returns a value of each offer, one a line. No name contains a line break. */
     String lines(Function<Offer, String> value) {
         return offers.stream().map(value).collect(Collectors.joining("\n"));
+    }
+
+    /** Returns the row and the token of each offer, as parameters. */
+    Object[] rowsAndTokens(Function<Offer, String> row) {
+        return offers.stream()
+                .flatMap(offer ->
+                        Stream.<Object>of(row.apply(offer), offer.token().value()))
+                .toArray();
     }
 
     String tokenLines() {

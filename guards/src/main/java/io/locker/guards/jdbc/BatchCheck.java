@@ -1,24 +1,22 @@
 package io.locker.guards.jdbc;
 
 import io.locker.guards.Offer;
-import io.locker.guards.jdbc.TokenCheck.Row;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
- * Checks many tokens with a few statements for each {@link Batch}.
+ * Checks tokens with a few statements for each {@link Batch}.
  *
  * <p>No row is locked before all earlier ones are, whether they are new or known. So a batch cannot deadlock with
  * another check in the same order. A batch only admits: an offer that it has not clearly admitted goes to the
  * {@link TokenCheck}, which waits, refuses and explains as it does for one token.
  */
 final class BatchCheck {
-    /** With fewer offers, a batch saves little, and a failure of a single check names its resource exactly. */
+    /** With fewer offers, a merge saves little, and a failure of a single check names its resource exactly. */
     private static final int FEWEST = 3;
 
     private final TokenCheck single;
@@ -37,16 +35,23 @@ final class BatchCheck {
 
     /** Accepts all offers and records their tokens, or throws at the first that it cannot accept. */
     void admit(List<Offer> offers) throws SQLException {
-        if (offers.size() < FEWEST) {
-            admitSingly(offers);
-            return;
+        switch (product) {
+            case MYSQL -> new MysqlCheck(single, limited, sql).admit(offers, checksSnapshot);
+            case POSTGRESQL -> admitInSteps(offers);
+            // SQL Server's driver can report the count 1 for every entry of a batch, even for a stale token.
+            case SQLSERVER, ORACLE, DB2 -> admitSingly(offers);
+            default -> {
+                if (offers.size() < FEWEST) {
+                    admitSingly(offers);
+                } else {
+                    admitInSteps(offers);
+                }
+            }
         }
-        List<Batch> batches = Batch.split(offers);
-        if (product == SqlProduct.MYSQL) {
-            admitOnMysql(batches);
-            return;
-        }
-        for (Batch batch : batches) {
+    }
+
+    private void admitInSteps(List<Offer> offers) throws SQLException {
+        for (Batch batch : Batch.split(offers)) {
             for (int done = 0; done < batch.size(); ) {
                 Batch rest = batch.part(done, batch.size());
                 done += product == SqlProduct.POSTGRESQL ? admitSomeOnPostgres(rest) : admitSomeByMerging(rest);
@@ -55,12 +60,8 @@ final class BatchCheck {
     }
 
     private void admitSingly(List<Offer> offers) throws SQLException {
-        if (checksSnapshot) {
-            single.admitWithSnapshot(offers);
-            return;
-        }
         for (Offer offer : offers) {
-            single.admit(offer);
+            single.admit(offer, checksSnapshot);
         }
     }
 
@@ -76,20 +77,16 @@ final class BatchCheck {
         }
     }
 
-    private Object[] rowsAndTokens(Batch batch) {
-        return batch.offers().stream()
-                .flatMap(offer ->
-                        Stream.<Object>of(single.rowOf(offer), offer.token().value()))
-                .toArray();
-    }
-
     // PostgreSQL.
 
     /** Admits the offers up to and including the first that has to wait, and returns their number. */
     private int admitSomeOnPostgres(Batch batch) throws SQLException {
+        String admit = single.obeysFloor()
+                ? CheckSql.of(sql.dialect(), sql.table()).admitWhileFree()
+                : sql.admitWhileFree(false);
         List<List<String>> rows;
         try {
-            rows = limited.query(3, sql.admitWhileFree(), batch.lines(single::rowOf), batch.tokenLines());
+            rows = limited.query(3, admit, batch.lines(single::rowOf), batch.tokenLines());
         } catch (SQLException e) {
             if (SqlFailure.of(e) != SqlFailure.FIREWALL) {
                 throw single.explain(e, batch, checksSnapshot);
@@ -97,13 +94,14 @@ final class BatchCheck {
             admitSingly(batch.offers());
             return batch.size();
         }
-        Map<String, Boolean> isNew = new HashMap<>();
-        rows.forEach(row -> isNew.put(row.get(0), row.get(1).equals("1")));
-        obeyFloor(batch.offers().stream()
-                .filter(offer -> isNew.getOrDefault(single.rowOf(offer), false))
-                .toList());
+        Map<String, Long> floors = new HashMap<>();
+        rows.forEach(row -> floors.put(row.get(0), Long.valueOf(row.get(1))));
+        List<Offer> added = batch.offers().stream()
+                .filter(offer -> floors.getOrDefault(single.rowOf(offer), BatchSql.KNOWN_ROW) != BatchSql.KNOWN_ROW)
+                .toList();
+        obeyFloor(added, floors.values().stream().reduce(BatchSql.UNREAD_FLOOR, Math::max));
         for (int at = 0; at < batch.size(); at++) {
-            if (!isNew.containsKey(single.rowOf(batch.offers().get(at)))) {
+            if (!floors.containsKey(single.rowOf(batch.offers().get(at)))) {
                 admitSingly(batch.offers().subList(at, at + 1));
                 return at + 1;
             }
@@ -111,71 +109,16 @@ final class BatchCheck {
         return batch.size();
     }
 
-    private void obeyFloor(List<Offer> added) throws SQLException {
+    private void obeyFloor(List<Offer> added, long floor) throws SQLException {
         if (!added.isEmpty()) {
             explaining(new Batch(added), () -> {
-                single.refuseBelow(single.least(), added);
+                single.refuseBelow(floor == BatchSql.UNREAD_FLOOR ? single.least() : floor, added);
                 return added;
             });
         }
     }
 
-    // MySQL and MariaDB.
-
-    private void admitOnMysql(List<Batch> batches) throws SQLException {
-        if (checksSnapshot) {
-            // The comparison may start the snapshot, so it follows the wait for all earlier transactions.
-            for (Batch batch : batches) {
-                explaining(batch, () -> limited.update(sql.addOrLock(batch.size()), rowsAndTokens(batch)));
-            }
-        }
-        for (Batch batch : batches) {
-            if (!explaining(batch, () -> checksSnapshot ? compareAndRaise(batch) : raiseAndRead(batch))) {
-                admitSingly(batch.offers());
-            }
-        }
-    }
-
-    private boolean raiseAndRead(Batch batch) throws SQLException {
-        limited.update(sql.addOrRaise(batch.size()), rowsAndTokens(batch));
-        return admits(read(batch, true), batch);
-    }
-
-    private boolean compareAndRaise(Batch batch) throws SQLException {
-        Map<String, Row> committed = read(batch, true);
-        if (!admits(committed, batch)) {
-            return false;
-        }
-        Map<String, Row> inSnapshot = read(batch, false);
-        committed.remove(Dialect.FLOOR);
-        inSnapshot.remove(Dialect.FLOOR);
-        if (!committed.equals(inSnapshot)) {
-            return false;
-        }
-        limited.update(sql.addOrRaise(batch.size()), rowsAndTokens(batch));
-        return true;
-    }
-
-    private Map<String, Row> read(Batch batch, boolean committedNow) throws SQLException {
-        Object[] resources = batch.offers().stream().map(single::rowOf).toArray();
-        Map<String, Row> rows = new HashMap<>();
-        String select = sql.rows(batch.size(), committedNow, single.obeysFloor());
-        for (List<String> columns : limited.query(3, select, resources)) {
-            rows.put(columns.get(0), Row.of(columns));
-        }
-        return rows;
-    }
-
-    private boolean admits(Map<String, Row> rows, Batch batch) {
-        Row floor = rows.get(Dialect.FLOOR);
-        return (floor != null || !single.obeysFloor())
-                && batch.offers().stream().allMatch(offer -> {
-                    Row row = rows.get(single.rowOf(offer));
-                    return row != null && offer.token().value() >= row.greatest(floor);
-                });
-    }
-
-    // The other databases.
+    // The embedded databases.
 
     /**
      * Admits at least one offer, and returns their number. A merge does not tell which rows are new, so it gets no
@@ -191,7 +134,7 @@ final class BatchCheck {
         if (end > 1) {
             Batch merged = batch.part(1, end);
             boolean isAdmitted = explaining(merged, () -> merge(merged));
-            obeyFloor(merged.offers());
+            obeyFloor(merged.offers(), BatchSql.UNREAD_FLOOR);
             if (!isAdmitted) {
                 admitSingly(merged.offers());
             }
@@ -203,7 +146,7 @@ final class BatchCheck {
     private boolean merge(Batch batch) throws SQLException {
         try {
             if (product == SqlProduct.H2) {
-                return limited.update(sql.mergeAll(batch.size()), rowsAndTokens(batch)) == batch.size();
+                return limited.update(sql.mergeAll(batch.size()), batch.rowsAndTokens(single::rowOf)) == batch.size();
             }
             return limited.updateEach(
                     sql.merge(), batch.offers().stream().map(this::mergeValues).toList());

@@ -6,34 +6,48 @@ import java.util.Collections;
 /** The statements that check a {@link Batch}. Each writes, and so locks, the rows in the order of its parameters. */
 record BatchSql(Dialect dialect, String table) {
 
+    /** In the result of {@link #admitWhileFree}, stands for a row that was there before. */
+    static final long KNOWN_ROW = -2;
+
+    /** Stands there for a floor that is missing, that a clean-up is raising, or that was not asked for. */
+    static final long UNREAD_FLOOR = -1;
+
     /**
      * Adds or raises rows on PostgreSQL, up to the first that has a greater token, or that another transaction is known
-     * to have; the lines of the resources, and of the tokens. Returns each resource that it has written, and 1 if its
-     * row is new.
+     * to have; the lines of the resources, and of the tokens. Returns each resource that it has written, and for a new
+     * one the {@link Dialect#floor} after the insert.
      *
      * <p>PostgreSQL filters and writes one row after the other, so a setting can carry the stop to the later ones. The
      * subquery that clears it runs once. The others are scalar, because {@code exists} may scan the whole table.
+     *
+     * <p>Subqueries hide the parameters from the planner. If it could count the lines, it would plan each execution
+     * anew, which takes longer than the execution.
      */
-    String admitWhileFree() {
+    String admitWhileFree(boolean readsFloor) {
         String stop = "set_config('locker.stopped', 'on', true) is null";
         String row = "select true from $t k where k.resource = o.resource";
+        String floor = readsFloor ? "(" + dialect.floor(table) + " skip locked)" : "null";
         String sql = "insert into $t as g (resource, token, seen_at) select o.resource, o.token, $s from "
-                + PostgresTrigger.OFFERS + " where case"
+                + PostgresTrigger.OFFERS.replace("?", "(select ?::text)") + " where case"
                 + " when (select set_config('locker.stopped', '', true)) <> current_setting('locker.stopped')"
                 + " then false when (" + row + " and k.token <= o.token for update skip locked) then true"
                 + " when (" + row + ") then " + stop + " " + Dialect.whenMarked("o.resource") + " then true"
                 + " else " + stop + " end on conflict (resource) do update"
                 + " set token = excluded.token, seen_at = excluded.seen_at where g.token <= excluded.token"
-                + " returning resource, (xmax = 0)::int, " + PostgresTrigger.SHOW;
+                + " returning resource, case when xmax = 0 then coalesce(" + floor + ", " + UNREAD_FLOOR + ") else "
+                + KNOWN_ROW + " end, " + PostgresTrigger.SHOW;
         return dialect.fill(sql, table);
     }
 
-    /** Does what {@link Dialect#addOrLock} does; resource and token of each row. */
+    /** Adds rows on MySQL, or locks them without writing new versions; resource and token of each row. */
     String addOrLock(int rows) {
         return dialect.fill(insert(rows) + " on duplicate key update token = token", table);
     }
 
-    /** Does what {@link Dialect#addOrRaise} does; resource and token of each row. */
+    /**
+     * Adds or raises rows on MySQL; resource and token of each row. If a token stays the same, the time advances by at
+     * least a second, so that the row differs from all its earlier versions.
+     */
     String addOrRaise(int rows) {
         return dialect.fill(
                 insert(rows) + " on duplicate key update seen_at = case when token = values(token)"
@@ -45,16 +59,21 @@ record BatchSql(Dialect dialect, String table) {
         return "insert into $t (resource, token, seen_at) values " + list("(?, ?, $s)", rows);
     }
 
-    /**
-     * Does what {@link Dialect#rows} does; each resource. Without the hint, InnoDB would scan a small table, and wait
-     * for the rows of other resources.
-     */
-    String rows(int rows, boolean committedNow, boolean readsFloor) {
+    /** Reads rows on MySQL as they are committed now, and perhaps the floor; each resource. The last column is 1. */
+    String committedRows(int rows, boolean readsFloor) {
         String floor = readsFloor ? ", '" + Dialect.FLOOR + "'" : "";
-        return dialect.fill(
-                "select resource, token, seen_at from $t force index (primary) where resource in (" + list("?", rows)
-                        + floor + ")" + (committedNow ? " lock in share mode" : ""),
-                table);
+        return select(1, list("?", rows) + floor) + " lock in share mode";
+    }
+
+    /** Also reads those rows from the snapshot, with 0 as their last column; all resources, and then all again. */
+    String committedAndSnapshotRows(int rows, boolean readsFloor) {
+        return "(" + committedRows(rows, readsFloor) + ") union all (" + select(0, list("?", rows)) + ")";
+    }
+
+    /** Without the hint, InnoDB would scan a small table, and wait for the rows of other resources. */
+    private String select(int mark, String resources) {
+        return "select resource, token, seen_at, " + mark + " from " + table
+                + " force index (primary) where resource in (" + resources + ")";
     }
 
     /** Adds or raises rows on H2, and counts those that had no greater token; resource and token of each row. */
@@ -68,7 +87,10 @@ record BatchSql(Dialect dialect, String table) {
                 table);
     }
 
-    /** Adds or raises one row, and counts it unless it has a greater token; resource, token, token, resource, token. */
+    /**
+     * Adds or raises one row on SQLite, HSQLDB or Derby, and counts it unless it has a greater token; resource, token,
+     * token, resource, token.
+     */
     String merge() {
         SqlProduct product = dialect.product();
         if (product == SqlProduct.SQLITE) {
@@ -77,18 +99,11 @@ record BatchSql(Dialect dialect, String table) {
                             + " do update set token = ?2, seen_at = $s where token <= ?3",
                     table);
         }
-        String oneRow = switch (product) {
-            case ORACLE -> "dual";
-            case DERBY, DB2 -> "sysibm.sysdummy1";
-            default -> "(values (0)) as o (unused)";
-        };
-        String raise = product == SqlProduct.ORACLE
-                ? "when matched then update set token = ?, seen_at = $s where g.token <= ?"
-                : "when matched and g.token <= ? then update set token = ?, seen_at = $s";
+        String oneRow = product == SqlProduct.DERBY ? "sysibm.sysdummy1" : "(values (0)) as o (unused)";
         return dialect.fill(
-                "merge into $t g using " + oneRow + " on (g.resource = ?) " + raise
-                        + " when not matched then insert (resource, token, seen_at) values (?, ?, $s)"
-                        + (product == SqlProduct.SQLSERVER ? ";" : ""),
+                "merge into $t g using " + oneRow + " on (g.resource = ?)"
+                        + " when matched and g.token <= ? then update set token = ?, seen_at = $s"
+                        + " when not matched then insert (resource, token, seen_at) values (?, ?, $s)",
                 table);
     }
 

@@ -8,11 +8,14 @@ import java.util.concurrent.TimeUnit;
 /**
  * Finds the database session that a check waits for, and describes it as the fields of a message. The fields are empty
  * if the database does not tell.
+ *
+ * @param pid the process of a session of PostgreSQL
+ * @param transaction the id of its transaction, or of a subtransaction
  */
-final class BlockingSession {
+record BlockingSession(String pid, String transaction) {
     /**
      * The writer of a row is in its {@code xmax}. A row that is not committed yet cannot be seen, so its writer is
-     * known by {@link Dialect#addIfFree its advisory lock}.
+     * known by {@link Dialect#whenMarked its advisory lock}.
      */
     private static final String ON_POSTGRESQL = """
             select pid, transactionid::text from pg_locks
@@ -42,29 +45,28 @@ final class BlockingSession {
     private static final String ON_HSQLDB = "select session_id from information_schema.system_sessions"
             + " where transaction and this_waiting_for = '' and session_id <> session_id()";
 
-    private BlockingSession() {}
-
-    /**
-     * Asks PostgreSQL. That must precede the wait, because a timeout aborts the transaction. The statement in the
-     * fields ends the session only while it is still in the same transaction.
-     */
-    static String beforeWait(Statements statements, Dialect dialect, String table, String row) throws SQLException {
-        List<List<String>> found;
+    /** Asks PostgreSQL. That must precede the wait, because a timeout aborts the transaction. */
+    static List<BlockingSession> beforeWait(Statements statements, Dialect dialect, String table, String row)
+            throws SQLException {
         try {
-            boolean mayAsk = !statements.query(1, MAY_ASK_POSTGRESQL).isEmpty();
-            found = mayAsk ? statements.query(2, dialect.fill(ON_POSTGRESQL, table), row, row) : List.of();
+            if (statements.query(1, MAY_ASK_POSTGRESQL).isEmpty()) {
+                return List.of();
+            }
+            return statements.query(2, dialect.fill(ON_POSTGRESQL, table), row, row).stream()
+                    .map(found -> new BlockingSession(found.get(0), found.get(1)))
+                    .toList();
         } catch (SQLException e) {
             if (SqlFailure.of(e) != SqlFailure.FIREWALL) {
                 throw e;
             }
-            return "";
+            return List.of();
         }
-        if (found.isEmpty()) {
-            return "";
-        }
-        String pid = found.get(0).get(0);
+    }
+
+    /** The statement in the fields ends the session only while it is still in the same transaction. */
+    String fields() {
         return " session=" + pid + " end=\"select pg_terminate_backend(" + pid + ") from pg_locks where pid = " + pid
-                + " and transactionid = '" + found.get(0).get(1) + "'\"";
+                + " and transactionid = '" + transaction + "'\"";
     }
 
     /**

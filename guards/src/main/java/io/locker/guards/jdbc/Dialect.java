@@ -99,7 +99,7 @@ record Dialect(SqlProduct product) {
 
     /**
      * Raises the token of a known resource; parameters are token, resource, token. H2 compares a row with its snapshot
-     * by value, so there the time {@link #advance}s too.
+     * by value, so there the time advances by at least a second if the token stays the same.
      */
     String raise(String table) {
         String onH2 = "update $t set token = ?1, seen_at = case when token = ?1 then greatest($s, seen_at + 1)"
@@ -118,38 +118,15 @@ record Dialect(SqlProduct product) {
     /** Adds a resource, or does nothing (or fails by a violated constraint) if it is there; resource, token. */
     String add(String table) {
         String conflict = ignoresDuplicates() ? " on conflict (resource) do nothing" : "";
-        return fill("insert into $t (resource, token, seen_at) values (?, ?, $s)" + conflict + telling(), table);
+        String mark = product == SqlProduct.POSTGRESQL ? ", case " + whenMarked("resource") + " then true end" : "";
+        return fill("insert into $t (resource, token, seen_at) values (?, ?, $s)" + conflict + telling() + mark, table);
     }
 
     /**
-     * Does on PostgreSQL what {@link #raise} does, unless another transaction has locked the row; token, resource,
-     * token.
+     * The last conditions of a {@code case} on PostgreSQL, which hold unless another transaction is known to be adding
+     * a row. A transaction makes that known by an advisory lock, so that others can name its session. It takes 16 of
+     * them at most, because they fill shared memory. The trigger takes the same locks.
      */
-    String raiseIfFree(String table) {
-        return fill(
-                "update $t set token = ?, seen_at = $s where ctid = (select ctid from $t where resource = ?"
-                        + " and token <= ? for update skip locked)" + telling(),
-                table);
-    }
-
-    /**
-     * Does on PostgreSQL what {@link #add} does, unless the row is visible or another transaction is known to be adding
-     * it; resource, token, and the resource twice. A transaction makes that known by an advisory lock, so that others
-     * can name its session. It takes 16 of them at most, because they fill shared memory. The trigger takes the same
-     * locks.
-     *
-     * @param readsFloor whether the result's second column is the {@link #floor} after the insert. It is -1 otherwise,
-     *     and if the floor is missing or a clean-up is raising it
-     */
-    String addIfFree(String table, boolean readsFloor) {
-        String floor = readsFloor ? "coalesce((" + floor(table) + " skip locked), -1)" : "-1";
-        String add = "insert into $t (resource, token, seen_at) select ?, ?, $s"
-                + " where case when exists (select 1 from $t where resource = ?) then false "
-                + whenMarked("?") + " then true else false end on conflict (resource) do nothing";
-        return fill(add + telling(), table) + ", " + floor;
-    }
-
-    /** The last conditions of a {@code case}, which hold unless another transaction is known to be adding a row. */
     static String whenMarked(String resource) {
         String marks = "current_setting('locker.marks', true)";
         return "when length(" + marks + ") >= 16 then true when set_config('locker.marks', concat(" + marks
@@ -180,45 +157,6 @@ record Dialect(SqlProduct product) {
         return product == SqlProduct.POSTGRESQL;
     }
 
-    /** Adds a resource or raises its token, and {@link #advance}s its time; resource, and the token three times. */
-    String addOrRaise(String table) {
-        return fill(
-                "insert into $t (resource, token, seen_at) values (?, ?, $s)"
-                        + " on duplicate key update seen_at = case when token = ? then greatest($s, seen_at + 1)"
-                        + " else $s end, token = greatest(token, ?)",
-                table);
-    }
-
-    /** Reads the greater of the token of a resource and the floor, as they are committed now; resource. */
-    String read(String table) {
-        return fill("select token from $t where resource in (?, '" + FLOOR + "')" + sharing(), table);
-    }
-
-    /** Adds a resource, or locks its row without writing a new version of it; resource, token. */
-    String addOrLock(String table) {
-        return fill(
-                "insert into $t (resource, token, seen_at) values (?, ?, $s) on duplicate key update token = token",
-                table);
-    }
-
-    /** Reads the row of a resource, and perhaps the floor, as committed now or from the snapshot; resource. */
-    String rows(String table, boolean committedNow, boolean readsFloor) {
-        String floor = readsFloor ? ", '" + FLOOR + "'" : "";
-        String select = "select resource, token, seen_at from $t where resource in (?" + floor + ")";
-        return fill(committedNow ? select + sharing() : select, table);
-    }
-
-    /**
-     * Sets the token of a locked row; token, token, resource. If the token stays the same, the time advances by at
-     * least a second, so that the row differs from all its earlier versions.
-     */
-    String advance(String table) {
-        return fill(
-                "update $t set seen_at = case when token = ? then greatest($s, seen_at + 1) else $s end, token = ?"
-                        + " where resource = ?",
-                table);
-    }
-
     /** Reads the token of a resource; resource. */
     String look(String table) {
         return fill("select token from $t where resource = ?", table);
@@ -228,46 +166,6 @@ record Dialect(SqlProduct product) {
     String floor(String table) {
         String hint = product == SqlProduct.SQLSERVER ? " with (repeatableread)" : "";
         return fill("select token from $t" + hint + " where resource = '" + FLOOR + "'" + sharing(), table);
-    }
-
-    /** Finds what has not been used recently; seconds, limit. */
-    String old(String table) {
-        String limit = switch (product) {
-            case POSTGRESQL, SQLITE, H2, MYSQL, HSQLDB -> " limit ?";
-            default -> " offset 0 rows fetch next ? rows only";
-        };
-        return fill(
-                "select resource from $t where seen_at <= $s - ? and resource <> '" + FLOOR + "' order by seen_at"
-                        + limit,
-                table);
-    }
-
-    /** Whether {@code for update} locks a row until the end of the transaction. */
-    boolean locksByReading() {
-        return product == SqlProduct.POSTGRESQL
-                || product == SqlProduct.H2
-                || product == SqlProduct.MYSQL
-                || product == SqlProduct.ORACLE;
-    }
-
-    /** Reads the token of a resource, and locks its row if the database {@link #locksByReading}; resource. */
-    String lock(String table) {
-        return fill("select token from $t where resource = ?" + (locksByReading() ? " for update" : ""), table);
-    }
-
-    /** Locks the row of a resource by writing it unchanged; resource. */
-    String touch(String table) {
-        return fill("update $t set token = token where resource = ?", table);
-    }
-
-    /** Removes a resource that has not been used recently; resource, seconds. */
-    String remove(String table) {
-        return fill("delete from $t where resource = ? and seen_at <= $s - ?", table);
-    }
-
-    /** Raises the floor; token, token. */
-    String raiseFloor(String table) {
-        return fill("update $t set token = ? where resource = '" + FLOOR + "' and token < ?", table);
     }
 
     /** The statement that creates the table of outcomes. */

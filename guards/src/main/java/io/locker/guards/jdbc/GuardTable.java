@@ -23,6 +23,7 @@ public final class GuardTable {
     private final Statements statements;
     private final Dialect dialect;
     private final String table;
+    private final boolean endsFrozenTransactions;
 
     /**
      * Identifies the database.
@@ -35,6 +36,7 @@ public final class GuardTable {
         this.statements = statements;
         dialect = Dialect.of(statements);
         table = guard.table();
+        endsFrozenTransactions = guard.endsFrozenTransactions();
     }
 
     /** {@return the statements that create the table} */
@@ -121,8 +123,10 @@ public final class GuardTable {
     }
 
     private BatchCheck check(LimitedStatements limited, @Nullable String memoryId, boolean checksSnapshot) {
-        TokenCheck single = new TokenCheck(statements, limited, dialect, table, memoryId);
-        return new BatchCheck(single, limited, new BatchSql(dialect, table), checksSnapshot);
+        BatchSql sql = new BatchSql(dialect, table);
+        FrozenTransactions frozen =
+                new FrozenTransactions(limited, table, endsFrozenTransactions ? limited.holds() : List.of());
+        return new BatchCheck(new TokenCheck(limited, sql, frozen, memoryId), limited, sql, checksSnapshot);
     }
 
     /** Explains a refusal with the hold whose lock has the name of the resource. */
@@ -136,7 +140,7 @@ public final class GuardTable {
 
     /** Returns a refusal unchanged, unless the hold's backend confirms that there has been no later holder. */
     static StaleTokenException explain(StaleTokenException refusal, Hold hold, String table) {
-        if (HoldOrigin.of(hold).filter(origin -> origin.confirms(hold)).isEmpty()) {
+        if (!isConfirmed(hold)) {
             return refusal;
         }
         return new StaleTokenException(
@@ -149,38 +153,12 @@ public final class GuardTable {
                 refusal.seen());
     }
 
+    /** Asks the backend of a valid hold whether it has had no successor. */
+    static boolean isConfirmed(Hold hold) {
+        return HoldOrigin.of(hold).filter(origin -> origin.confirms(hold)).isPresent();
+    }
+
     OptionalLong seen(String resource) throws SQLException {
         return TokenCheck.first(statements.query(1, dialect.look(table), resource));
-    }
-
-    /** Removes up to {@code limit} resources that have not been used recently, and returns how many it found. */
-    int clean(long seconds, int limit) throws SQLException {
-        try (LimitedStatements limited = LimitedStatements.open(statements, WaitLimit.DEFAULT)) {
-            return clean(limited, seconds, limit);
-        }
-    }
-
-    private int clean(LimitedStatements limited, long seconds, int limit) throws SQLException {
-        if (dialect.product() == SqlProduct.SQLITE) {
-            // The first statement must write, because a read-only transaction cannot start to write later.
-            limited.update(dialect.raiseFloor(table), 0L, 0L);
-        }
-        List<String> old = limited.query(1, dialect.old(table), seconds, limit).stream()
-                .map(row -> row.get(0))
-                .toList();
-        long greatest = 0;
-        for (String resource : old) {
-            if (!dialect.locksByReading()) {
-                limited.update(dialect.touch(table), resource);
-            }
-            OptionalLong token = TokenCheck.first(limited.query(1, dialect.lock(table), resource));
-            // With SQL Server's NOCOUNT the count is -1, and the row may be gone.
-            boolean removed = token.isPresent() && limited.update(dialect.remove(table), resource, seconds) != 0;
-            if (removed && !resource.startsWith(TokenCheck.IN_MEMORY)) {
-                greatest = Math.max(greatest, token.getAsLong());
-            }
-        }
-        limited.update(dialect.raiseFloor(table), greatest, greatest);
-        return old.size();
     }
 }

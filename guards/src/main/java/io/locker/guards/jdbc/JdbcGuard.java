@@ -63,13 +63,30 @@ import javax.sql.DataSource;
  *
  * <p>A transaction that hangs keeps the row of its resource, even after its hold has ended. A later check waits for
  * that row at most for the wait time with which its hold was acquired, until that hold ends, or for the client's
- * request timeout, whichever comes first. A check without a hold waits at most five seconds. It then throws
- * {@link GuardTimeoutException}. The guard leaves the transaction's settings as they were, and ends no other session.
+ * request timeout, whichever comes first. A wait time of zero, as that of a try or of a job's tick, does not count. A
+ * check without a hold waits at most five seconds. It then throws {@link GuardTimeoutException}. The guard leaves the
+ * transaction's settings as they were.
  *
  * <p>PostgreSQL, H2 and SQLite keep the limit to the millisecond, but wait at least 200 ms, and keep a shorter lock
  * timeout of their own. The other databases round it up to whole seconds. If a hold is broken or its lease expires, a
  * check that has waited for a second is cancelled, except on H2 and SQLite, where it waits for the rest of its limit.
  * Derby ends a wait only by closing the connection.
+ *
+ * <h2>Frozen transactions</h2>
+ *
+ * <p>On PostgreSQL, a check ends the session that has its row, and then goes on, if all of this is true:
+ *
+ * <ul>
+ *   <li>The check has a hold, which is valid.
+ *   <li>The session is idle in its transaction, and has been since before that hold was granted. So it cannot work for
+ *       this hold.
+ *   <li>The session has been idle for at least the hold's lease.
+ *   <li>The session has logged in as the same user, and that user may call {@code pg_terminate_backend}.
+ * </ul>
+ *
+ * <p>The guard then logs a warning, and tells the client's {@link io.locker.api.LockObserver observers}. It never ends
+ * a prepared transaction, nor a session that PostgreSQL does not name. That can be one that has released a savepoint
+ * since its check, or has added more than 16 resources. {@link #withEndingFrozenTransactions} turns this off.
  *
  * <h2>Failures</h2>
  *
@@ -85,9 +102,9 @@ public final class JdbcGuard {
     public static final String TABLE = "locker_guard";
 
     private static final Pattern NAME = Pattern.compile("([A-Za-z_][A-Za-z0-9_]{0,62}\\.)?[A-Za-z_][A-Za-z0-9_]{0,62}");
-    private static final int BATCH = 100;
 
     private final String table;
+    private final boolean endsFrozenTransactions;
 
     /** Creates a guard with the table {@value #TABLE}. No I/O. */
     public JdbcGuard() {
@@ -101,7 +118,26 @@ public final class JdbcGuard {
      * @throws IllegalArgumentException if the table name contains other characters
      */
     public JdbcGuard(String table) {
-        this.table = checkName(table);
+        this(checkName(table), true);
+    }
+
+    private JdbcGuard(String table, boolean endsFrozenTransactions) {
+        this.table = table;
+        this.endsFrozenTransactions = endsFrozenTransactions;
+    }
+
+    /**
+     * Returns a guard with the same table that does or does not end frozen transactions on PostgreSQL. No I/O.
+     *
+     * @param ending whether a check ends the session of a frozen holder, as it does by default
+     * @return the guard
+     */
+    public JdbcGuard withEndingFrozenTransactions(boolean ending) {
+        return new JdbcGuard(table, ending);
+    }
+
+    boolean endsFrozenTransactions() {
+        return endsFrozenTransactions;
     }
 
     String table() {
@@ -188,8 +224,9 @@ public final class JdbcGuard {
 
     /**
      * Checks each hold of a multi-lock as {@link #check(Connection, String, Hold)} does, for the resource that has the
-     * name of its lock, in the order of the names. It takes a few statements for every 500 names, and has one limit on
-     * all of its waits.
+     * name of its lock, in the order of the names. For every 500 names, it takes one statement on PostgreSQL, and two
+     * on MariaDB and MySQL. It has one limit on all of its waits. On MySQL, and with Connector/J, two more statements
+     * set and restore the session's timeout.
      *
      * <p>If the database does not say at which row a statement has failed, the message gives the {@code first} and the
      * {@code last} resource of that statement.
@@ -239,7 +276,7 @@ public final class JdbcGuard {
      * therefore also verifies that the snapshot contains every commit that checked one of the resources.
      *
      * <p>Many offers are checked together, as by {@link #check(Connection, MultiHold)}. On MariaDB and MySQL, the check
-     * takes four statements instead of two, and starts the transaction's snapshot if there is none yet.
+     * takes three statements instead of two, and starts the transaction's snapshot if there is none yet.
      *
      * <p>On H2, use {@code SNAPSHOT} or {@code SERIALIZABLE}. Its {@code REPEATABLE READ} takes the snapshot of each
      * table at that table's first use, so the guard's table does not show whether another is out of date.
@@ -394,16 +431,29 @@ public final class JdbcGuard {
      * Removes the resources that have not been checked recently. The floor of the table rises to the greatest of their
      * tokens. A resource without a row rejects tokens below the floor, so an older token is still never accepted.
      *
-     * <p>A valid holder is rejected needlessly if its token is below the floor when it first checks a resource that has
-     * no row. With tokens from one store, that affects only a hold older than {@code olderThan}, so choose an age
-     * longer than any hold and any transaction, such as 30 days.
+     * <p>The floor never passes a token whose check was committed recently. Resources with greater tokens stay until
+     * that token has fallen out of use. On MariaDB, MySQL and H2, each repeated check of a token advances the time of
+     * its row by at least a second, so a busy row counts as used for that much longer.
+     *
+     * <p>If only the floor rejects a hold, a check asks the backend, and accepts the hold if it still has its lock. A
+     * bare {@link Offer} and the {@link PostgresTrigger} cannot do that. They are rejected needlessly if their holder
+     * has committed no check for {@code olderThan}, so choose a long age, such as 30 days.
+     *
+     * <p><b>Do not clean up if the locks are in several partitions of a log, as on Kafka.</b> Each partition counts its
+     * tokens from its own start, so the floor can stay above even the new tokens of another partition for good.
+     *
+     * <p>On PostgreSQL, MariaDB and MySQL, the clean-up skips locked rows, and waits for a moment in which the floor is
+     * free, so no check queues behind it. If there is none in 30 seconds, the floor stays where it is. On every
+     * database, it leaves to the next call what other transactions still keep locked. On PostgreSQL above {@code READ
+     * COMMITTED}, the check of a resource without a row fails with SQLSTATE 40001 if the floor has risen since its
+     * snapshot.
      *
      * @param connections the data source, from which one connection is borrowed; each transaction removes up to 100
      *     resources
      * @param olderThan the minimum time since the last check, on the database's clock; at least one second
-     * @return the number of unused resources found
-     * @throws SQLException if a database error occurs, or a transaction of the clean-up has waited for others for five
-     *     seconds; resources that were already removed stay removed, and a retry is safe
+     * @return the number of resources removed
+     * @throws SQLException if a database error occurs; resources that were already removed stay removed, and a retry is
+     *     safe
      */
     public int cleanUp(DataSource connections, Duration olderThan) throws SQLException {
         long seconds = olderThan.toSeconds();
@@ -411,25 +461,14 @@ public final class JdbcGuard {
             throw new IllegalArgumentException("olderThan must be at least one second. olderThan=" + olderThan);
         }
         try (Connection connection = connections.getConnection()) {
-            boolean autoCommit = connection.getAutoCommit();
-            connection.setAutoCommit(false);
-            try {
-                int all = 0;
-                int found;
-                do {
-                    found = clean(connection, seconds, BATCH);
-                    connection.commit();
-                    all += found;
-                } while (found == BATCH);
-                return all;
-            } finally {
-                connection.rollback();
-                connection.setAutoCommit(autoCommit);
-            }
+            AnnotationGuard.Database database = use -> {
+                if (connection.isClosed()) { // Derby closes it to end a wait.
+                    AnnotationGuard.Database.of(connections).lend(use);
+                } else {
+                    use.accept(Statements.of(connection));
+                }
+            };
+            return new CleanUp(database, table, seconds).run();
         }
-    }
-
-    int clean(Connection connection, long seconds, int limit) throws SQLException {
-        return tableOn(connection).clean(seconds, limit);
     }
 }

@@ -167,7 +167,7 @@ public final class JdbcMergeGuard {
                 if (!fresh.isEmpty()
                         && batch.operations().size() == 1
                         && batch.hold().isValid()) {
-                    fresh.get(0).fail(failure.toString());
+                    fresh.getFirst().fail(failure.toString());
                     store(connection, batch, fresh, applied);
                 }
             });

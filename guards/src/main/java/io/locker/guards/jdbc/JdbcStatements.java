@@ -76,6 +76,7 @@ final class JdbcStatements implements Statements {
                 runner.interrupt();
             }
         } catch (SQLException e) {
+            cancellable = false; // Each further try would be another refused login.
             System.getLogger(JdbcGuard.class.getName())
                     .log(System.Logger.Level.DEBUG, "Failed to cancel a guard's statement.", e);
         } finally {
@@ -117,6 +118,21 @@ final class JdbcStatements implements Statements {
 
     boolean isInTransaction() throws SQLException {
         return !connection.getAutoCommit();
+    }
+
+    /** Runs work in a transaction of its own, on a connection that is in none. */
+    void inTransaction(AnnotationGuard.Use work) throws SQLException {
+        boolean autoCommit = connection.getAutoCommit();
+        connection.setAutoCommit(false);
+        try {
+            work.accept(this);
+            connection.commit();
+        } finally {
+            if (!connection.isClosed()) { // Derby closes it to end a wait.
+                connection.rollback();
+                connection.setAutoCommit(autoCommit);
+            }
+        }
     }
 
     /** The drivers' own levels for snapshots have greater numbers too. */
@@ -227,7 +243,7 @@ final class JdbcStatements implements Statements {
             try {
                 return Arrays.stream(statement.executeBatch()).allMatch(count -> count == 1);
             } catch (BatchUpdateException e) {
-                // Derby and Db2 give the batch a state of its own.
+                // Derby gives the batch a state of its own.
                 throw Objects.requireNonNullElse(e.getNextException(), e);
             } finally {
                 setRunning(null);

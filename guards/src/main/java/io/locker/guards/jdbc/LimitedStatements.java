@@ -1,5 +1,6 @@
 package io.locker.guards.jdbc;
 
+import io.locker.api.Hold;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
 import java.sql.SQLException;
@@ -18,11 +19,17 @@ import org.jspecify.annotations.Nullable;
  * a JDBC statement that outlasts the limit or its hold.
  */
 final class LimitedStatements implements AutoCloseable {
-    /** A call without wait time still waits this long, because the previous holder may just be rolling back. */
+    /**
+     * A call that has used up its wait time still waits this long, because the previous holder may just be rolling
+     * back.
+     */
     private static final long SHORTEST_MILLIS = 200;
 
     /** A cancellation also hits a statement that is merely slow, so each statement first gets this long. */
     private static final long UNCANCELLED_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Connector/J gives this error the SQLSTATE of a deadlock, and SQL Server uses the number for one. */
+    private static final int MYSQL_LOCK_WAIT_TIMEOUT = 1205;
 
     /** How a database limits the wait of a statement. */
     private enum Timeout {
@@ -34,17 +41,20 @@ final class LimitedStatements implements AutoCloseable {
         QUERY,
         /**
          * A setting of the session, for the time of the check. A query timeout would change the settings of H2 and
-         * SQLite for good. MySQL has no timeout for a single write, and R2DBC cannot cancel one.
+         * SQLite for good. MySQL has no timeout for a single write: it ignores {@code SET_VAR} for this variable, and
+         * {@code MAX_EXECUTION_TIME} for writes. Its drivers cancel one through a new login, which the server may
+         * refuse, and R2DBC cannot cancel at all.
          */
         SESSION
     }
 
     private final Statements statements;
     private final @Nullable JdbcStatements jdbc;
-    private final Timeout timeout;
+    private final SqlProduct product;
     private final WaitLimit limit;
     private final long startedAt = System.nanoTime();
 
+    private Timeout timeout;
     private @Nullable String restore;
 
     /** The lock timeout that H2 or SQLite had before the check shortened it; zero if it is unchanged. */
@@ -56,7 +66,8 @@ final class LimitedStatements implements AutoCloseable {
         this.statements = statements;
         this.limit = limit;
         jdbc = statements instanceof JdbcStatements own ? own : null;
-        timeout = switch (statements.product()) {
+        product = statements.product();
+        timeout = switch (product) {
             case POSTGRESQL -> Timeout.IN_STATEMENT;
             case H2, SQLITE -> Timeout.SESSION;
             case MYSQL -> {
@@ -64,7 +75,7 @@ final class LimitedStatements implements AutoCloseable {
                 if (statements.version().contains("MariaDB") && (jdbc == null || jdbc.hasMariaDbDriver())) {
                     yield Timeout.PREFIX;
                 }
-                yield jdbc == null ? Timeout.SESSION : Timeout.QUERY;
+                yield Timeout.SESSION;
             }
             default -> Timeout.QUERY;
         };
@@ -81,19 +92,29 @@ final class LimitedStatements implements AutoCloseable {
     }
 
     private void limitSession() throws SQLException {
-        SqlProduct product = statements.product();
-        if (jdbc != null && timeout == Timeout.SESSION) {
-            shorten(jdbc);
-        } else if (product == SqlProduct.HSQLDB) {
+        if (product == SqlProduct.HSQLDB) {
             beginTransaction();
+        } else if (timeout == Timeout.SESSION && product == SqlProduct.MYSQL) {
+            shortenOnMysql();
         } else if (timeout == Timeout.SESSION) {
-            String undo = "set session innodb_lock_wait_timeout = @locker_lock_wait_timeout";
+            shorten(Objects.requireNonNull(jdbc));
+        }
+    }
+
+    private void shortenOnMysql() throws SQLException {
+        String undo = "set session innodb_lock_wait_timeout = @locker_lock_wait_timeout";
+        try {
             statements.changeSession(
                     "set @locker_lock_wait_timeout = @@session.innodb_lock_wait_timeout,"
                             + " session innodb_lock_wait_timeout ="
                             + " cast(least(@@session.innodb_lock_wait_timeout, " + secondsLeft() + ") as unsigned)",
                     undo);
             restore = undo;
+        } catch (SQLException e) {
+            if (SqlFailure.of(e) != SqlFailure.FIREWALL) {
+                throw e;
+            }
+            timeout = Timeout.QUERY;
         }
     }
 
@@ -118,11 +139,25 @@ final class LimitedStatements implements AutoCloseable {
     }
 
     private long millisLeft() {
-        return Math.max(SHORTEST_MILLIS, (limit.nanos() - elapsedNanos()) / 1_000_000);
+        return Math.max(SHORTEST_MILLIS, nanosLeft() / 1_000_000);
     }
 
     private int secondsLeft() {
         return (int) ((millisLeft() + 999) / 1000);
+    }
+
+    /** Returns the connection, for statements that cannot wait. */
+    Statements statements() {
+        return statements;
+    }
+
+    List<Hold> holds() {
+        return limit.holds();
+    }
+
+    /** Returns what is left of the limit, which is negative once that has passed. */
+    long nanosLeft() {
+        return limit.nanos() - elapsedNanos();
     }
 
     long elapsedNanos() {
@@ -201,6 +236,9 @@ final class LimitedStatements implements AutoCloseable {
     boolean hasTimedOut(SQLException e) {
         if (SqlFailure.of(e) == SqlFailure.LOCK_TIMEOUT) {
             return !String.valueOf(e.getMessage()).contains("[SQLITE_BUSY_SNAPSHOT]");
+        }
+        if (product == SqlProduct.MYSQL && e.getErrorCode() == MYSQL_LOCK_WAIT_TIMEOUT) {
+            return true;
         }
         // Drivers report a cancellation in many ways, HSQLDB's as a rollback.
         return cancelled || (isPastLimit() && (SqlFailure.isTimeout(e) || "40502".equals(e.getSQLState())));

@@ -184,7 +184,7 @@ public final class PostgresTrigger {
     }
 
     private static void showHolds(Connection connection, List<Hold> holds) throws SQLException {
-        requireTransaction(connection, holds.get(0).token());
+        requireTransaction(connection, holds.getFirst().token());
         show(
                 Statements.of(connection),
                 holds.stream().map(hold -> new Offer(hold.name(), hold.token())).toList());

@@ -40,7 +40,8 @@ final class RetriedTransaction {
             }
             boolean mayPass =
                     SqlFailure.isConflict(failure) || (maybeCommitted && SqlFailure.isConnectionFailure(failure));
-            if (!mayPass || tries >= TRIES || !hold.isValid()) {
+            // Connector/J gives a lock timeout the SQLSTATE of a conflict.
+            if (!mayPass || failure instanceof GuardTimeoutException || tries >= TRIES || !hold.isValid()) {
                 throw failure;
             }
             pause(hold);

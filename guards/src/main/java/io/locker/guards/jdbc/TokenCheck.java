@@ -1,6 +1,7 @@
 package io.locker.guards.jdbc;
 
 import io.locker.api.FencingToken;
+import io.locker.api.Hold;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import io.locker.internal.sql.SqlFailure;
@@ -14,23 +15,21 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One check of tokens against the guard's table.
+ * Checks tokens against the guard's table one by one, on every database but MySQL and MariaDB.
  *
  * <p>The row of a resource is changed, and so locked, by every check until its transaction ends. A row that is missing
- * is added, and then the floor is read. The clean-up removes rows first and raises the floor then, in one transaction.
- * A transaction that adds a row again therefore runs after the one that removed it, and sees the raised floor.
+ * is added, and then the floor is read. The {@link CleanUp} raises the floor before it removes a row. A transaction
+ * that adds that row again therefore sees the raised floor.
  *
- * <p>InnoDB updates a row that has changed since the snapshot without an error. To check the snapshot there, the guard
- * locks its row unchanged, and compares a locking read with a plain one. If a token is used again, the row's time
- * advances by a second, so that each commit leaves a different row.
+ * <p>The floor only stands in for the row that may have been removed, so {@link #isLatest} can overrule it.
  *
  * <p>No decision rests on a read that a replica could answer. A token is admitted by a write. The floor is read after a
  * write or under a row lock, with a locking read on PostgreSQL and MySQL. Any read may show that a token is stale,
  * because tokens only rise. If reads and writes keep disagreeing, a locking read decides on PostgreSQL.
  *
  * <p>Every statement that can wait for a row goes through {@link LimitedStatements}. On PostgreSQL, a timeout aborts
- * the transaction. So a write is first tried in a form that skips a locked row, and the check asks who has that row
- * before it waits.
+ * the transaction. So the {@link BatchCheck} first tries a write that skips a locked row, and this check asks who has
+ * that row before it waits.
  */
 final class TokenCheck {
     /** The beginning of the rows of stores in memory. No resource begins with a space. */
@@ -48,6 +47,7 @@ final class TokenCheck {
     private final String table;
     private final CheckSql sql;
     private final boolean isPostgres;
+    private final FrozenTransactions frozen;
 
     /** The store in memory whose rows this check uses; null for the ordinary rows. */
     private final @Nullable String memoryId;
@@ -55,31 +55,26 @@ final class TokenCheck {
     /** The session that PostgreSQL has named before the current wait, as fields; empty for none. */
     private String blocker = "";
 
-    TokenCheck(
-            Statements statements,
-            LimitedStatements limited,
-            Dialect dialect,
-            String table,
-            @Nullable String memoryId) {
-        this.statements = statements;
+    TokenCheck(LimitedStatements limited, BatchSql target, FrozenTransactions frozen, @Nullable String memoryId) {
+        statements = limited.statements();
         this.limited = limited;
-        this.dialect = dialect;
-        this.table = table;
+        this.frozen = frozen;
+        dialect = target.dialect();
+        table = target.table();
         this.memoryId = memoryId;
         sql = CheckSql.of(dialect, table);
         isPostgres = dialect.product() == SqlProduct.POSTGRESQL;
     }
 
-    /** Accepts an offer and records its token, or rejects it. */
-    void admit(Offer offer) throws SQLException {
+    /**
+     * Accepts an offer and records its token, or rejects it. These databases refuse to update or add a row that has
+     * changed since the snapshot, so a check of the snapshot differs only in its exception.
+     */
+    void admit(Offer offer, boolean checksSnapshot) throws SQLException {
         try {
-            if (dialect.product() == SqlProduct.MYSQL) {
-                admitByAdding(offer);
-            } else {
-                admitByRaising(offer);
-            }
+            admitByRaising(offer);
         } catch (SQLException e) {
-            throw explain(e, new Batch(List.of(offer)), false);
+            throw explain(e, new Batch(List.of(offer)), checksSnapshot);
         }
         blocker = "";
     }
@@ -117,36 +112,6 @@ final class TokenCheck {
                 + (name.length() <= 200 ? name : UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Accepts offers only if the transaction's snapshot contains the last check of each resource. */
-    void admitWithSnapshot(List<Offer> offers) throws SQLException {
-        if (dialect.product() != SqlProduct.MYSQL) {
-            // These databases refuse to update or add a row that has changed since the snapshot.
-            forEach(offers, this::admitByRaising);
-            return;
-        }
-        // The comparison may start the snapshot, so it follows the wait for all earlier transactions.
-        forEach(
-                offers,
-                offer -> limited.update(
-                        dialect.addOrLock(table), rowOf(offer), offer.token().value()));
-        forEach(offers, this::admitByComparing);
-    }
-
-    private interface Step {
-        void apply(Offer offer) throws SQLException;
-    }
-
-    private void forEach(List<Offer> offers, Step step) throws SQLException {
-        for (Offer offer : offers) {
-            try {
-                step.apply(offer);
-            } catch (SQLException e) {
-                throw explain(e, new Batch(List.of(offer)), true);
-            }
-            blocker = "";
-        }
-    }
-
     /** Only PostgreSQL has another state than 40001 for a deadlock. */
     private boolean showsStaleSnapshot(SQLException e) throws SQLException {
         if (!SqlFailure.ROLLED_BACK_STATE.equals(e.getSQLState())) {
@@ -165,58 +130,13 @@ final class TokenCheck {
         return statements instanceof JdbcStatements jdbc && jdbc.isAboveReadCommitted();
     }
 
-    /**
-     * InnoDB applies an update to the newest version of a row, whatever the snapshot shows, and the transaction then
-     * sees its own version. So the two are compared before the row is written.
-     */
-    private void admitByComparing(Offer offer) throws SQLException {
-        long token = offer.token().value();
-        Rows committed = rows(rowOf(offer), true);
-        Row row = committed.resource();
-        Row floor = committed.floor();
-        if (row == null || (floor == null && memoryId == null)) {
-            throw incomplete();
-        }
-        long greatest = row.greatest(floor);
-        if (token < greatest) {
-            throw new StaleTokenException(offer, new FencingToken(greatest));
-        }
-        if (!row.equals(rows(rowOf(offer), false).resource())) {
-            throw new StaleSnapshotException(new Batch(List.of(offer)).fields(), null);
-        }
-        limited.update(dialect.advance(table), token, token, rowOf(offer));
-    }
-
     boolean obeysFloor() {
         return memoryId == null;
     }
 
-    record Row(long token, long seenAt) {
-        /** Reads the columns that follow the resource. */
-        static Row of(List<String> columns) {
-            return new Row(Long.parseLong(columns.get(1)), Long.parseLong(columns.get(2)));
-        }
-
-        /** Returns the least token that MySQL admits at this row. */
-        long greatest(@Nullable Row floor) {
-            return floor == null ? token : Math.max(token, floor.token);
-        }
-    }
-
-    private record Rows(@Nullable Row resource, @Nullable Row floor) {}
-
-    private Rows rows(String resource, boolean committedNow) throws SQLException {
-        Rows rows = new Rows(null, null);
-        for (List<String> columns : limited.query(3, dialect.rows(table, committedNow, obeysFloor()), resource)) {
-            Row row = Row.of(columns);
-            rows = Dialect.FLOOR.equals(columns.get(0)) ? new Rows(rows.resource(), row) : new Rows(row, rows.floor());
-        }
-        return rows;
-    }
-
     private void admitByRaising(Offer offer) throws SQLException {
-        if (isPostgres && admitIfFree(offer)) {
-            return;
+        if (isPostgres) {
+            refuseIfSeenLater(look(offer, false), offer); // A stale token need not wait.
         }
         for (int tries = 0; tries < TRIES; tries++) {
             if (raise(offer)) {
@@ -233,36 +153,6 @@ final class TokenCheck {
                 "The guard's row kept changing; retry the transaction. resource=" + offer.resource(), "40001");
     }
 
-    /** Takes one statement for a known row of PostgreSQL, and two for a new one. Returns false if it has to wait. */
-    private boolean admitIfFree(Offer offer) throws SQLException {
-        long token = offer.token().value();
-        List<List<String>> raised = statements.query(1, dialect.raiseIfFree(table), token, rowOf(offer), token);
-        if (!raised.isEmpty() || admitNewIfFree(offer)) {
-            return true;
-        }
-        refuseIfSeenLater(look(offer, false), offer);
-        return false;
-    }
-
-    private boolean admitNewIfFree(Offer offer) throws SQLException {
-        String row = rowOf(offer);
-        long token = offer.token().value();
-        List<List<String>> added;
-        try {
-            added = limited.query(2, dialect.addIfFree(table, memoryId == null), row, token, row, row);
-        } catch (SQLException e) {
-            if (SqlFailure.of(e) != SqlFailure.FIREWALL) {
-                throw e;
-            }
-            return false;
-        }
-        if (!added.isEmpty() && memoryId == null) {
-            long floor = Long.parseLong(added.get(0).get(1));
-            refuseBelow(floor < 0 ? least() : floor, List.of(offer));
-        }
-        return !added.isEmpty();
-    }
-
     private static void refuseIfSeenLater(OptionalLong seen, Offer offer) {
         if (seen.isPresent() && seen.getAsLong() > offer.token().value()) {
             throw new StaleTokenException(offer, new FencingToken(seen.getAsLong()));
@@ -271,7 +161,11 @@ final class TokenCheck {
 
     private boolean raise(Offer offer) throws SQLException {
         long token = offer.token().value();
-        blocker = isPostgres ? BlockingSession.beforeWait(statements, dialect, table, rowOf(offer)) : "";
+        if (isPostgres) {
+            List<BlockingSession> sessions = BlockingSession.beforeWait(statements, dialect, table, rowOf(offer));
+            blocker = sessions.isEmpty() ? "" : sessions.getFirst().fields();
+            frozen.endIfFrozen(sessions, offer.resource());
+        }
         return change(sql.raise(), token, rowOf(offer), token);
     }
 
@@ -321,7 +215,7 @@ final class TokenCheck {
     void refuseBelow(long least, List<Offer> added) throws SQLException {
         Offer refused = null;
         for (Offer offer : added) {
-            if (offer.token().value() < least) {
+            if (offer.token().value() < least && (refused != null || !isLatest(offer))) {
                 limited.update(dialect.raiseToFloor(table), least, offer.resource(), least);
                 refused = refused == null ? offer : refused;
             }
@@ -332,22 +226,16 @@ final class TokenCheck {
     }
 
     /**
-     * Admits without reading a row that may be absent: InnoDB would lock the gap, and writers of new resources would
-     * block each other.
+     * Asks the backend whether the hold of an offer still has its lock; false for an offer without a hold. The
+     * transaction must have locked the offer's row. No removed row can then have had a greater token of this lock, and
+     * the check of any successor has to wait for this transaction.
      */
-    private void admitByAdding(Offer offer) throws SQLException {
-        long token = offer.token().value();
-        limited.update(dialect.addOrRaise(table), rowOf(offer), token, token, token);
-        List<Long> seen = all(dialect.read(table), rowOf(offer));
-        if (seen.size() < 2) {
-            throw incomplete();
-        }
-        long greatest = memoryId == null
-                ? Math.max(seen.get(0), seen.get(1))
-                : find(dialect.lock(table), rowOf(offer)).orElseThrow();
-        if (token < greatest) {
-            throw new StaleTokenException(offer, new FencingToken(greatest));
-        }
+    boolean isLatest(Offer offer) {
+        List<Hold> holds = limited.holds();
+        return holds.stream()
+                .filter(hold -> holds.size() == 1 || hold.name().value().equals(offer.resource()))
+                .filter(hold -> hold.token().equals(offer.token()))
+                .anyMatch(GuardTable::isConfirmed);
     }
 
     private SQLException incomplete() {
@@ -356,7 +244,11 @@ final class TokenCheck {
 
     /** Runs an update, and returns whether it matched a row. */
     private boolean change(String text, Object... parameters) throws SQLException {
-        return dialect.answersWithRows() ? !all(text, parameters).isEmpty() : limited.update(text, parameters) > 0;
+        // The second column of PostgreSQL's add only takes a lock.
+        int columns = text.equals(sql.add()) ? 2 : 1;
+        return dialect.answersWithRows()
+                ? !limited.query(columns, text, parameters).isEmpty()
+                : limited.update(text, parameters) > 0;
     }
 
     private OptionalLong find(String text, Object... parameters) throws SQLException {
@@ -367,11 +259,5 @@ final class TokenCheck {
         return rows.isEmpty()
                 ? OptionalLong.empty()
                 : OptionalLong.of(Long.parseLong(rows.get(0).get(0)));
-    }
-
-    private List<Long> all(String text, Object... parameters) throws SQLException {
-        return limited.query(1, text, parameters).stream()
-                .map(row -> Long.valueOf(row.get(0)))
-                .toList();
     }
 }

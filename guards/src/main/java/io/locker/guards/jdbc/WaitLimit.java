@@ -24,20 +24,24 @@ record WaitLimit(long nanos, List<Hold> holds) {
     }
 
     /**
-     * Returns the least of the call's wait time, the rest of each maximum hold time, and the request timeout.
+     * Returns the least of the call's wait time, the rest of each maximum hold time, and the request timeout. The wait
+     * time of a try does not count, because it says only that the caller will not queue for the lock.
      *
      * @param waitTime what is left of the call's wait time; null for the wait time with which the holds were acquired
      */
     static WaitLimit of(List<Hold> holds, @Nullable Duration waitTime) {
-        long nanos = of(waitTime == null ? LONGEST : waitTime).nanos;
+        long nanos = LONGEST.toNanos();
+        long acquiredWithin = Long.MAX_VALUE;
         for (Hold hold : holds) {
             HoldOrigin.Known known = HoldOrigin.known(hold).orElse(null);
             nanos = Math.min(nanos, known == null ? DEFAULT.nanos : known.requestLimitNanos());
-            if (known != null && waitTime == null) {
-                nanos = Math.min(nanos, known.waitTimeNanos());
+            if (known != null && known.waitTimeNanos() > 0) {
+                acquiredWithin = Math.min(acquiredWithin, known.waitTimeNanos());
             }
         }
-        return new WaitLimit(nanos, holds);
+        // Nothing is left of a wait time either if the call is a try, or if it has used all of it.
+        boolean isTry = waitTime != null && waitTime.isZero() && acquiredWithin == Long.MAX_VALUE;
+        return new WaitLimit(Math.min(nanos, waitTime == null || isTry ? acquiredWithin : of(waitTime).nanos), holds);
     }
 
     boolean hasHoldEnded() {

@@ -74,6 +74,19 @@ abstract class JdbcBatchTests extends JdbcWaitLimitTests {
     }
 
     @Test
+    void aNewAndAKnownRowShareTheStatementsOfOneName() throws Exception {
+        assumeTrue(kind == TestDatabase.POSTGRESQL || kind == TestDatabase.MARIADB, "A statement is no round trip.");
+        commit(offers(FIVE, "a"));
+        List<String> created = new ArrayList<>();
+        try (MultiHold holds = locker.all("a", "b").acquire();
+                Connection connection = begin()) {
+            guard.check(observed(connection, created, false), holds);
+        }
+
+        assertThat(created).hasSize(kind == TestDatabase.POSTGRESQL ? 1 : 2);
+    }
+
+    @Test
     @Tag("slow")
     void tenThousandNamesTakeAFewStatementsForEachBatch() throws Exception {
         assertFewStatements(10_000, false);

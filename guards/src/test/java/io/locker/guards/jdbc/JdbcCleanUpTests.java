@@ -2,20 +2,24 @@ package io.locker.guards.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.locker.api.FencingToken;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
+import io.locker.testsupport.server.TestDataSources;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** What is removed from the guard's table, and that nothing old gets in after it. */
@@ -127,6 +131,48 @@ abstract class JdbcCleanUpTests extends JdbcCheckTests {
         }
     }
 
+    @Test
+    void aLeaderThatKeepsCheckingIsNeverRefusedForItsAge() throws SQLException {
+        writtenLongAgo("earlier", new FencingToken(4));
+        write("leader", FIVE);
+        writtenLongAgo("later", SIX);
+
+        assertThat(guard.cleanUp(connections, DAY)).isEqualTo(1);
+
+        write("leader", FIVE);
+        write("new for the leader", FIVE);
+        assertRefused("later", FIVE, SIX);
+    }
+
+    @Test
+    void aCleanUpBesideAnOpenTransactionHoldsUpNoCheck() throws Exception {
+        assumeTrue(kind == TestDatabase.POSTGRESQL || kind == TestDatabase.MARIADB || kind == TestDatabase.MYSQL);
+        writtenLongAgo("old", FIVE);
+        try (Connection unrelated = begin()) {
+            guard.check(unrelated, new Offer("new", SIX));
+            Future<Integer> cleanUp = threads.submit(() -> guard.cleanUp(connections, DAY));
+            Await.always(Duration.ofMillis(300), "the clean-up waits for the floor", () -> !cleanUp.isDone());
+
+            write("another", SIX);
+            try (Connection returning = begin()) {
+                guard.check(returning, new Offer("old", SIX));
+            }
+            unrelated.commit();
+
+            assertThat(Await.get(cleanUp)).isLessThan(2); // It skips a row whose rollback has not arrived yet.
+        }
+        guard.cleanUp(connections, DAY);
+        assertThat(rows()).isEqualTo(3);
+    }
+
+    @Test
+    void aCleanUpWorksWithADataSourceOfOneConnection() throws SQLException {
+        writtenLongAgo("old", FIVE);
+        try (Connection only = connections.getConnection()) {
+            assertThat(guard.cleanUp(TestDataSources.of(() -> only), DAY)).isOne();
+        }
+    }
+
     private static void goesOnOrWaits(Future<?> work) throws Exception {
         try {
             work.get(WAITS_AFTER_MILLIS, TimeUnit.MILLISECONDS);
@@ -135,7 +181,7 @@ abstract class JdbcCleanUpTests extends JdbcCheckTests {
         }
     }
 
-    /** E: the late writer checks, writes, commits. C: the clean-up removes, commits. */
+    /** E: the late writer checks, writes, commits. C: the clean-up raises the floor, removes. */
     @Test
     @DetectsKnownFault({"A10"})
     void aLateWriterIsRefusedInEveryInterleaving() throws Exception {
@@ -161,10 +207,10 @@ abstract class JdbcCleanUpTests extends JdbcCheckTests {
             writer.setAutoCommit(false);
             TransactionSteps late = new TransactionSteps(
                     writer, () -> guard.check(writer, new Offer("old", FIVE)), () -> set(writer, 5), writer::commit);
+            CleanUp cleanUp = new CleanUp(use -> use.accept(Statements.of(cleaner)), JdbcGuard.TABLE, DAY.toSeconds());
+            AtomicLong floor = new AtomicLong();
             TransactionSteps clean = new TransactionSteps(
-                    cleaner,
-                    () -> assertThat(guard.clean(cleaner, DAY.toSeconds(), 10)).isLessThan(2),
-                    cleaner::commit);
+                    cleaner, () -> floor.set(cleanUp.raiseFloor()), () -> cleanUp.remove(List.of("old"), floor.get()));
             for (int step : order.chars().toArray()) {
                 goesOnOrWaits(threads.submit((step == 'E' ? late : clean)::next));
             }

@@ -7,6 +7,7 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
+import io.locker.api.MultiHold;
 import io.locker.guards.StaleTokenException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -42,15 +43,60 @@ abstract class JdbcOtherStoreTests extends JdbcSnapshotTests {
 
         try (Hold hold = locker.lock("a").acquire()) {
             String reset = "update locker_guard set token = 0";
-            for (String resource : List.of("known", "forgotten", "known")) {
-                assertThatThrownBy(() -> check(resource, hold))
+            for (int tries = 0; tries < 2; tries++) {
+                assertThatThrownBy(() -> check("known", hold))
                         .isInstanceOf(StaleTokenException.class)
-                        .hasMessageContainingAll("never issued", "table=locker_guard", reset, "resource=" + resource);
+                        .hasMessageContainingAll("never issued", "table=locker_guard", reset, "resource=known");
             }
             TestDatabase.execute(connections, reset);
             check("known", hold);
             check("forgotten", hold);
         }
+    }
+
+    @Test
+    void aLiveLeaderIsAdmittedAfterTheFloorHasPassedItsToken() throws Exception {
+        try (Hold leader = locker.lock("leader").acquire();
+                MultiHold several = locker.all("a", "b", "c", "d").acquire()) {
+            check("leader", leader);
+            try (Hold later = locker.lock("order").acquire()) {
+                check("order", later);
+            }
+            assertThat(cleanUpEverything()).isEqualTo(2);
+            assertThatThrownBy(() -> write("leader", leader.token())).isInstanceOf(StaleTokenException.class);
+
+            for (String resource : List.of("leader", "leader", "first work")) {
+                check(resource, leader);
+            }
+            try (Connection connection = begin()) {
+                guard.check(connection, several);
+                connection.commit();
+            }
+
+            try (Hold successor = breakAndTake("leader")) {
+                check("leader", successor);
+            }
+            assertThatThrownBy(() -> check("leader", leader)).isInstanceOf(StaleTokenException.class);
+        }
+    }
+
+    @Test
+    void theFloorRefusesAHoldWhoseSuccessorsRowWasRemoved() throws Exception {
+        try (MultiHold several = locker.all("a", "b", "c", "d").acquire();
+                Hold successor = breakAndTake("c")) {
+            check("c", successor);
+            assertThat(cleanUpEverything()).isOne();
+
+            assertThatThrownBy(() -> check("c", several.holds().get(2))).isInstanceOf(StaleTokenException.class);
+            try (Connection connection = begin()) {
+                assertThatThrownBy(() -> guard.check(connection, several)).isInstanceOf(StaleTokenException.class);
+            }
+        }
+    }
+
+    private Hold breakAndTake(String name) throws Exception {
+        rival.lock(name).breakHolds("test");
+        return rival.lock(name).acquire();
     }
 
     @Test

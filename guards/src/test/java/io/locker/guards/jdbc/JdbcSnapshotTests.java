@@ -28,7 +28,9 @@ abstract class JdbcSnapshotTests extends JdbcMergeTests {
     }
 
     private Connection beginWith(int isolation) throws SQLException {
-        assumeTrue(kind == TestDatabase.POSTGRESQL || kind == TestDatabase.MARIADB, "needs a database server");
+        assumeTrue(
+                kind == TestDatabase.POSTGRESQL || kind == TestDatabase.MARIADB || kind == TestDatabase.MYSQL,
+                "needs a database server");
         Connection connection = begin();
         connection.setTransactionIsolation(isolation);
         return connection;
@@ -67,13 +69,22 @@ abstract class JdbcSnapshotTests extends JdbcMergeTests {
             long before = readThing(connection);
             increment(new FencingToken(missed), "b");
 
+            // PostgreSQL aborts the one statement of both names, and does not say at which row.
             assertThatThrownBy(() -> checkAll(connection, token, "a", "b"))
+                    .isInstanceOf(StaleSnapshotException.class)
+                    .hasMessageContaining(
+                            kind == TestDatabase.POSTGRESQL ? "resources=2 first=a last=b" : "resource=b");
+
+            connection.rollback();
+            readThing(connection);
+            increment(token, "b");
+            assertThatThrownBy(() -> checkAll(connection, token, "b"))
                     .isInstanceOf(StaleSnapshotException.class)
                     .hasMessageContaining("resource=b");
 
             connection.rollback();
             checkAll(connection, token, "a", "b");
-            assertThat(readThing(connection)).isEqualTo(before + 1);
+            assertThat(readThing(connection)).isEqualTo(before + 2);
         }
     }
 

@@ -88,6 +88,23 @@ abstract class JdbcWaitLimitTests extends JdbcOtherStoreTests {
     }
 
     @Test
+    void aHoldFromATryGetsTheRequestTimeout() throws Exception {
+        try (Locker locker = open(LONG);
+                Hold hold = locker.lock("a").acquire(AcquireOptions.within(Duration.ZERO))) {
+            assertThat(WaitLimit.of(List.of(hold), null).nanos()).isEqualTo(LONG.toNanos());
+            assertThat(WaitLimit.of(List.of(hold), Duration.ZERO).nanos()).isEqualTo(LONG.toNanos());
+        }
+    }
+
+    @Test
+    void aWaitTimeThatIsUsedUpStillLimitsTheWait() throws Exception {
+        try (Locker locker = open(LONG);
+                Hold hold = locker.lock("a").acquire(AcquireOptions.within(LONG))) {
+            assertThat(WaitLimit.of(List.of(hold), Duration.ZERO).nanos()).isZero();
+        }
+    }
+
+    @Test
     @Tag("ci")
     void aWaitEndsWithTheMaximumHoldTime() throws Exception {
         assertTimesOut(LONG, AcquireOptions.defaults().maxHold(Duration.ofSeconds(1)));
@@ -163,8 +180,9 @@ abstract class JdbcWaitLimitTests extends JdbcOtherStoreTests {
     @Test
     void anUncontendedCheckSendsFewStatements() throws Exception {
         List<Integer> forNewAndKnown = switch (kind) {
-            case POSTGRESQL -> List.of(2, 1);
-            case MARIADB, MYSQL -> List.of(2, 2);
+            case POSTGRESQL -> List.of(1, 1);
+            case MARIADB -> List.of(2, 2);
+            case MYSQL -> List.of(4, 4); // Two of them set and restore the session's timeout.
             case DERBY -> List.of(4, 1);
             case H2, SQLITE, HSQLDB -> List.of(5, 2);
         };

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 
 @Tag("ci")
 class PostgresGuardTest extends JdbcGuardContract {
+    private static final String WAITERS =
+            "select pid from pg_locks where not granted and pg_backend_pid() = any(pg_blocking_pids(pid))";
 
     PostgresGuardTest() {
         super(TestDatabase.POSTGRESQL);
@@ -38,15 +40,29 @@ class PostgresGuardTest extends JdbcGuardContract {
         }
     }
 
+    /** Checks would wait behind it, and then meet a floor that has risen since their snapshots. */
+    @Test
+    void aCleanUpNeverQueuesForTheFloor() throws Exception {
+        write("old", FIVE);
+        age("old", 100);
+        try (Connection open = begin()) {
+            guard.check(open, new Offer("new", SIX));
+            Future<Integer> removed = threads.submit(
+                    new CleanUp(AnnotationGuard.Database.of(connections), JdbcGuard.TABLE, 10, Duration.ZERO)::run);
+            while (!removed.isDone()) {
+                assertThat(Statements.of(open).query(1, WAITERS)).isEmpty();
+            }
+            assertThat(removed.get()).isZero();
+        }
+    }
+
     @Test
     void aNewRowObeysAFloorThatRoseWhileItsInsertWaited() throws Exception {
         try (Connection adding = begin()) {
             Statements statements = Statements.of(adding);
             statements.execute("insert into locker_guard values ('a', 1, 0)");
             Future<Throwable> check = threads.submit(() -> catchThrowable(() -> write("a", FIVE)));
-            String waiters =
-                    "select pid from pg_locks where not granted" + " and pg_backend_pid() = any(pg_blocking_pids(pid))";
-            while (statements.query(1, waiters).isEmpty()) {
+            while (statements.query(1, WAITERS).isEmpty()) {
                 assertThat(check).isNotDone();
             }
 

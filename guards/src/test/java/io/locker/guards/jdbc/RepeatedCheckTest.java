@@ -7,9 +7,11 @@ import io.locker.guards.Offer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -44,5 +46,38 @@ final class RepeatedCheckTest {
                 next.rollback();
             }
         }
+    }
+
+    /** If a clean-up set the row's time back, later checks could bring it to the value in the snapshot again. */
+    @Test
+    void aCleanUpHidesNoCommitFromAnOlderSnapshot() throws SQLException {
+        DataSource source = TestDatabase.MARIADB.fresh();
+        try (Connection holder = source.getConnection();
+                Connection next = source.getConnection()) {
+            guard.createTable(holder);
+            holder.setAutoCommit(false);
+            next.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+            next.setAutoCommit(false);
+            Offer offer = new Offer("orders", new FencingToken(1));
+            for (int checks = 0; checks < 50; checks++) {
+                guard.check(holder, offer);
+            }
+            holder.commit();
+            long inSnapshot = seenAt(next);
+
+            guard.cleanUp(source, Duration.ofSeconds(1));
+            do {
+                guard.check(holder, offer);
+            } while (seenAt(holder) < inSnapshot);
+            holder.commit();
+
+            List<Offer> later = List.of(new Offer("orders", new FencingToken(2)));
+            assertThatThrownBy(() -> guard.checkWithSnapshot(next, later)).isInstanceOf(StaleSnapshotException.class);
+        }
+    }
+
+    private static long seenAt(Connection connection) throws SQLException {
+        return TokenCheck.first(Statements.of(connection).query(1, "select max(seen_at) from locker_guard"))
+                .orElseThrow();
     }
 }

@@ -127,9 +127,31 @@ final class ScriptedDatabaseTest {
 
     @Test
     void aCleanUpRaisesTheMinimumTokenEvenWithoutRowCounts() throws SQLException {
-        guard.clean(connection(SQL_SERVER, List.of("orders"), -1, List.of(7L), -1, -1), 60, 100);
+        Connection connection = connection(SQL_SERVER, List.of(7L), List.of(0L), -1, -1, List.of("orders"), -1);
 
-        assertThat(parameters).endsWith(7L, 7L);
+        assertThat(new CleanUp(use -> use.accept(Statements.of(connection)), JdbcGuard.TABLE, 60).run())
+                .isOne();
+
+        assertThat(parameters).containsSequence(7L, "N floor", 7L).endsWith("Norders", 60L, 7L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({SQL_SERVER, "Oracle", "DB2/LINUXX8664"})
+    void manyTokensAreCheckedSinglyWhereABatchMayMiscount(String product) {
+        List<Offer> offers =
+                List.of(new Offer("a", OFFER.token()), new Offer("b", OFFER.token()), new Offer("c", OFFER.token()));
+
+        assertThatThrownBy(() -> guard.checkWithSnapshot(connection(product, 1, 1, 0, List.of(6L)), offers))
+                .hasMessageContainingAll("resource=c", "seen=6");
+    }
+
+    @Test
+    void connectorJsLockTimeoutIsTheGuardsTimeout() {
+        SQLException timeout = new SQLException("Lock wait timeout exceeded", "40001", 1205);
+
+        assertThatThrownBy(() -> guard.check(connection("MySQL", false, timeout, List.of(), false), OFFER))
+                .isInstanceOf(GuardTimeoutException.class);
+        assertThat(responses).as("the session's timeout is restored").isEmpty();
     }
 
     @Test

@@ -4,18 +4,22 @@ import io.locker.api.AcquireOptions
 import io.locker.api.DistributedLock
 import io.locker.api.Hold
 import io.locker.api.LockLostException
-import io.locker.api.Release
+import io.locker.internal.work.LossWatch
+import io.locker.internal.work.WorkRunner.Verdict
 import java.util.concurrent.CompletableFuture
 import kotlin.coroutines.ContinuationInterceptor
+import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.CoroutineDispatcher
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Dispatchers
+import kotlinx.coroutines.Job
 import kotlinx.coroutines.NonCancellable
 import kotlinx.coroutines.asExecutor
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.currentCoroutineContext
+import kotlinx.coroutines.ensureActive
 import kotlinx.coroutines.future.await
-import kotlinx.coroutines.launch
+import kotlinx.coroutines.job
 import kotlinx.coroutines.withContext
 
 /**
@@ -29,25 +33,33 @@ suspend fun <T> DistributedLock.withLock(
     action: suspend CoroutineScope.(Hold) -> T,
 ): T {
     val claim = acquireAsync(options)
-    var release: Release? = null
-    val result = try {
-        untilLost(claim.awaitOffCallbackThread(), action)
+    val (outcome, verdict) = try {
+        val hold = claim.awaitOffCallbackThread()
+        runCatching { untilLost(hold, action) } to Verdict.atEndOfWork(listOf(hold))
     } finally {
         // By the claim, since a grant may arrive together with the cancellation. The client retries a failed release.
         withContext(NonCancellable) {
             claim.cancel(false)
-            release = claim.thenCompose(Hold::releaseAsync).exceptionally { null }.awaitOffCallbackThread()
+            claim.thenCompose(Hold::releaseAsync).exceptionally { null }.awaitOffCallbackThread()
         }
     }
-    if (release == Release.ALREADY_LOST) {
-        throw LockLostException(claim.awaitOffCallbackThread().lost().awaitOffCallbackThread(), result, null)
+    if (outcome.exceptionOrNull() is CancellationException) {
+        currentCoroutineContext().ensureActive()
     }
-    return result
+    verdict.throwIfLost(outcome.getOrNull(), outcome.exceptionOrNull())
+    return outcome.getOrThrow()
 }
 
-private suspend fun <T> untilLost(hold: Hold, action: suspend CoroutineScope.(Hold) -> T): T = coroutineScope {
-    val watch = launch { throw LockLostException(hold.lost().awaitOffCallbackThread(), null, null) }
-    coroutineScope { action(hold) }.also { watch.cancel() }
+private suspend fun <T> untilLost(hold: Hold, action: suspend CoroutineScope.(Hold) -> T): T {
+    val work = CompletableFuture<Job>()
+    // The watch outlasts the scope, and so all coroutines of the action.
+    return LossWatch.start(listOf(hold)) { work.thenAccept { job -> job.cancel() } }.use {
+        coroutineScope {
+            work.complete(coroutineContext.job)
+            hold.check()
+            action(hold)
+        }
+    }
 }
 
 /** Without a dispatcher, the caller would go on in the client's one callback thread, and block all its futures. */

@@ -25,6 +25,7 @@ import kotlinx.coroutines.flow.flow
 import kotlinx.coroutines.flow.single
 import kotlinx.coroutines.launch
 import kotlinx.coroutines.runBlocking
+import kotlinx.coroutines.runInterruptible
 import kotlinx.coroutines.withContext
 import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatThrownBy
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.AfterEach
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.params.ParameterizedTest
 import org.junit.jupiter.params.provider.EnumSource
+import org.junit.jupiter.params.provider.ValueSource
 import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.transaction.TransactionDefinition
 import org.springframework.transaction.annotation.EnableTransactionManagement
@@ -76,7 +78,10 @@ class LockedCoroutineTest {
         open suspend fun cached(id: Int): String = "cached $id".also { delay(1) }
 
         @Locked(value = "a", interruptOnLoss = true)
-        open suspend fun interruptible(work: () -> Unit) = withContext(Dispatchers.IO) { work() }
+        open suspend fun writtenOut(work: () -> Unit) = withContext(Dispatchers.IO) { work() }
+
+        @Locked("a")
+        open suspend fun interruptible(work: () -> Unit) = runInterruptible(Dispatchers.IO, work)
 
         @Locked("a")
         open suspend fun blocking(work: () -> Unit) = withContext(Dispatchers.IO) { work() }
@@ -225,14 +230,16 @@ class LockedCoroutineTest {
         Await.until("the interrupt") { interrupted.count == 0L }
     }
 
-    @Test
-    fun aLossDoesNotInterruptACoroutineByDefault() {
+    @ParameterizedTest
+    @ValueSource(booleans = [false, true])
+    fun aLossDoesNotInterruptACoroutineByDefault(isWrittenOut: Boolean) {
         val interrupted = CompletableDeferred<Boolean>()
         val work: () -> Unit = {
             locks.breakLock("a")
             interrupted.complete(runCatching { Thread.sleep(300) }.isFailure)
         }
-        assertThatThrownBy { runBlocking { stock.blocking(work) } }.isInstanceOf(LockLostException::class.java)
+        assertThatThrownBy { runBlocking { if (isWrittenOut) stock.writtenOut(work) else stock.blocking(work) } }
+            .isInstanceOf(LockLostException::class.java)
         assertThat(runBlocking { interrupted.await() }).isFalse()
     }
 

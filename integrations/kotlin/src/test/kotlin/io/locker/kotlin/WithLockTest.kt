@@ -4,6 +4,7 @@ import io.locker.api.LockLostException
 import io.locker.test.LockerExtension
 import io.locker.test.TestLocker
 import io.locker.testkit.Await
+import java.util.concurrent.CountDownLatch
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.CoroutineStart.UNDISPATCHED
 import kotlinx.coroutines.Dispatchers
@@ -14,6 +15,7 @@ import kotlinx.coroutines.runBlocking
 import kotlinx.coroutines.yield
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Assertions.assertFalse
+import org.junit.jupiter.api.Assertions.assertInstanceOf
 import org.junit.jupiter.api.Assertions.assertThrows
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.extension.ExtendWith
@@ -67,6 +69,38 @@ class WithLockTest(private val locks: TestLocker) {
         Await.until("the grant") { locks.isLocked("a") } // blocks the only thread on which the job could go on
         job.cancelAndJoin()
         Await.until("the release") { !locks.isLocked("a") }
+    }
+
+    @Test
+    fun theFailureOfAnActionThatLostItsLockIsTheCause() {
+        val lost = assertThrows(LockLostException::class.java) {
+            runBlocking {
+                lock.withLock {
+                    locks.breakLock("a")
+                    throw ArithmeticException()
+                }
+            }
+        }
+        assertInstanceOf(ArithmeticException::class.java, lost.cause)
+    }
+
+    @Test
+    fun aBlockedCallbackDoesNotDelayTheCancellation() {
+        val cancelled = CountDownLatch(1)
+        locks.locker().lock("other").acquire().lost().thenRun { cancelled.await() }
+        assertThrows(LockLostException::class.java) {
+            runBlocking {
+                lock.withLock {
+                    try {
+                        locks.breakLock("other")
+                        locks.breakLock("a")
+                        awaitCancellation()
+                    } finally {
+                        cancelled.countDown()
+                    }
+                }
+            }
+        }
     }
 
     @Test

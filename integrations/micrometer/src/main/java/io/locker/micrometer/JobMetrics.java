@@ -141,7 +141,7 @@ public final class JobMetrics {
         private static double secondsSinceMiss(JobScheduleInfo known) {
             return known.missedTicks().isEmpty()
                     ? Double.NaN
-                    : known.missedTicks().get(0).age().toMillis() / 1000.0;
+                    : known.missedTicks().getFirst().age().toMillis() / 1000.0;
         }
 
         private double isIn(JobState state) {

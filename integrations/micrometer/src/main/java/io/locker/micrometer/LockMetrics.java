@@ -26,6 +26,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <p>Each election that a client has joined gets the gauge {@code locker.election.leading} and the counter
  * {@code locker.election.failed.leads}. Their {@code lock} tag is its name, or {@code other} once 200 are in use.
  *
+ * <p>The counter {@code locker.guard.ended.transactions} has no tags.
+ *
  * <p>The meters do not count the holds of merge points and single flights.
  *
  * <p>Create one for each registry, and {@linkplain Locker#addObserver add it} to any number of clients.
@@ -60,6 +62,17 @@ public final class LockMetrics implements LockObserver {
                 .addCandidate();
     }
 
+    @Override
+    public void frozenTransactionEnded() {
+        endedTransactions().increment();
+    }
+
+    private Counter endedTransactions() {
+        return Counter.builder("locker.guard.ended.transactions")
+                .description("Frozen transactions of earlier holders that a guard has ended")
+                .register(registry);
+    }
+
     private final class TemplateMeters implements ClaimObserver {
         private final AtomicInteger waiting = new AtomicInteger();
         private final AtomicInteger holding = new AtomicInteger();
@@ -81,6 +94,7 @@ public final class LockMetrics implements LockObserver {
             for (Loss.Reason reason : Loss.Reason.values()) {
                 losses(reason); // an alert on an increase misses the first loss of a series that begins at 1
             }
+            endedTransactions();
         }
 
         private void gauge(String name, String description, AtomicInteger value) {

@@ -70,6 +70,19 @@ class LockMetricsTest {
     }
 
     @Test
+    void endedTransactionsAreCountedFromZero() {
+        LockMetrics metrics = new LockMetrics(registry);
+        metrics.claimed("outbox", LockMode.EXCLUSIVE);
+        assertThat(registry.get("locker.guard.ended.transactions").counter().count())
+                .isZero();
+
+        metrics.frozenTransactionEnded();
+
+        assertThat(registry.get("locker.guard.ended.transactions").counter().count())
+                .isOne();
+    }
+
+    @Test
     void keysInTemplatesCannotFloodTheRegistry() {
         LockMetrics metrics = new LockMetrics(registry);
         for (int key = 0; key < 250; key++) {

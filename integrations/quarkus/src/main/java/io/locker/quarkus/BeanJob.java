@@ -29,7 +29,7 @@ final class BeanJob {
         this.caller = caller;
         locked = method.locking(job.name());
         timetable = new JobTimetable(method, settings);
-        JobHost host = new JobHost(settings.text("quarkus.application.name"), "quarkus.thread-pool.max-threads", calls);
+        JobHost host = new JobHost(settings.application(), "quarkus.thread-pool.max-threads", calls);
         scheduled = new ScheduledJob(job.withOptions(locked.options()), timetable, host);
     }
 

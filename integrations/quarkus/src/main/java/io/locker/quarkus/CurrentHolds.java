@@ -8,8 +8,6 @@ import io.locker.spi.TimeSource;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The holds of the {@link Locked} methods that a thread is running. Inject this bean to read a fencing token, or to
@@ -20,8 +18,8 @@ public final class CurrentHolds {
     private final HoldsByOwner<CountedHold> holds = new HoldsByOwner<>(CountedHold::name);
     private final RunningCalls runningCalls = new RunningCalls(TimeSource.system());
 
-    /** The threads whose innermost method names its locks with {@link Locked#all()}. */
-    private final Set<Thread> withSeveral = ConcurrentHashMap.newKeySet();
+    /** Whether the innermost method names its locks with {@link Locked#all()}. */
+    private final ScopedValue<Boolean> hasSeveral = ScopedValue.newInstance();
 
     CurrentHolds() {}
 
@@ -32,7 +30,7 @@ public final class CurrentHolds {
      * @throws IllegalStateException if the thread is not inside such a method, or that has {@link Locked#all()}
      */
     public Hold get() {
-        if (withSeveral.contains(Thread.currentThread())) {
+        if (hasSeveral.orElse(false)) {
             throw new IllegalStateException("The @Locked method has several locks; pass the name of one to get.");
         }
         return all().stream()
@@ -69,10 +67,9 @@ public final class CurrentHolds {
         holds.remove(Thread.currentThread(), hold);
     }
 
-    /** Notes whether the thread's innermost method has several locks, and returns what was noted before. */
-    boolean setSeveral(boolean several) {
-        Thread thread = Thread.currentThread();
-        return several ? !withSeveral.add(thread) : withSeveral.remove(thread);
+    /** Returns the binding under which a method runs. */
+    ScopedValue.Carrier inside(LockedMethod method) {
+        return ScopedValue.where(hasSeveral, method.hasSeveralLocks());
     }
 
     RunningCalls runningCalls() {

@@ -3,7 +3,6 @@ package io.locker.quarkus;
 import jakarta.enterprise.inject.spi.InterceptionType;
 import jakarta.enterprise.inject.spi.Interceptor;
 import jakarta.interceptor.InvocationContext;
-import java.lang.System.Logger.Level;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -24,14 +22,13 @@ import org.jspecify.annotations.Nullable;
  * transaction. Changing their priorities would affect methods without a lock. So this class reads the chain from
  * private fields of ArC, the container of Quarkus, and calls its members itself.
  *
- * <p>If the fields are missing, Locker warns, and the lock encloses the transaction, fault tolerance and validation.
+ * <p>If the fields are missing, Locker refuses a method that has fault tolerance or validation.
  */
 final class InterceptorChain {
     private static final Set<String> AHEAD_OF_LOCK = Set.of(
             "io.smallrye.faulttolerance.FaultToleranceBinding",
             "io.quarkus.hibernate.validator.runtime.interceptor.MethodValidated",
             "io.quarkus.hibernate.validator.runtime.jaxrs.JaxrsEndPointValidated");
-    private static final AtomicBoolean WARNED = new AtomicBoolean();
 
     private final List<Step> outside = new ArrayList<>();
     private final List<Step> inside = new ArrayList<>();
@@ -67,8 +64,9 @@ final class InterceptorChain {
     }
 
     /**
-     * Returns the chain that follows an interceptor, or empty if the container's order is to apply. The lock excludes
-     * in either order, so an unknown container causes only a warning.
+     * Returns the chain that follows an interceptor, or empty if the container's order is right.
+     *
+     * @throws IllegalStateException if the order must change, but the container does not show its chain
      */
     static Optional<InterceptorChain> after(Object locking, InvocationContext call) {
         if (!goesAhead(call.getInterceptorBindings())) {
@@ -77,16 +75,11 @@ final class InterceptorChain {
         try {
             return Optional.of(new InterceptorChain(call, locking));
         } catch (ReflectiveOperationException | ClassCastException unknownContainer) {
-            if (!WARNED.getAndSet(true)) {
-                System.getLogger(Locked.class.getName())
-                        .log(
-                                Level.WARNING,
-                                "In this version or image of Quarkus, fault tolerance and validation run inside the"
-                                        + " lock, and do not see that it is busy; put them on the caller. method="
-                                        + call.getMethod(),
-                                unknownContainer);
-            }
-            return Optional.empty();
+            throw new IllegalStateException(
+                    "In this version or image of Quarkus, Locker cannot run fault tolerance and validation ahead of the"
+                            + " lock; move their annotations to the caller of the @Locked method. method="
+                            + call.getMethod(),
+                    unknownContainer);
         }
     }
 

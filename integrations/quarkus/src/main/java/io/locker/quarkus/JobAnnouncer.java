@@ -9,7 +9,9 @@ import jakarta.enterprise.inject.spi.CDI;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -18,27 +20,37 @@ import java.util.Set;
 final class JobAnnouncer {
     private JobAnnouncer() {}
 
-    /** A failure is only logged, because the first run announces the ticks too. */
+    /** Fails the start if another application has one of the jobs. */
     static void announceAll(ScheduledJobs jobs, BeanCaller beans) {
         Instance<Scheduler> found = CDI.current().select(Scheduler.class);
-        Set<Method> announced = new HashSet<>();
+        Set<Method> seen = new HashSet<>();
+        Map<BeanJob, Trigger> triggers = new LinkedHashMap<>();
         for (Trigger trigger : triggersOf(found)) {
-            try {
-                methodOf(trigger).filter(announced::add).ifPresent(method -> {
-                    JobMethod job = jobs.parsed(method, method.getAnnotation(LockedJob.class));
-                    LockName name = job.dependsOnBean() ? beans.withBeanOf(method, job::nameOf) : job.nameOf(null);
-                    jobs.jobOf(job, name)
-                            .announce(
-                                    trigger,
-                                    found.get().isRunning() && !found.get().isPaused(trigger.getId()));
-                });
-            } catch (RuntimeException e) {
-                System.getLogger("io.locker.jobs")
-                        .log(
-                                Level.WARNING,
-                                "Cannot announce the ticks of a job. method=" + trigger.getMethodDescription(),
-                                e);
-            }
+            logFailure(
+                    trigger,
+                    () -> methodOf(trigger).filter(seen::add).ifPresent(method -> {
+                        JobMethod job = jobs.parsed(method, method.getAnnotation(LockedJob.class));
+                        LockName name = job.dependsOnBean() ? beans.withBeanOf(method, job::nameOf) : job.nameOf(null);
+                        triggers.put(jobs.jobOf(job, name), trigger);
+                    }));
+        }
+        triggers.keySet().forEach(jobs::claim);
+        triggers.forEach((job, trigger) -> logFailure(
+                trigger,
+                () -> job.announce(
+                        trigger, found.get().isRunning() && !found.get().isPaused(trigger.getId()))));
+    }
+
+    /** A failure is only logged, because the first run announces the ticks too. */
+    private static void logFailure(Trigger trigger, Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException e) {
+            System.getLogger("io.locker.jobs")
+                    .log(
+                            Level.WARNING,
+                            "Cannot announce the ticks of a job. method=" + trigger.getMethodDescription(),
+                            e);
         }
     }
 

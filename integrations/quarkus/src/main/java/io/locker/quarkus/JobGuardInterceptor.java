@@ -1,6 +1,7 @@
 package io.locker.quarkus;
 
 import jakarta.annotation.Priority;
+import jakarta.inject.Inject;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
@@ -12,9 +13,16 @@ import org.jspecify.annotations.Nullable;
 @Priority(GuardInterceptor.PRIORITY)
 final class JobGuardInterceptor {
 
+    private final SecondLevelCaches caches;
+
+    @Inject
+    JobGuardInterceptor(SecondLevelCaches caches) {
+        this.caches = caches;
+    }
+
     @AroundInvoke
     @Nullable
     Object intercept(InvocationContext call) throws Exception {
-        return GuardInterceptor.checkAndProceed(call);
+        return caches.bypass(() -> GuardInterceptor.checkAndProceed(call));
     }
 }

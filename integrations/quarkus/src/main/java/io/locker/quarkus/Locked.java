@@ -1,5 +1,6 @@
 package io.locker.quarkus;
 
+import io.locker.api.CommittedDespiteLossException;
 import io.locker.api.Hold;
 import io.locker.api.LockLostException;
 import io.locker.api.LockMode;
@@ -34,8 +35,9 @@ import java.lang.annotation.Target;
  * attempts share the first hold. Each attempt has its own transaction, and a fallback method runs outside that
  * transaction.
  *
- * <p>If the hold is lost after the commit has begun, for example during Hibernate's final flush, the transaction
- * commits although the call throws. Only {@link #guard()} keeps that write and the next holder apart.
+ * <p>Once the method's own transaction has committed, the call never throws a {@code LockLostException}. It returns if
+ * it has {@link #guard()}, or if its hold is known to have outlasted the commit. Otherwise it throws a
+ * {@link CommittedDespiteLossException}. If the commit itself fails, the call throws that failure.
  *
  * <p>Durations are written like {@code 500ms}, {@code 5s} or {@code PT5S}. A bare number means seconds.
  *
@@ -97,8 +99,9 @@ public @interface Locked {
      * guard's {@code SQLException} as its cause.
      *
      * <p>That cause is a {@code GuardTimeoutException} if an earlier holder's transaction is still open after the rest
-     * of {@link #waitTime()}, the end of the hold, or the request timeout, whichever comes first. It is a
-     * {@code StaleSnapshotException} if the transaction's snapshot is older than the previous holder's commit.
+     * of {@link #waitTime()}, the end of the hold, or the request timeout, whichever comes first. A wait time of zero
+     * does not count. The cause is a {@code StaleSnapshotException} if the transaction's snapshot is older than the
+     * previous holder's commit.
      *
      * <p>The guard needs the table {@code locker_guard}, which Locker creates at the first call. The guard does not
      * check entities, so a call inside the caller's transaction still needs {@link #joinTransaction()}.
@@ -137,6 +140,8 @@ public @interface Locked {
     /**
      * Says whether the loss of the hold interrupts the thread that runs the method. The caller's thread does not stay
      * interrupted. A method that sets this to false is still interrupted if a locked caller loses its hold.
+     *
+     * <p>No loss interrupts if a data source is an H2 database in a file, which an interrupt would close.
      *
      * @return whether to interrupt the method
      */

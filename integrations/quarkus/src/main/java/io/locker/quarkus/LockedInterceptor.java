@@ -5,9 +5,9 @@ import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
-import io.locker.internal.framework.LockedRules;
-import io.locker.internal.holding.InterruptOnLoss;
-import io.locker.internal.holding.LossCheck;
+import io.locker.internal.framework.OwnTransaction;
+import io.locker.internal.work.WorkRunner;
+import io.locker.internal.work.WorkRunner.Verdict;
 import jakarta.annotation.Priority;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;
@@ -78,10 +78,10 @@ final class LockedInterceptor {
         InterceptorChain chain = chains.computeIfAbsent(call.getMethod(), same -> InterceptorChain.after(this, call))
                 .orElse(null);
         if (chain == null) {
-            return run(call, method);
+            return run(call, method, new OwnTransaction(), _ -> call.proceed());
         }
         return method.acquiresPerAttempt()
-                ? chain.proceed(call, attempt -> run(attempt, method))
+                ? chain.proceed(call, attempt -> run(attempt, method, new OwnTransaction(), _ -> attempt.proceed()))
                 : runAttemptsUnderOneHold(call, method, chain);
     }
 
@@ -89,15 +89,16 @@ final class LockedInterceptor {
     private @Nullable Object runAttemptsUnderOneHold(
             InvocationContext call, LockedMethod method, InterceptorChain chain) throws Exception {
         List<CountedHold> kept = new ArrayList<>();
+        OwnTransaction own = new OwnTransaction();
         try {
             return chain.proceed(
                     call,
-                    attempt -> run(attempt, method, holds -> {
+                    attempt -> run(attempt, method, own, holds -> {
                         if (kept.isEmpty()) {
-                            holds.stream().filter(CountedHold::enter).forEach(kept::add);
+                            holds.stream().filter(hold -> hold.users().enter()).forEach(kept::add);
                             kept.forEach(current::add);
                         }
-                        return proceed(attempt, method, holds);
+                        return attempt.proceed();
                     }));
         } finally {
             kept.forEach(current::remove);
@@ -112,23 +113,9 @@ final class LockedInterceptor {
         }
     }
 
-    /** Runs the method under its locks. */
-    @Nullable
-    Object run(InvocationContext call, LockedMethod method) throws Exception {
-        return run(call, method, holds -> proceed(call, method, holds));
-    }
-
-    /** Runs the method, whose holds the thread has just entered. */
-    @Nullable
-    Object proceed(InvocationContext call, LockedMethod method, List<CountedHold> holds) throws Exception {
-        return method.annotation().interruptOnLoss()
-                ? InterruptOnLoss.run(List.copyOf(holds), call::proceed)
-                : call.proceed();
-    }
-
     /** Runs the rest of a call under the method's locks. */
     @Nullable
-    Object run(InvocationContext call, LockedMethod method, Rest rest) throws Exception {
+    Object run(InvocationContext call, LockedMethod method, OwnTransaction own, Rest rest) throws Exception {
         Locked locked = method.annotation();
         SortedMap<LockName, String> locks = method.locksOf(call.getParameters());
         boolean joins = transaction.isActive() && !runsOutsideCallersTransaction(call);
@@ -145,11 +132,20 @@ final class LockedInterceptor {
             }
             throw busy;
         }
-        if (locked.guard()) {
-            GuardInterceptor.schedule(
-                    call, () -> guard.check(locked.dataSource(), List.copyOf(holds), method.waitTimeLeft(start)));
-        }
-        return runAndLeave(rest, method, holds, joins);
+        List<Hold> plain = List.copyOf(holds);
+        Object callers = transaction.key();
+        own.workFollows();
+        GuardInterceptor.schedule(call, inner -> {
+            if (locked.guard()) {
+                guard.check(locked.dataSource(), plain, method.waitTimeLeft(start));
+            }
+            try {
+                return WorkRunner.<@Nullable Object, Exception>run(plain, locked.interruptOnLoss(), inner::proceed);
+            } finally {
+                transaction.observeCommit(callers, own, plain, locked.guard());
+            }
+        });
+        return runAndLeave(rest, method, holds, joins, own);
     }
 
     private static boolean runsOutsideCallersTransaction(InvocationContext call) {
@@ -181,8 +177,8 @@ final class LockedInterceptor {
 
     private Optional<CountedHold> reenter(LockName name, LockMode mode) {
         Optional<CountedHold> held = current.find(name).or(() -> transaction.find(name));
-        held.ifPresent(hold -> checkMode(hold, mode));
-        return held.filter(CountedHold::enter);
+        held.ifPresent(hold -> hold.users().checkMode(mode));
+        return held.filter(hold -> hold.users().enter());
     }
 
     private List<CountedHold> acquire(LockedMethod method, SortedMap<LockName, String> locks, boolean joins) {
@@ -201,37 +197,28 @@ final class LockedInterceptor {
                 .toList();
     }
 
-    private static void checkMode(CountedHold held, LockMode wanted) {
-        if (LockedRules.isWeaker(held.mode(), wanted)) {
-            throw new IllegalStateException(
-                    "The caller already holds the lock in a weaker mode, so waiting would deadlock. name=" + held.name()
-                            + " held=" + held.mode() + " wanted=" + wanted);
-        }
-    }
-
-    private @Nullable Object runAndLeave(Rest rest, LockedMethod method, List<CountedHold> holds, boolean joins)
+    private @Nullable Object runAndLeave(
+            Rest rest, LockedMethod method, List<CountedHold> holds, boolean joins, OwnTransaction own)
             throws Exception {
         Object result = null;
         Exception failure = null;
-        LossCheck check;
+        Verdict check;
         holds.forEach(current::add);
-        boolean callerHasSeveral = current.setSeveral(method.hasSeveralLocks());
         try {
             if (joins) {
                 transaction.join(holds);
             }
             holds.forEach(Hold::check);
-            result = rest.run(holds);
+            result = current.inside(method).<@Nullable Object, Exception>call(() -> rest.run(holds));
             method.checkResult(result);
         } catch (Exception e) {
             failure = e;
         } finally {
-            current.setSeveral(callerHasSeveral);
             holds.forEach(current::remove);
-            check = LossCheck.atEndOfWork(List.copyOf(holds));
+            check = Verdict.atEndOfWork(holds);
             CountedHold.leave(holds);
         }
-        if (check.failureOf(result, failure).orElse(null) instanceof Exception thrown) {
+        if (own.failureOf(check, result, failure).orElse(null) instanceof Exception thrown) {
             throw thrown;
         }
         return result;

@@ -3,6 +3,7 @@ package io.locker.quarkus;
 import io.locker.Locker;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
+import io.locker.internal.framework.OwnTransaction;
 import io.locker.internal.holding.RunningCalls;
 import io.locker.jobs.scheduling.RunOffer;
 import jakarta.annotation.Priority;
@@ -11,6 +12,7 @@ import jakarta.inject.Provider;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link LockedJob}: decides whether a call runs, records it, and leaves the rest to {@link Locked}. */
@@ -42,26 +44,31 @@ final class LockedJobInterceptor {
         BeanJob job = jobs.jobOf(method, name);
         LockedInterceptor.refuseEventLoop(job.locked());
         job.scheduled().job().requireSupport();
+        OwnTransaction own = new OwnTransaction();
+        LockedInterceptor.Rest proceed = holds -> {
+            JobAttemptInterceptor.expect(call, holds.getFirst());
+            return call.proceed();
+        };
         if (current.find(name).isPresent()) {
-            return locking.run(call, job.locked());
+            return locking.run(call, job.locked(), own, proceed);
         }
         RunOffer offer = job.offerOf(call.getParameters()[0]).orElse(null);
         if (offer == null) {
-            return locking.run(call, job.locked(), holds -> {
-                job.scheduled().runUnder(holds.get(0), hold -> locking.proceed(call, job.locked(), holds));
+            return locking.run(call, job.locked(), own, holds -> {
+                job.scheduled().runUnder(holds.getFirst(), own, _ -> proceed.run(holds));
                 return null;
             });
         }
-        offer.run(hold -> runUnder(hold, call, job.locked()));
+        offer.run(own, hold -> lend(hold, () -> locking.run(call, job.locked(), own, proceed)));
         return null;
     }
 
-    private void runUnder(Hold hold, InvocationContext call, LockedMethod method) throws Exception {
+    private void lend(Hold hold, Callable<@Nullable Object> call) throws Exception {
         RunningCalls.Call running = current.runningCalls().begin(hold.name().value());
         CountedHold lent = new CountedHold(hold, running);
         current.add(lent);
         try (running) {
-            locking.run(call, method);
+            call.call();
         } finally {
             current.remove(lent);
         }

@@ -47,10 +47,19 @@ final class LockedMethod {
                 // The options refuse a template that is too long.
                 templates.put(AcquireOptions.defaults().nameTemplate(text).nameTemplate(), parser.apply(text));
             }
-            options = optionsOf(locked, defaultWaitTime);
+            options = optionsOf(locked, defaultWaitTime)
+                    .waitOutPause(locked.onBusy() == OnBusy.SKIP
+                            && isScheduled(method)
+                            && !method.isAnnotationPresent(LockedJob.class));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(e.getMessage() + " method=" + nameOf(method), e);
         }
+    }
+
+    /** Compares names, because an application may lack the scheduler. A repeated annotation has a nested container. */
+    private static boolean isScheduled(Method method) {
+        return Arrays.stream(method.getAnnotations())
+                .anyMatch(each -> each.annotationType().getName().startsWith("io.quarkus.scheduler.Scheduled"));
     }
 
     private static void checkSignature(Method method, Locked locked) {

@@ -15,15 +15,11 @@ import jakarta.enterprise.inject.build.compatible.spi.Synthesis;
 import jakarta.enterprise.inject.build.compatible.spi.SyntheticBeanCreator;
 import jakarta.enterprise.inject.build.compatible.spi.SyntheticComponents;
 import jakarta.enterprise.inject.build.compatible.spi.SyntheticObserver;
-import jakarta.enterprise.inject.build.compatible.spi.Validation;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.enterprise.inject.spi.EventContext;
-import jakarta.enterprise.lang.model.AnnotationInfo;
-import jakarta.enterprise.lang.model.AnnotationMember;
 import jakarta.enterprise.lang.model.declarations.ClassInfo;
 import jakarta.inject.Singleton;
 import jakarta.interceptor.Interceptor;
-import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -33,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -42,19 +37,12 @@ import java.util.stream.Stream;
  */
 @org.jetbrains.annotations.ApiStatus.Internal
 public final class LockerExtension implements BuildCompatibleExtension {
-    private static final Set<String> INTERCEPTORS = Set.of(
-            LockedInterceptor.class.getName(),
-            LockedJobInterceptor.class.getName(),
-            GuardInterceptor.class.getName(),
-            JobGuardInterceptor.class.getName());
     private static final int NOT_PACKAGE_PRIVATE_OR_STATIC =
             Modifier.PUBLIC | Modifier.PROTECTED | Modifier.PRIVATE | Modifier.STATIC;
 
     private final Map<String, Method> jobs = new HashMap<>();
-    private final Set<String> cachedEntities = new TreeSet<>();
     private final Set<Method> packagePrivate = new LinkedHashSet<>();
     private boolean applicationHasLocker;
-    private boolean hasLockedMethods;
 
     /** Creates the extension. Called by {@link java.util.ServiceLoader}. */
     public LockerExtension() {}
@@ -70,7 +58,6 @@ public final class LockerExtension implements BuildCompatibleExtension {
             withSubtypes = true,
             withAnnotations = {Locked.class, LockedJob.class})
     public void validate(ClassInfo type, Messages messages) {
-        hasLockedMethods |= !INTERCEPTORS.contains(type.name());
         try {
             Class<?> loaded = load(type);
             problemsOf(loaded).forEach(messages::error);
@@ -160,47 +147,6 @@ public final class LockerExtension implements BuildCompatibleExtension {
 
     private static Class<?> load(ClassInfo type) throws ClassNotFoundException {
         return Class.forName(type.name(), false, Thread.currentThread().getContextClassLoader());
-    }
-
-    /**
-     * Notes whether a class is an entity with a second-level cache.
-     *
-     * @param type a class that has an annotation
-     */
-    @Enhancement(types = Object.class, withSubtypes = true, withAnnotations = Annotation.class)
-    public void noteEntity(ClassInfo type) {
-        if (type.annotations().stream().anyMatch(LockerExtension::enablesCache)) {
-            cachedEntities.add(type.name());
-        }
-    }
-
-    /** Compares names, because the application may have no JPA. */
-    private static boolean enablesCache(AnnotationInfo annotation) {
-        String name;
-        try {
-            name = annotation.name();
-        } catch (IllegalStateException notOnClassPath) {
-            return false; // the JVM ignores such an annotation too
-        }
-        if (name.equals("jakarta.persistence.Cacheable")) {
-            AnnotationMember value = annotation.members().get(AnnotationMember.VALUE);
-            return value == null || value.asBoolean();
-        }
-        return name.equals("org.hibernate.annotations.Cache");
-    }
-
-    /**
-     * Warns if the application has both locked methods and cached entities.
-     *
-     * @param messages the container's list of problems
-     */
-    @Validation
-    public void warnOfCachedEntities(Messages messages) {
-        if (hasLockedMethods && !cachedEntities.isEmpty()) {
-            messages.warn("Each instance has its own second-level cache, so a locked method can read an old copy of an"
-                    + " entity and lose an update; do not cache the entities that a lock protects. entities="
-                    + cachedEntities);
-        }
     }
 
     /**

@@ -51,10 +51,10 @@ final class NameTemplate {
         Class<?> bean = method.getDeclaringClass();
         return new NameTemplate(text, method, false, (template, path) -> {
             // A client proxy forwards methods, but not fields.
-            if (getterOf(bean, path.get(0)).isEmpty()) {
+            if (getterOf(bean, path.getFirst()).isEmpty()) {
                 throw new IllegalArgumentException(
-                        "The job's name refers to a property that has no public getter. found=" + path.get(0) + " type="
-                                + bean.getName());
+                        "The job's name refers to a property that has no public getter. found=" + path.getFirst()
+                                + " type=" + bean.getName());
             }
             template.addProperty(0, bean, path);
         });
@@ -93,7 +93,7 @@ final class NameTemplate {
     }
 
     private void addPlaceholder(List<String> path, Parameter[] parameters) {
-        int position = positionOf(path.get(0), parameters);
+        int position = positionOf(path.getFirst(), parameters);
         addProperty(position, parameters[position].getParameterizedType(), path.subList(1, path.size()));
     }
 
@@ -110,6 +110,7 @@ final class NameTemplate {
             readers.add(ofEach ? many -> Elements.map(many, property.reader) : property.reader);
             type = property.type;
         }
+        composer.checkType(Elements.classOf(type));
         parts.add(arguments -> follow(arguments[position], readers));
     }
 

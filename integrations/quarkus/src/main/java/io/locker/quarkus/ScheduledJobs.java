@@ -4,6 +4,8 @@ import io.locker.Locker;
 import io.locker.api.LockName;
 import io.locker.internal.holding.RunningCalls;
 import io.locker.jobs.LockJob;
+import io.locker.jobs.scheduling.ApplicationId;
+import io.locker.jobs.scheduling.JobOwnership;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.event.Observes;
@@ -16,6 +18,7 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -32,6 +35,7 @@ final class ScheduledJobs {
     private final CurrentHolds current;
     private final RunningCalls calls;
     private final Caller caller;
+    private final JobOwnership ownership;
 
     /** Calls a scheduled method out of turn, through its interceptors. */
     interface Caller {
@@ -53,6 +57,10 @@ final class ScheduledJobs {
         this.caller = caller;
         current = holds;
         calls = holds.runningCalls();
+        ownership = new JobOwnership(new ApplicationId(settings.application().orElse(""), ""));
+        calls.whenStopping(() -> {
+            CompletableFuture<?> _ = ownership.release();
+        });
     }
 
     CurrentHolds current() {
@@ -66,6 +74,16 @@ final class ScheduledJobs {
             JobAnnouncer.announceAll(this, new BeanCaller(calls, requests));
         } catch (ClassNotFoundException noScheduler) {
             // Such an application has no jobs.
+        }
+    }
+
+    /** Throws an {@link IllegalStateException} if another application that is alive has a job of the same name. */
+    void claim(BeanJob job) {
+        try {
+            ownership.claim(job.scheduled().job());
+        } catch (IllegalStateException refused) {
+            CompletableFuture<?> _ = ownership.release();
+            throw new IllegalStateException(refused.getMessage() + " method=" + job.locked(), refused);
         }
     }
 

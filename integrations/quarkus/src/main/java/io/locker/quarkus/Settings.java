@@ -32,6 +32,8 @@ final class Settings {
             "locker.startup-timeout",
             "locker.shutdown-timeout",
             "locker.holder",
+            "locker.application",
+            "locker.end-frozen-transactions",
             "locker.health-lock",
             "locker.required-for-readiness");
 
@@ -75,6 +77,7 @@ final class Settings {
         shutdownTimeout();
         healthLock();
         requiredForReadiness();
+        endsFrozenTransactions();
     }
 
     /** Returns the address, or nothing if the locks are in a data source. Nothing is guessed. */
@@ -131,14 +134,26 @@ final class Settings {
         return duration("locker.shutdown-timeout");
     }
 
+    Optional<String> application() {
+        return text("locker.application").or(() -> text("quarkus.application.name"));
+    }
+
     LockName healthLock() {
         return LockName.encode(text("locker.health-lock").orElse("locker/health"));
     }
 
     boolean requiredForReadiness() {
-        String value = text("locker.required-for-readiness").orElse("false");
+        return flag("locker.required-for-readiness", "false");
+    }
+
+    boolean endsFrozenTransactions() {
+        return flag("locker.end-frozen-transactions", "true");
+    }
+
+    private boolean flag(String name, String unlessSet) {
+        String value = text(name).orElse(unlessSet);
         if (!value.matches("(?i)true|false")) {
-            throw new IllegalArgumentException("locker.required-for-readiness must be true or false. found=" + value);
+            throw new IllegalArgumentException(name + " must be true or false. found=" + value);
         }
         return Boolean.parseBoolean(value);
     }

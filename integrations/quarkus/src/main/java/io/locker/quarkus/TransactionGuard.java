@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -51,11 +52,14 @@ final class TransactionGuard {
 
     @Inject
     TransactionGuard(
-            @Any Instance<DataSource> dataSources, Instance<TransactionManager> manager, Instance<JdbcGuard> guard) {
+            @Any Instance<DataSource> dataSources,
+            Instance<TransactionManager> manager,
+            Instance<JdbcGuard> guard,
+            Settings settings) {
         this(
                 name -> select(dataSources, name),
                 manager.isUnsatisfied() ? null : manager.get(),
-                new AnnotationGuard(() -> guard.isUnsatisfied() ? new JdbcGuard() : guard.get()));
+                new AnnotationGuard(guardOf(guard, settings.endsFrozenTransactions())));
     }
 
     TransactionGuard(
@@ -63,6 +67,17 @@ final class TransactionGuard {
         this.dataSources = name -> selected.computeIfAbsent(name, dataSources);
         this.manager = manager;
         this.guard = guard;
+    }
+
+    private static Supplier<JdbcGuard> guardOf(Instance<JdbcGuard> bean, boolean endsFrozenTransactions) {
+        Supplier<JdbcGuard> guard;
+        if (bean.isUnsatisfied()) {
+            JdbcGuard standard = new JdbcGuard();
+            guard = () -> standard;
+        } else {
+            guard = bean::get;
+        }
+        return endsFrozenTransactions ? guard : () -> guard.get().withEndingFrozenTransactions(false);
     }
 
     private static DataSource select(Instance<DataSource> all, String name) {

@@ -1,6 +1,8 @@
 package io.locker.quarkus;
 
+import io.locker.api.Hold;
 import io.locker.api.LockName;
+import io.locker.internal.framework.OwnTransaction;
 import io.locker.internal.holding.HoldsByOwner;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
@@ -69,10 +71,39 @@ final class TransactionHolds {
         }
     }
 
+    /** Returns what identifies the thread's transaction, or null if it has none. */
+    @Nullable
+    Object key() {
+        return registry == null ? null : registry.getTransactionKey();
+    }
+
+    /**
+     * Reports the commit of the thread's transaction, unless that is the caller's. Call it when the method has ended,
+     * because the last synchronization is the first to hear of the commit.
+     */
+    void observeCommit(@Nullable Object callers, OwnTransaction own, List<Hold> ofCall, boolean guarded) {
+        if (registry != null && isActive() && !registry.getTransactionKey().equals(callers)) {
+            registry.registerInterposedSynchronization(new CommitObserver(own, ofCall, guarded));
+        }
+    }
+
+    private record CommitObserver(OwnTransaction own, List<Hold> ofCall, boolean guarded) implements Synchronization {
+        @Override
+        public void beforeCompletion() {
+            own.beforeCommit(ofCall);
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            if (status == Status.STATUS_COMMITTED) {
+                own.afterCommit(ofCall, guarded);
+            }
+        }
+    }
+
     /** Returns a hold that the thread's transaction keeps. */
     Optional<CountedHold> find(LockName name) {
-        return Optional.ofNullable(registry)
-                .map(TransactionSynchronizationRegistry::getTransactionKey)
+        return Optional.ofNullable(key())
                 .flatMap(transaction -> holds.named(transaction, name).stream().findFirst());
     }
 
@@ -84,7 +115,8 @@ final class TransactionHolds {
         Object transaction = registry.getTransactionKey();
         List<CountedHold> joined = new ArrayList<>();
         for (CountedHold hold : offered) {
-            if (!holds.named(transaction, hold.name()).contains(hold) && hold.enter()) {
+            if (!holds.named(transaction, hold.name()).contains(hold)
+                    && hold.users().enter()) {
                 holds.addFirst(transaction, hold);
                 joined.add(hold);
             }

@@ -31,6 +31,10 @@ final class Calls {
     final ScheduledJobs scheduled;
     final TransactionGuard guard;
     Object target = this;
+
+    /** How often the {@code @Retry} of a job tries the method. */
+    int attempts = 1;
+
     private final TransactionHolds transactions = new TransactionHolds(holds, Narayana.REGISTRY);
     private final LockedInterceptor interceptor;
     private final LockedJobInterceptor jobs;
@@ -63,11 +67,23 @@ final class Calls {
     Object call(String name, Callable<?> body, @Nullable Object... arguments) throws Exception {
         Method method = method(bean, name);
         Map<String, Object> data = new HashMap<>();
-        InvocationContext inner = context(method, arguments, data, body);
+        InvocationContext inner = context(method, arguments, data, () -> retry(context(method, arguments, data, body)));
         Callable<?> guarded = () -> GuardInterceptor.checkAndProceed(inner);
         InvocationContext call =
                 context(method, arguments, data, () -> proceed(method.getAnnotation(Transactional.class), guarded));
         return method.isAnnotationPresent(LockedJob.class) ? jobs.intercept(call) : interceptor.intercept(call);
+    }
+
+    private @Nullable Object retry(InvocationContext attempt) throws Exception {
+        for (int left = attempts - 1; ; left--) {
+            try {
+                return new JobAttemptInterceptor().intercept(attempt);
+            } catch (Exception e) {
+                if (left == 0) {
+                    throw e;
+                }
+            }
+        }
     }
 
     private InvocationContext context(

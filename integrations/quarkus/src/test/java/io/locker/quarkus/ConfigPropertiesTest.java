@@ -76,7 +76,7 @@ final class ConfigPropertiesTest {
         "locker.waitTime, nearest=locker.wait-time",
         "locker.wait.time, nearest=locker.wait-time",
         "%staging.locker.leas, nearest=locker.lease",
-        "locker.keep-locks, known=[locker.at",
+        "locker.keep-locks, known=[locker.application",
     })
     void anUnknownPropertyGetsAWarning(String name, String hint) {
         assertThat(warnings(Map.of(name, "5s"), Map.of()))

@@ -72,6 +72,9 @@ final class LockedDeclarationTest {
         @Locked("order/{orders.id}")
         void ofEachInOneName(List<Order> orders) {}
 
+        @Locked("order/{orders}")
+        void listInOneName(List<Order> orders) {}
+
         @Locked(all = "shirt/{shirts.size}")
         void ambiguous(List<Shirt> shirts) {}
     }
@@ -134,6 +137,7 @@ final class LockedDeclarationTest {
         "namedTwice, must not both be set",
         "unknownOfEach, no public getter",
         "ofEachInOneName, no public getter",
+        "listInOneName, attribute all",
         "ambiguous, Both a collection and its elements",
     })
     void aMethodThatCannotBeLockedFailsTheBuild(String method, String problem) {

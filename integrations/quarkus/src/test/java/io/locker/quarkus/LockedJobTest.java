@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.JobState;
 import io.locker.api.LockLostException;
+import io.locker.api.LockName;
 import io.locker.test.TestLocker;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.ScheduledExecution;
@@ -23,7 +24,9 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +42,12 @@ class LockedJobTest {
     private final Calls first = new Calls(Jobs.class, locks.locker(), Map.of());
     private final Calls second = new Calls(Jobs.class, locks.locker(), Map.of());
     private final AtomicInteger runs = new AtomicInteger();
+
+    /** The scheduler expects a configuration to exist, as it does in an application. */
+    @BeforeAll
+    static void createConfiguration() {
+        ConfigProvider.getConfig();
+    }
 
     interface Reports {
         void sendAll();
@@ -90,6 +99,23 @@ class LockedJobTest {
             locks.advance(HOUR);
         }
         assertThat(runs).hasValue(4);
+    }
+
+    @Test
+    void aSecondApplicationWithTheSameJobIsRefused() {
+        claimHourly(Map.of("quarkus.application.name", "billing"));
+        claimHourly(Map.of("quarkus.application.name", "billing"));
+        claimHourly(Map.of("quarkus.application.name", "invoices", "locker.application", "billing"));
+
+        assertThatThrownBy(() -> claimHourly(Map.of("quarkus.application.name", "shipping")))
+                .hasMessageContainingAll("name=hourly", "other=billing", "Jobs.hourly");
+    }
+
+    private void claimHourly(Map<String, String> properties) {
+        Settings settings = new Settings(name -> Optional.ofNullable(properties.get(name)));
+        ScheduledJobs jobs = new ScheduledJobs(locks::locker, settings, first.holds, (delay, method, execution) -> {});
+        Method method = Calls.method(Jobs.class, "hourly");
+        jobs.claim(jobs.jobOf(jobs.parsed(method, method.getAnnotation(LockedJob.class)), new LockName("hourly")));
     }
 
     @Test

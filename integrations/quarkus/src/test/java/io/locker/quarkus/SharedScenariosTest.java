@@ -53,7 +53,7 @@ final class SharedScenariosTest extends AnnotationContract {
 
         @Override
         @Locked("account/{ids}")
-        public void reserveList(List<Integer> ids, Runnable work) {}
+        public void reserveList(Object ids, Runnable work) {}
     }
 
     @Override

@@ -6,12 +6,14 @@ import io.locker.api.Hold;
 import io.locker.api.Leadership;
 import io.locker.testsupport.leaders.LeaderScript;
 import io.locker.testsupport.leaders.WhileLeaderContract;
+import jakarta.transaction.Transactional;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 
 /** The shared scenarios, with a stand-in for the container. The example warehouse runs in the real one. */
 final class WhileLeaderTest extends WhileLeaderContract {
@@ -21,6 +23,10 @@ final class WhileLeaderTest extends WhileLeaderContract {
         void forward(Leadership lead) throws Exception {
             script.run(lead);
         }
+
+        @Locked("step")
+        @Transactional
+        void step() {}
     }
 
     @Override
@@ -56,6 +62,11 @@ final class WhileLeaderTest extends WhileLeaderContract {
         @Override
         public void guard(Leadership lead) {
             leaderGuard.check(lead);
+        }
+
+        @Override
+        public void step(Callable<?> work) throws Exception {
+            calls.call("step", work);
         }
 
         /** The steps that {@link GracefulShutdown} takes before any bean is destroyed. */

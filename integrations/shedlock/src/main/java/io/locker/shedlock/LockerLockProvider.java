@@ -2,12 +2,18 @@ package io.locker.shedlock;
 
 import io.locker.Locker;
 import io.locker.api.AcquireOptions;
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.DistributedLock;
+import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.api.LockLostException;
 import io.locker.api.LockName;
+import io.locker.api.LockTimeoutException;
+import io.locker.internal.failure.GrantsPaused;
 import io.locker.jobs.LockJob;
 import io.locker.jobs.UnrecordedRuns;
 import io.locker.shedlock.JobHold.Cover;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -23,6 +29,9 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * <p>A running job keeps its lock for {@code lockAtMostFor}, even if its process pauses, loses the backend or closes
  * the client. {@link #withFastRecovery()} trades that for an earlier takeover after a crash. Failures of the backend
  * are thrown as Locker's {@link LockException}.
+ *
+ * <p>If the store has paused its grants after a failover, a job waits until the pause ends. Its {@code lockAtMostFor}
+ * does not lengthen that pause, so a job that the store has forgotten can meet a second run.
  *
  * <p>If other instances run the job with {@code @LockedJob}, this provider skips the ticks that they have run, and they
  * skip those that it has.
@@ -80,14 +89,37 @@ public final class LockerLockProvider implements ExtensibleLockProvider {
         AcquireOptions options = AcquireOptions.defaults()
                 .maxHold(times.atMost())
                 .holdAtLeast(cover == Cover.STORE_CLOCK ? times.atMost() : times.atLeast())
+                .leaseLengthensPause(false)
                 .purpose(UnrecordedRuns.PURPOSE)
                 .nameTemplate(nameTemplates.apply(job.getName()));
         String name = LockName.encode(job.getName()).value();
-        return locker.lock(name)
-                .tryAcquire(fastRecovery ? options : options.lease(times.lease()))
+        return acquire(locker.lock(name), fastRecovery ? options : options.lease(times.lease()))
                 .map(hold -> new JobHold(hold, times, cover))
                 .filter(hold -> hold.start(LockJob.of(locker.job(name))))
                 .map(hold -> new JobLock(job, hold));
+    }
+
+    private static Optional<Hold> acquire(DistributedLock lock, AcquireOptions options) {
+        try {
+            return lock.tryAcquire(options);
+        } catch (BackendUnavailableException failure) {
+            if (GrantsPaused.remainingAt(failure).isEmpty()) {
+                throw failure;
+            }
+            return acquireAfterPause(lock, options);
+        }
+    }
+
+    /** Unlike a try, this ends when a scheduler that shuts down interrupts its thread. */
+    private static Optional<Hold> acquireAfterPause(DistributedLock lock, AcquireOptions options) {
+        try {
+            return Optional.of(lock.acquire(options.waitAtMost(Duration.ZERO).waitOutPause(true)));
+        } catch (LockTimeoutException busy) {
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
     }
 
     private static final class JobLock extends AbstractSimpleLock {

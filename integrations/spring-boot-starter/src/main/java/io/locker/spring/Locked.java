@@ -1,5 +1,6 @@
 package io.locker.spring;
 
+import io.locker.api.CommittedDespiteLossException;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.api.LockLostException;
@@ -36,7 +37,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  *       subscription or a coroutine, and those of one transaction; parallel ones take turns.
  * </ul>
  *
- * <p>As with {@code @Transactional}, a call on {@code this} bypasses the proxy, and takes no lock.
+ * <p>A call on {@code this} bypasses the proxy, so a bean that makes one does not start. Only its locked methods may
+ * call each other in this way; the inner method then runs under the outer one's lock, and takes none of its own.
  *
  * <p>Durations are written like {@code 500ms}, {@code 5s} or {@code PT5S}. A bare number means milliseconds, and one
  * from 1 to 999 is refused. Durations and the name may contain <code>${...}</code>.
@@ -51,7 +53,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  *   <tr><td>returns a value
  *       <td>until the method returns
  *       <td>Locker interrupts the method. The call throws {@code LockLostException}, which carries any returned value
- *   <tr><td>has or joins a transaction<td>until that transaction has ended<td>the transaction rolls back
+ *   <tr><td>has or joins a transaction
+ *       <td>until that transaction has ended
+ *       <td>the transaction rolls back, unless its commit has begun
  *   <tr><td>suspends its caller's transaction, with {@code REQUIRES_NEW} or {@code NOT_SUPPORTED}
  *       <td>until the method returns
  *       <td>the call throws. The method's own transaction rolls back, but Locker does not roll back the caller's
@@ -69,11 +73,12 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <ul>
  *   <li>A lease that expires after the method's work has ended, while Locker is releasing the lock, does not fail the
  *       call.
- *   <li>If the lock is lost just before the commit, after Spring's {@code beforeCommit}, the transaction still commits.
- *       The call may then throw although its changes are saved, and the next holder may already be working. Set
- *       {@link #guard()} to keep the two from overlapping.
+ *   <li>Once the method's own transaction has committed, the call never throws a {@code LockLostException}. It returns
+ *       if it has {@link #guard()}, or if its hold is known to have outlasted the commit. Otherwise it throws a
+ *       {@link CommittedDespiteLossException}, as it does if the loss hits a future or a publisher that outlasts the
+ *       transaction. If the commit itself fails, the call throws that failure.
  *   <li>With {@code @Retryable}, each attempt acquires the lock anew. But if this annotation has {@code SKIP},
- *       {@code FALLBACK} or {@code holdAtLeast}, all attempts run under one hold.
+ *       {@code FALLBACK} or {@code holdAtLeast}, all attempts run under one hold, and none starts after its loss.
  *   <li>If Spring Security denies a call, Locker releases the lock at once, even with {@code holdAtLeast}, and does not
  *       call the fallback.
  * </ul>
@@ -165,8 +170,8 @@ public @interface Locked {
      * {@code StaleTokenException}.
      *
      * <p>If an earlier holder's transaction is still open, the guard waits for the rest of {@link #waitTime()}, until
-     * the hold ends, or for the request timeout, whichever comes first. The method then does not run, and the call
-     * throws {@code CannotAcquireLockException}.
+     * the hold ends, or for the request timeout, whichever comes first. A wait time of zero does not count. The method
+     * then does not run, and the call throws {@code CannotAcquireLockException}.
      *
      * <p>Under {@code REPEATABLE READ}, the transaction may have taken its snapshot before the previous holder
      * committed, and would then read outdated rows. In that case the method does not run, and the call throws
@@ -175,10 +180,10 @@ public @interface Locked {
      * <h4>The guard's table</h4>
      *
      * <p>The guard needs the table {@code locker_guard}, on which the application's user needs {@code select},
-     * {@code insert} and {@code update}. The starter creates the table in the primary database, and in the database of
-     * each guarded method's transaction manager. If the user may not create tables, the starter logs the SQL for you to
-     * run. With a routing {@code DataSource}, create the table yourself in the router's other databases. To use another
-     * table, declare a {@code JdbcGuard} bean.
+     * {@code insert} and {@code update}, and for the daily clean-up {@code delete}. The starter creates the table in
+     * the primary database, and in the database of each guarded method's transaction manager. If the user may not
+     * create tables, the starter logs the SQL for you to run. With a routing {@code DataSource}, create the table
+     * yourself in the router's other databases. To use another table, declare a {@code JdbcGuard} bean.
      *
      * <h4>In tests</h4>
      *
@@ -274,8 +279,7 @@ public @interface Locked {
      *
      * <ul>
      *   <li>uses an entity that is outdated;
-     *   <li>uses an entity that is read-only, is in a second-level cache, or was loaded through an {@code Interceptor}
-     *       or a pre-load listener;
+     *   <li>uses an entity that is read-only, or was loaded through an {@code Interceptor} or a pre-load listener;
      *   <li>can reach a collection that was fetched before the lock was taken;
      *   <li>merges an argument that is a detached entity without a version; or
      *   <li>runs on a version of Spring in which Locker cannot see the results of queries. Upgrade Locker in that case.
@@ -332,8 +336,10 @@ public @interface Locked {
      * Says whether the loss of the hold interrupts the thread that runs the method. The caller's thread does not stay
      * interrupted. A method that sets this to false is still interrupted if a locked caller loses its hold.
      *
-     * <p>A subscription or a coroutine is cancelled in any case. The thread of a coroutine is interrupted only if
-     * {@code interruptOnLoss = true} is written out.
+     * <p>A subscription or a coroutine is cancelled in any case, and is not interrupted. In a coroutine, put blocking
+     * code into {@code runInterruptible}.
+     *
+     * <p>No loss interrupts if a {@code DataSource} bean is an H2 database in a file, which an interrupt would close.
      *
      * @return whether to interrupt the method
      */

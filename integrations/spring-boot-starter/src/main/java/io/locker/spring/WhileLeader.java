@@ -25,7 +25,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  *
  * <p>The instance joins the election under the name {@code locker.holder} when the application is ready, which is after
  * its runners, and leaves it while the context is stopped. Each time it becomes the leader, a new thread calls the
- * method, between the events {@link LeadershipStarted} and {@link LeadershipEnded}.
+ * method, between the events {@link LeadershipStarted} and {@link LeadershipEnded}. An application with such a method
+ * runs until its context is closed, even without a web server.
  *
  * <ul>
  *   <li>If the lead is lost, the thread is interrupted. The next leader may have started already, so protect

@@ -176,15 +176,15 @@
  *
  * <p>When the application context is stopped, as Spring does with cached test contexts, Locker closes its connections,
  * and opens them again at the next call. If the application holds or awaits a lock at that time, Locker stays
- * connected. On Spring Boot 3.2 and 3.3, the connections always stay open.
+ * connected.
  *
  * <h3>With {@code locker.use=data-source}</h3>
  *
  * <p>Depending on the pool, Locker opens a few connections of its own, or reserves some of the pool's.
  *
  * <ul>
- *   <li>{@code locker.options} accepts {@code connections}. On PostgreSQL and MySQL it also accepts {@code look-again},
- *       and on PostgreSQL {@code listen}. They mean the same as in the backend's address.
+ *   <li>{@code locker.options} accepts {@code connections}. On PostgreSQL and MySQL it also accepts {@code look-again}
+ *       and {@code max-grant-pause}, and on PostgreSQL {@code listen}. They mean the same as in the backend's address.
  *   <li>{@code locker.options.store=portable} selects the portable table.
  *   <li>If the database is an H2 in memory, each instance has its own locks, and excludes no other instance.
  *   <li>With an {@code AbstractRoutingDataSource}, the locks of all tenants are in one database: the one that the
@@ -368,6 +368,10 @@
  *       <td>wraps the scheduler of {@code @Scheduled}
  *       <td>the application context has a {@code @LockedJob}
  *       <td>to learn the tick of each run
+ *   <tr><td>thread
+ *       <td>starts a thread that is not a daemon
+ *       <td>the application context has a {@code @WhileLeader} method
+ *       <td>to keep the JVM running until the context is closed
  *   <tr><td>hook
  *       <td>lets Spring destroy the executors and the beans with locked methods first
  *       <td>a locked method outlasts {@code locker.shutdown-timeout}

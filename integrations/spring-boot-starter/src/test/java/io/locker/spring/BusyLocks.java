@@ -1,6 +1,8 @@
 package io.locker.spring;
 
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockTimeoutException;
+import io.locker.api.OutcomeUnknownException;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -12,7 +14,12 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 class BusyLocks {
     @ExceptionHandler(LockTimeoutException.class)
     ProblemDetail busy() {
-        return ProblemDetail.forStatus(HttpStatus.CONFLICT); // or SERVICE_UNAVAILABLE
+        return ProblemDetail.forStatus(HttpStatus.CONFLICT);
+    }
+
+    @ExceptionHandler({BackendUnavailableException.class, OutcomeUnknownException.class})
+    ProblemDetail outage() {
+        return ProblemDetail.forStatus(HttpStatus.SERVICE_UNAVAILABLE);
     }
 }
 // endregion

@@ -26,12 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration;
-import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
-import org.springframework.boot.autoconfigure.jdbc.DataSourceTransactionManagerAutoConfiguration;
-import org.springframework.boot.autoconfigure.jdbc.JdbcTemplateAutoConfiguration;
 import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
-import org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
@@ -64,10 +59,10 @@ class FirstMonthTest {
 
     private ApplicationContextRunner application = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(
-                    DataSourceAutoConfiguration.class,
-                    DataSourceTransactionManagerAutoConfiguration.class,
-                    JdbcTemplateAutoConfiguration.class,
-                    TransactionAutoConfiguration.class,
+                    BootClass.DATA_SOURCE.type(),
+                    BootClass.DATA_SOURCE_TRANSACTIONS.type(),
+                    BootClass.JDBC_TEMPLATE.type(),
+                    BootClass.TRANSACTIONS.type(),
                     TaskSchedulingAutoConfiguration.class,
                     LockerAutoConfiguration.class))
             .withUserConfiguration(Stock.class)
@@ -123,6 +118,10 @@ class FirstMonthTest {
         database.execute("create table stock (name text)");
         application.run(this::use);
         application.withPropertyValues("locker.wait-time=10ms").run(this::answerABusyLock);
+        application
+                .withPropertyValues("locker.wait-time=10ms")
+                .withUserConfiguration(TestLockerConfiguration.class)
+                .run(this::answerAnOutage);
         testAndUse();
 
         application = application.withUserConfiguration(Reports.class);
@@ -135,7 +134,7 @@ class FirstMonthTest {
         try (TestServer redis = TestServers.own(RedisLaunchConfig.PLAIN)) {
             database.execute(RESET);
             application = application
-                    .withConfiguration(AutoConfigurations.of(RedisAutoConfiguration.class))
+                    .withConfiguration(AutoConfigurations.of(BootClass.REDIS.type()))
                     .withPropertyValues("locker.use=redis", "spring.data.redis.url=" + redis.url());
             application.run(this::useWithJob);
             inMemory().run(this::useWithJob);
@@ -182,15 +181,25 @@ class FirstMonthTest {
 
     private void answerABusyLock(ApplicationContext context) throws Exception {
         try (Hold hold = context.getBean(Locker.class).lock("stock/busy").acquire()) {
-            int status = MockMvcBuilders.standaloneSetup(new Routes(context.getBean(Stock.class)))
-                    .setControllerAdvice(new BusyLocks())
-                    .build()
-                    .perform(post("/" + hold.name()))
-                    .andReturn()
-                    .getResponse()
-                    .getStatus();
-            assertThat(status).isEqualTo(409);
+            assertThat(statusOf(context, hold.name().value())).isEqualTo(409);
         }
+    }
+
+    private void answerAnOutage(ApplicationContext context) throws Exception {
+        TestLocker locks = context.getBean(TestLocker.class);
+        locks.refuseRequests();
+        assertThat(statusOf(context, "stock/pen")).isEqualTo(503);
+        locks.reset();
+    }
+
+    private static int statusOf(ApplicationContext context, String path) throws Exception {
+        return MockMvcBuilders.standaloneSetup(new Routes(context.getBean(Stock.class)))
+                .setControllerAdvice(new BusyLocks())
+                .build()
+                .perform(post("/" + path))
+                .andReturn()
+                .getResponse()
+                .getStatus();
     }
 
     /** The last item has the old store's greatest token, which a new store has yet to reach. */

@@ -13,6 +13,7 @@ import io.locker.testsupport.server.PostgresLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
 import java.time.Duration;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -33,8 +35,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Tag("ci")
 class HungGuardedCallTest {
     private static final int POOL = 10;
-    private static final LockerOptions PATIENT =
-            LockerOptions.defaults().withLease(Duration.ofHours(1)).withRequestTimeout(Duration.ofMinutes(10));
+    private static final LockerOptions PATIENT = LockerOptions.defaults().withLease(Duration.ofHours(1));
 
     private final String locks = "memory:" + UUID.randomUUID();
 
@@ -48,7 +49,7 @@ class HungGuardedCallTest {
     static class Transactions {}
 
     static class Bank {
-        @Locked(value = "account/#{#p0}", guard = true, waitTime = "0s")
+        @Locked(value = "account/#{#p0}", guard = true, waitTime = "200ms")
         @Transactional
         public void pay(int account, Runnable gateway) {
             gateway.run();
@@ -77,6 +78,35 @@ class HungGuardedCallTest {
         }
     }
 
+    @Test
+    @Tag("slow")
+    void aSuccessorEndsAHungCallUnlessThePropertyForbidsIt() throws Exception {
+        LockerOptions brief = PATIENT.withLease(Duration.ofSeconds(3));
+        CompletableFuture<Boolean> inside = new CompletableFuture<>();
+        CompletableFuture<Boolean> answer = new CompletableFuture<>();
+        try (AnnotationConfigApplicationContext sick = start();
+                AnnotationConfigApplicationContext forbidden =
+                        start(brief, Map.of("locker.end-frozen-transactions", "false"));
+                AnnotationConfigApplicationContext healthy = start(brief, Map.of())) {
+            Future<?> hung = threads.submit(() -> sick.getBean(Bank.class).pay(1, () -> {
+                inside.complete(true);
+                answer.join();
+            }));
+            try {
+                Await.get(inside);
+                healthy.getBean(Locker.class).lock("account/1").breakHolds("hangs");
+                Await.letPass(Duration.ofSeconds(3));
+
+                assertThatThrownBy(() -> forbidden.getBean(Bank.class).pay(1, () -> {}))
+                        .isInstanceOf(CannotAcquireLockException.class);
+                healthy.getBean(Bank.class).pay(1, () -> {});
+            } finally {
+                answer.complete(true);
+            }
+            assertThatThrownBy(() -> Await.get(hung)).isInstanceOf(ExecutionException.class);
+        }
+    }
+
     private void assertGoesOn(AnnotationConfigApplicationContext instance) throws Exception {
         Bank bank = instance.getBean(Bank.class);
         String end = "";
@@ -96,14 +126,19 @@ class HungGuardedCallTest {
     }
 
     private AnnotationConfigApplicationContext start() {
+        return start(PATIENT, Map.of());
+    }
+
+    private AnnotationConfigApplicationContext start(LockerOptions options, Map<String, Object> properties) {
         HikariDataSource pool = new HikariDataSource();
         pool.setJdbcUrl("jdbc:postgresql://127.0.0.1:" + server.port() + "/postgres?user=postgres");
         pool.setMaximumPoolSize(POOL);
         pool.setMinimumIdle(0);
         AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+        context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("test", properties));
         context.registerBean(HikariDataSource.class, () -> pool);
         context.registerBean(DataSourceTransactionManager.class, () -> new DataSourceTransactionManager(pool));
-        context.registerBean(Locker.class, () -> Locker.open(locks, PATIENT));
+        context.registerBean(Locker.class, () -> Locker.open(locks, options));
         context.register(Transactions.class, Bank.class, LockerAutoConfiguration.class);
         context.refresh();
         return context;

@@ -7,7 +7,6 @@ import java.util.UUID;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -16,7 +15,6 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 /** Which applications get the table of {@link LeaderGuard}. */
 class LeaderGuardTableTest {
     private final ApplicationContextRunner application = new ApplicationContextRunner()
-            .withClassLoader(new FilteredClassLoader("org.springframework.boot.health"))
             .withPropertyValues("locker.at=memory:")
             .withBean(DataSource.class, () -> new SingleConnectionDataSource("jdbc:h2:mem:" + UUID.randomUUID(), true))
             .withConfiguration(AutoConfigurations.of(LockerAutoConfiguration.class));

@@ -94,6 +94,26 @@ class LockedAdviceTest {
             }
         }
 
+        @Locked(value = "a", onBusy = OnBusy.SKIP, interruptOnLoss = false)
+        @Retryable(backoff = @Backoff(1))
+        public void underOneHold(Runnable attempt) {
+            attempt.run();
+        }
+
+        @Locked(value = "a", onBusy = OnBusy.SKIP)
+        @Retryable(backoff = @Backoff(1))
+        public Mono<Object> assembledUnderOneHold(Runnable attempt) {
+            attempt.run();
+            return Mono.empty();
+        }
+
+        @Locked("inner")
+        @Transactional
+        public void inner(Runnable first) throws InterruptedException {
+            first.run();
+            new CountDownLatch(1).await();
+        }
+
         @Locked(value = "a", interruptOnLoss = false)
         public boolean undisturbed(Runnable first) {
             first.run();
@@ -162,6 +182,37 @@ class LockedAdviceTest {
         AtomicInteger runs = new AtomicInteger();
         orders.job(runs);
         assertThat(runs).hasValue(2);
+    }
+
+    @Test
+    void noAttemptStartsUnderALostHold() {
+        AtomicInteger attempts = new AtomicInteger();
+        Runnable attempt = () -> {
+            attempts.incrementAndGet();
+            locks.breakLock("a");
+            throw new ArithmeticException();
+        };
+        assertThatThrownBy(() -> orders.underOneHold(attempt)).isInstanceOf(LockLostException.class);
+        assertThat(attempts).hasValue(1);
+        assertThatThrownBy(orders.assembledUnderOneHold(attempt)::block).isInstanceOf(LockLostException.class);
+        assertThat(attempts).hasValue(2);
+    }
+
+    @Test
+    void anInnerCallDoesNotUseUpTheInterruptOfItsCaller() {
+        Runnable step =
+                () -> assertThatThrownBy(() -> orders.inner(locks::expireHolds)).isInstanceOf(LockLostException.class);
+        assertThatThrownBy(() -> orders.endless(step))
+                .isInstanceOf(LockLostException.class)
+                .hasCauseInstanceOf(InterruptedException.class);
+        assertThat(Thread.interrupted()).isFalse();
+    }
+
+    @Test
+    void theLossOfAnInnerLockDoesNotInterruptItsCaller() {
+        orders.untyped(() -> assertThatThrownBy(() -> orders.inner(() -> locks.breakLock("inner")))
+                .isInstanceOf(LockLostException.class)
+                .satisfies(_ -> assertThat(Thread.interrupted()).isFalse()));
     }
 
     @Test

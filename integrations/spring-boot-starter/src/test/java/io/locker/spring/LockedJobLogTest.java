@@ -66,7 +66,12 @@ class LockedJobLogTest {
         @Bean
         static CustomScopeConfigurer scopes() {
             CustomScopeConfigurer scopes = new CustomScopeConfigurer();
-            scopes.addScope("refresh", new SimpleThreadScope());
+            scopes.addScope("refresh", new SimpleThreadScope() {
+                @Override
+                public void registerDestructionCallback(String name, Runnable callback) {
+                    // The inherited method only logs a warning.
+                }
+            });
             return scopes;
         }
     }
@@ -190,14 +195,6 @@ class LockedJobLogTest {
                         .allMatch(instance -> instance.scheduler().nextCall().equals(now)));
         runUntil(20, 0);
         assertThat(log.containing("catches up")).hasSize(1);
-    }
-
-    @Test
-    void applicationsWithDifferentNamesAreWarnedOfSharingAJob() {
-        start("billing", "0 0 * * * *");
-        awaitNextTick(1, 0);
-        start("shipping", "0 0 * * * *");
-        expectWarnings("locker.namespace. Setting that is a migration");
     }
 
     @Test

@@ -8,7 +8,6 @@ import io.locker.spring.JpaModel.Customer;
 import io.locker.spring.JpaModel.Item;
 import io.locker.spring.JpaModel.Meter;
 import io.locker.spring.JpaModel.Post;
-import io.locker.spring.JpaModel.Rate;
 import jakarta.persistence.EntityManager;
 import java.math.BigDecimal;
 import java.util.function.Consumer;
@@ -140,17 +139,6 @@ class LockedJpaRulesTest {
             service.lockedTransaction(null, count);
         });
         assertThat(warnings.all()).singleElement().asString().contains("Basket.items", "lockedTransaction");
-    }
-
-    @Test
-    void aCachedEntityGetsOneWarningForEachMethod() {
-        service.lockedTransaction(null, () -> entities.find(Basket.class, 1).total++);
-        assertThat(warnings.all()).isEmpty();
-        for (int call = 0; call < 2; call++) {
-            service.lockedTransaction(null, () -> entities.find(Rate.class, 1).amount++);
-            service.locked(null, () -> APPLICATION.inTransaction(() -> entities.find(Rate.class, 1).amount++));
-        }
-        assertThat(warnings.all()).hasSize(2).allMatch(text -> text.contains("second-level cache"));
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
@@ -34,6 +35,8 @@ class LockedMisuseTest {
 
     @Exclusive
     static class WholeClass {}
+
+    record Order(List<String> lines) {}
 
     interface Mistakes {
         @Locked(" ")
@@ -84,6 +87,12 @@ class LockedMisuseTest {
         @Locked("a/#{@tenants.current()}")
         void unknownBean();
 
+        @Locked("a/#{#ids}")
+        void list(List<Long> ids);
+
+        @Locked("#{'a/' + #order?.lines}")
+        void listInProperty(Order order);
+
         @Locked(value = "a", all = "b")
         void valueAndAll();
 
@@ -125,6 +134,8 @@ class LockedMisuseTest {
         "streamEntity, outlast",
         "nestedEntity, outlast",
         "unknownBean, found=@tenants",
+        "list, attribute all",
+        "listInProperty, attribute all",
         "valueAndAll, must not both be set",
         "oneHoldOfTwo, CurrentHolds",
         "permits, limit=0",

@@ -144,7 +144,10 @@ class LockedMvcDifferentialTest {
                     String locked = send(container, path, body);
                     answers.add(plain);
                     // An id in both the query and the form gives another name after binding.
-                    boolean refused = plain.startsWith("200 [7,7") && locked.startsWith(REFUSED);
+                    // So does one in a form that Jetty 12.1 parses although the handler has taken its stream.
+                    boolean renamed = plain.startsWith("200 [7,7")
+                            || (container.equals("Jetty") && handler.equals("stream") && plain.startsWith("200 [, 7"));
+                    boolean refused = renamed && locked.startsWith(REFUSED);
                     if (!locked.equals(plain) && !refused) {
                         differences.add(path + " " + body + ": " + locked + " instead of " + plain);
                     }

@@ -1,6 +1,7 @@
 package io.locker.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.baomidou.mybatisplus.annotation.TableId;
 import com.baomidou.mybatisplus.annotation.TableName;
@@ -28,6 +29,7 @@ import org.apache.ibatis.annotations.ResultMap;
 import org.apache.ibatis.annotations.Results;
 import org.apache.ibatis.annotations.Select;
 import org.apache.ibatis.annotations.Update;
+import org.apache.ibatis.reflection.ReflectorFactory;
 import org.apache.ibatis.session.ExecutorType;
 import org.apache.ibatis.session.ResultHandler;
 import org.apache.ibatis.session.SqlSessionFactory;
@@ -55,6 +57,7 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.ClassUtils;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestAttribute;
@@ -446,6 +449,9 @@ class LockedMyBatisTest {
 
     @Test
     void myBatisPlusLosesNoUpdate() throws Exception {
+        assumeTrue(
+                ClassUtils.hasMethod(ReflectorFactory.class, "findForClass", Class.class),
+                "MyBatis-Plus does not link with MyBatis 3.6, so only the profile oldest-boot runs this test.");
         MybatisSqlSessionFactoryBean bean = new MybatisSqlSessionFactoryBean();
         bean.setDataSource(database);
         bean.setGlobalConfig(GlobalConfigUtils.defaults().setBanner(false));

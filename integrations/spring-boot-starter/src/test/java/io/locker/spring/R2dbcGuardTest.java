@@ -19,6 +19,7 @@ import io.locker.testsupport.server.TestServers;
 import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactory;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
 import javax.sql.DataSource;
@@ -119,6 +120,31 @@ class R2dbcGuardTest {
         }
     }
 
+    @Test
+    @Tag("slow")
+    void aReactiveSuccessorEndsAFrozenTransaction() throws Exception {
+        Duration lease = Duration.ofSeconds(5);
+        try (TestServer server = TestServers.own(PostgresLaunchConfig.PLAIN)) {
+            String address = "127.0.0.1:" + server.port() + "/postgres";
+            Counter counter = start(
+                    Locker.open("postgresql://postgres@" + address, PATIENT.withLease(lease)),
+                    ConnectionFactories.get("r2dbc:postgresql://postgres@" + address));
+            assertThat(counter.briefly("select 1").block(Await.SOON)).isEqualTo("1");
+            DataSource source = new DriverManagerDataSource("jdbc:postgresql://" + address + "?user=postgres");
+            try (Connection frozen = source.getConnection()) {
+                frozen.setAutoCommit(false);
+                JdbcGuard guard = new JdbcGuard();
+                FencingToken earlier = guard.seen(frozen, "brief").orElseThrow();
+                guard.check(frozen, new Offer("brief", earlier));
+                Await.letPass(lease);
+
+                assertThat(counter.briefly("select 2").block(Await.SOON)).isEqualTo("2");
+                assertThatThrownBy(frozen::commit).isInstanceOf(SQLException.class);
+            }
+            context.close();
+        }
+    }
+
     private static void assertStopsWaiting(Counter counter, DataSource source, boolean isPostgres) throws Exception {
         String setting = isPostgres ? "show lock_timeout" : "select @@innodb_lock_wait_timeout";
         try (Connection hung = source.getConnection()) {
@@ -153,7 +179,7 @@ class R2dbcGuardTest {
         JdbcTemplate jdbc = new JdbcTemplate(source);
         jdbc.execute("create table counter as select 0 as n");
         Counter counter = start(
-                driver + "://" + user + "@127.0.0.1:" + server.port() + "/guarded",
+                Locker.open(driver + "://" + user + "@127.0.0.1:" + server.port() + "/guarded", PATIENT),
                 ConnectionFactories.get("r2dbc:" + driver + "://" + user + "@127.0.0.1:" + server.port() + "/guarded"));
 
         long token = Objects.requireNonNull(counter.increment(null).repeat(1).blockLast(Await.SOON));
@@ -194,10 +220,10 @@ class R2dbcGuardTest {
                         .then(counter.increment(null)));
     }
 
-    private Counter start(String locks, ConnectionFactory connections) {
+    private Counter start(Locker locks, ConnectionFactory connections) {
         context.registerBean(ConnectionFactory.class, () -> connections);
         context.registerBean(R2dbcTransactionManager.class, () -> new R2dbcTransactionManager(connections));
-        context.registerBean(Locker.class, () -> Locker.open(locks, PATIENT));
+        context.registerBean(Locker.class, () -> locks);
         context.register(Transactions.class, Counter.class, LockerAutoConfiguration.class);
         context.refresh();
         return context.getBean(Counter.class);

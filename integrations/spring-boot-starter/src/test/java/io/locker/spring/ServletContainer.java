@@ -2,14 +2,15 @@ package io.locker.spring;
 
 import jakarta.servlet.MultipartConfigElement;
 import jakarta.servlet.Servlet;
+import jakarta.servlet.ServletContextEvent;
+import jakarta.servlet.ServletContextListener;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import org.apache.catalina.LifecycleException;
 import org.apache.catalina.startup.Tomcat;
-import org.eclipse.jetty.ee10.servlet.ServletContextHandler;
-import org.eclipse.jetty.ee10.servlet.ServletHolder;
 import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.handler.ContextHandler;
 
 /** An embedded container that serves one servlet on the loopback interface. */
 record ServletContainer(int port, AutoCloseable server) {
@@ -33,10 +34,19 @@ record ServletContainer(int port, AutoCloseable server) {
 
     static ServletContainer jetty(Servlet servlet, Path directory) throws Exception {
         Server jetty = new Server(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        ServletHolder holder = new ServletHolder(servlet);
-        holder.getRegistration().setMultipartConfig(new MultipartConfigElement(directory.toString()));
-        var context = new ServletContextHandler();
-        context.addServlet(holder, "/");
+        var context = (ContextHandler) BootClass.firstOf(
+                        "org.eclipse.jetty.ee11.servlet.ServletContextHandler",
+                        "org.eclipse.jetty.ee10.servlet.ServletContextHandler")
+                .getConstructor()
+                .newInstance();
+        context.addEventListener(new ServletContextListener() {
+            @Override
+            public void contextInitialized(ServletContextEvent event) {
+                var registration = event.getServletContext().addServlet("mvc", servlet);
+                registration.setMultipartConfig(new MultipartConfigElement(directory.toString()));
+                registration.addMapping("/");
+            }
+        });
         jetty.setHandler(context);
         jetty.start();
         return new ServletContainer(jetty.getURI().getPort(), jetty::stop);

@@ -78,7 +78,7 @@ class SharedScenariosTest extends AnnotationContract {
 
         @Override
         @Locked("account/#{#ids}")
-        public void reserveList(List<Integer> ids, Runnable work) {
+        public void reserveList(Object ids, Runnable work) {
             work.run();
         }
 

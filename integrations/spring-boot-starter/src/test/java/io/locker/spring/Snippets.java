@@ -22,12 +22,6 @@ abstract class Snippets {
 
     abstract Mono<Void> ship(Order order);
 
-    // region other-bean
-    public void restock() {
-        stock.addOne("pen");
-    }
-    // endregion
-
     void passAnId() {
         // region pass-id
         stock.addOne("pen");

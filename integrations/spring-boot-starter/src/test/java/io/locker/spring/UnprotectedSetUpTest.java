@@ -13,7 +13,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.env.RandomValuePropertySource;
-import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -21,7 +20,6 @@ import org.springframework.scheduling.annotation.Scheduled;
 /** Settings and declarations with which a method would run without the protection that it asks for. */
 class UnprotectedSetUpTest {
     private final ApplicationContextRunner application = new ApplicationContextRunner()
-            .withClassLoader(new FilteredClassLoader("org.springframework.boot.health"))
             .withConfiguration(AutoConfigurations.of(LockerAutoConfiguration.class))
             .withInitializer(context -> RandomValuePropertySource.addToEnvironment(context.getEnvironment()))
             .withPropertyValues("locker.at=memory:");

@@ -13,7 +13,9 @@ import io.locker.test.TestLockerConfiguration;
 import io.locker.testkit.Await;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
@@ -21,13 +23,9 @@ import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
-import org.springframework.boot.actuate.health.Health;
-import org.springframework.boot.actuate.health.HealthIndicator;
-import org.springframework.boot.actuate.health.Status;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
@@ -36,7 +34,6 @@ import org.springframework.context.event.EventListener;
 /** When a Spring application joins and leaves its elections, and what it shows of them. */
 class WhileLeaderLifecycleTest {
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
-            .withClassLoader(new FilteredClassLoader("org.springframework.boot.health"))
             .withUserConfiguration(TestLockerConfiguration.class)
             .withConfiguration(AutoConfigurations.of(LockerAutoConfiguration.class));
 
@@ -80,6 +77,26 @@ class WhileLeaderLifecycleTest {
         public void run(ApplicationArguments arguments) {
             seen.add(locker.candidates());
         }
+    }
+
+    static class Sleeper {
+        final CountDownLatch asleep = new CountDownLatch(1);
+
+        @WhileLeader("outbox")
+        void poll() throws InterruptedException {
+            asleep.countDown();
+            Thread.sleep(Duration.ofDays(1));
+        }
+    }
+
+    @Test
+    void aTestClosesItsContextWhileTheLeaderSleeps() {
+        runner.withBean(Sleeper.class)
+                .withPropertyValues("locker.shutdown-timeout=1d")
+                .run(context -> {
+                    context.getBean(Sleeper.class).asleep.await();
+                    Await.get(CompletableFuture.runAsync(context::close, Thread.ofPlatform()::start));
+                });
     }
 
     @Test
@@ -137,10 +154,10 @@ class WhileLeaderLifecycleTest {
                             () -> meters.find("locker.election.failed.leads").counters().stream()
                                     .anyMatch(counter -> counter.count() > 0));
 
-                    Health health = context.getBean(HealthIndicator.class).health();
-                    assertThat(health.getStatus()).isEqualTo(Status.UP);
+                    ReportedHealth health = ReportedHealth.of(context);
+                    assertThat(health.status()).isEqualTo("UP");
                     LocksEndpoint endpoint = context.getBean(LocksEndpoint.class);
-                    assertThat(List.of(health.getDetails(), endpoint.locks("", "")))
+                    assertThat(List.of(health.details(), endpoint.locks("", "")))
                             .allSatisfy(fields -> assertThat(String.valueOf(fields.get("candidates")))
                                     .contains("election=outbox", "failing=true", "IllegalStateException: planted"));
                     assertThat(endpoint.locks("other/", "")).doesNotContainKey("candidates");

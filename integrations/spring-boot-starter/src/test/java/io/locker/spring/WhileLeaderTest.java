@@ -6,6 +6,7 @@ import io.locker.api.Leadership;
 import io.locker.spring.boot.LockerAutoConfiguration;
 import io.locker.testsupport.leaders.LeaderScript;
 import io.locker.testsupport.leaders.WhileLeaderContract;
+import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -43,6 +44,12 @@ class WhileLeaderTest extends WhileLeaderContract {
             guard.check(lead);
             jdbc.update("insert into sent values (1)");
             beforeCommit.run();
+        }
+
+        @Locked("step")
+        @Transactional
+        public void step(Callable<?> work) throws Exception {
+            work.call();
         }
 
         @EventListener
@@ -84,6 +91,11 @@ class WhileLeaderTest extends WhileLeaderContract {
         @Override
         public void guard(Leadership lead) {
             context.getBean(LeaderGuard.class).check(lead);
+        }
+
+        @Override
+        public void step(Callable<?> work) throws Exception {
+            context.getBean(Outbox.class).step(work);
         }
 
         @Override

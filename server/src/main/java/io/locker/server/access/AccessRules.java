@@ -134,7 +134,7 @@ final class AccessRules {
                 throw new IllegalArgumentException("A directory line must have the form: directory ADDRESS GROUPS.");
             }
             List<String> groups = fields.subList(1, fields.size());
-            directories.add(GroupDirectorySettings.parse(fields.get(0), Set.copyOf(groups)));
+            directories.add(GroupDirectorySettings.parse(fields.getFirst(), Set.copyOf(groups)));
             groups.forEach(this::group);
         }
 

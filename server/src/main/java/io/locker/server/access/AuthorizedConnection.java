@@ -94,21 +94,25 @@ final class AuthorizedConnection implements ClientConnection, MessageSink {
 
     private void pass(ServiceCall call, CommandAuthorizer checks, UserPermissions rights, List<ServiceCall> passed)
             throws Denied {
-        if (call instanceof ServiceCall.ExecuteCommand carry) {
-            Command command = namespace.toTable(carry.command());
-            checks.check(command);
-            pendingAudit.begin(call.id(), command);
-            passed.add(new ServiceCall.ExecuteCommand(call.id(), command, carry.mayDefer()));
-        } else if (call instanceof ServiceCall.ResumeSession resume) {
-            passed.add(new ServiceCall.ResumeSession(call.id(), namespace.toTable(resume.session())));
-        } else if (call instanceof ServiceCall.InspectLock inspect) {
-            checks.require(Permission.INSPECT, inspect.name().value());
-            passed.add(call);
-        } else if (call instanceof ServiceCall.ListNames list) {
-            List<ServiceCall> asked = listings.ask(list, rights);
-            passed.addAll(asked);
-            if (asked.isEmpty()) {
-                sender.say(List.of(new ServiceMessage.NamesListed(call.id(), List.of())));
+        switch (call) {
+            case ServiceCall.ExecuteCommand carry -> {
+                Command command = namespace.toTable(carry.command());
+                checks.check(command);
+                pendingAudit.begin(call.id(), command);
+                passed.add(new ServiceCall.ExecuteCommand(call.id(), command, carry.mayDefer()));
+            }
+            case ServiceCall.ResumeSession resume ->
+                passed.add(new ServiceCall.ResumeSession(call.id(), namespace.toTable(resume.session())));
+            case ServiceCall.InspectLock inspect -> {
+                checks.require(Permission.INSPECT, inspect.name().value());
+                passed.add(call);
+            }
+            case ServiceCall.ListNames list -> {
+                List<ServiceCall> asked = listings.ask(list, rights);
+                passed.addAll(asked);
+                if (asked.isEmpty()) {
+                    sender.say(List.of(new ServiceMessage.NamesListed(call.id(), List.of())));
+                }
             }
         }
     }
@@ -120,15 +124,16 @@ final class AuthorizedConnection implements ClientConnection, MessageSink {
         UserPermissions rights = connectedUser.rights();
         List<ServiceMessage> told = new ArrayList<>(messages.size());
         for (ServiceMessage message : messages) {
-            ServiceMessage.Response answer =
-                    message instanceof ServiceMessage.Response one ? listings.answered(one, rights) : null;
-            if (answer != null) {
-                pendingAudit.answered(answer);
-                told.add(responseFilter.asUserSees(answer, rights));
-            } else if (message instanceof ServiceMessage.SessionEvent happened) {
-                told.add(responseFilter.asUserSees(happened));
-            } else if (message instanceof ServiceMessage.ReleaseAccepted) {
-                told.add(message);
+            switch (message) {
+                case ServiceMessage.Response response -> {
+                    ServiceMessage.Response answer = listings.answered(response, rights);
+                    if (answer != null) {
+                        pendingAudit.answered(answer);
+                        told.add(responseFilter.asUserSees(answer, rights));
+                    }
+                }
+                case ServiceMessage.SessionEvent happened -> told.add(responseFilter.asUserSees(happened));
+                case ServiceMessage.ReleaseAccepted _ -> told.add(message);
             }
         }
         sender.say(told);

@@ -33,7 +33,7 @@ final class CertificateUserName {
         if (names.size() != 1) {
             throw new IllegalArgumentException("A certificate must name exactly one user. names=" + names);
         }
-        return new Principal(names.get(0));
+        return new Principal(names.getFirst());
     }
 
     private static List<String> commonNames(X509Certificate certificate) {
@@ -57,7 +57,7 @@ final class CertificateUserName {
             Collection<List<?>> all = certificate.getSubjectAlternativeNames();
             if (all != null) {
                 for (List<?> one : all) {
-                    if (one.get(0) instanceof Integer kind && KINDS.contains(kind)) {
+                    if (one.getFirst() instanceof Integer kind && KINDS.contains(kind)) {
                         names.add(String.valueOf(one.get(1)));
                     }
                 }

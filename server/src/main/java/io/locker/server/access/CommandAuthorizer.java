@@ -1,7 +1,6 @@
 package io.locker.server.access;
 
 import io.locker.api.LockMode;
-import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.Command;
@@ -78,22 +77,27 @@ final class CommandAuthorizer {
 
     /** Checks a command. One that no client may send is left to the table, which refuses it. */
     void check(Command command) throws Denied {
-        if (command instanceof Command.Acquire acquire) {
-            Permission verb = verb(acquire.claim());
-            require(verb, acquire.lock().value());
-            for (LockName other : acquire.claim().together()) {
-                require(verb, other.value());
+        switch (command) {
+            case Command.Acquire acquire ->
+                require(verb(acquire.claim()), acquire.lock().value());
+            case Command.OpenSession _ -> requireUseForSession();
+            case Command.CloseSession close -> {
+                if (!close.session().startsWith(user.name() + "!")) {
+                    requireSomewhere(Permission.ADMINISTER);
+                }
             }
-        } else if (command instanceof Command.OpenSession) {
-            requireUseForSession();
-        } else if (command instanceof Command.CloseSession close) {
-            if (!close.session().startsWith(user.name() + "!")) {
-                requireSomewhere(Permission.ADMINISTER);
-            }
-        } else if (command instanceof Command.BreakHolds breaking) {
-            require(Permission.BREAK, breaking.lock().value());
-        } else if (command instanceof Command.Attach || command instanceof Command.Settle) {
-            requireMoreThanShared();
+            case Command.BreakHolds breaking ->
+                require(Permission.BREAK, breaking.lock().value());
+            case Command.Attach _, Command.Settle _ -> requireMoreThanShared();
+            case Command.Withdraw _,
+                    Command.Release _,
+                    Command.ReleaseOne _,
+                    Command.Convert _,
+                    Command.Heartbeat _,
+                    Command.ExpireSession _,
+                    Command.NewTerm _,
+                    Command.Tick _,
+                    Command.RaiseTokens _ -> {}
         }
     }
 

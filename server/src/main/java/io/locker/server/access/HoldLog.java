@@ -11,7 +11,6 @@ import io.locker.statemachine.LockTable;
 import io.locker.statemachine.LockView;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -86,38 +85,48 @@ public final class HoldLog implements TableObserver, AutoCloseable {
      */
     @Override
     public void applied(Command command, LockTable.CommandResult result, LockTable table) {
-        if (command instanceof Command.Release release) {
-            logEnds(release.claim(), "released", table);
-        } else if (command instanceof Command.ReleaseOne release) {
-            logEnds(release.claim(), "released", table);
-        } else if (command instanceof Command.Withdraw withdraw) {
-            logEnds(withdraw.claim(), "released", table);
-        } else if (command instanceof Command.Acquire acquire) {
-            logGrants(acquire.claim().id(), acquire.lock(), table);
-        } else if (command instanceof Command.Convert convert) {
-            List.copyOf(holds.getOrDefault(convert.claim(), Map.of()).keySet())
-                    .forEach(lock -> logGrants(convert.claim(), lock, table));
+        switch (command) {
+            case Command.Release release -> logEnds(release.claim(), "released", table);
+            case Command.ReleaseOne release -> logEnds(release.claim(), "released", table);
+            case Command.Withdraw withdraw -> logEnds(withdraw.claim(), "released", table);
+            case Command.Acquire acquire -> logGrant(acquire.claim().id(), acquire.lock(), table);
+            case Command.Convert convert ->
+                List.copyOf(holds.getOrDefault(convert.claim(), Map.of()).keySet())
+                        .forEach(lock -> logGrant(convert.claim(), lock, table));
+            case Command.Settle _,
+                    Command.Attach _,
+                    Command.OpenSession _,
+                    Command.Heartbeat _,
+                    Command.CloseSession _,
+                    Command.ExpireSession _,
+                    Command.NewTerm _,
+                    Command.Tick _,
+                    Command.RaiseTokens _,
+                    Command.BreakHolds _ -> {}
         }
         result.events().forEach(event -> logEnds(event, table));
         for (Event event : result.events()) {
-            if (event instanceof Event.Granted granted) {
-                logGrants(granted.claim(), granted.lock(), table);
-            } else if (event instanceof Event.Converted converted) {
-                logGrants(converted.grant().claim().id(), converted.lock(), table);
+            switch (event) {
+                case Event.Granted granted -> logGrant(granted.claim(), granted.lock(), table);
+                case Event.Converted converted ->
+                    logGrant(converted.grant().claim().id(), converted.lock(), table);
+                case Event.Broken _, Event.Settled _, Event.Contended _, Event.SessionEnded _ -> {}
             }
         }
     }
 
     private void logEnds(Event event, LockTable table) {
-        if (event instanceof Event.Broken broken) {
-            logEnds(broken.claim(), "broken", table);
-        } else if (event instanceof Event.SessionEnded ended) {
-            ClaimId first = new ClaimId(ended.session(), 1);
-            ClaimId last = new ClaimId(ended.session(), Long.MAX_VALUE);
-            for (ClaimId claim :
-                    List.copyOf(holds.subMap(first, true, last, true).keySet())) {
-                logEnds(claim, ended.expired() ? "expired" : "closed", table);
+        switch (event) {
+            case Event.Broken broken -> logEnds(broken.claim(), "broken", table);
+            case Event.SessionEnded ended -> {
+                ClaimId first = new ClaimId(ended.session(), 1);
+                ClaimId last = new ClaimId(ended.session(), Long.MAX_VALUE);
+                for (ClaimId claim :
+                        List.copyOf(holds.subMap(first, true, last, true).keySet())) {
+                    logEnds(claim, ended.expired() ? "expired" : "closed", table);
+                }
             }
+            case Event.Granted _, Event.Converted _, Event.Settled _, Event.Contended _ -> {}
         }
     }
 
@@ -134,20 +143,13 @@ public final class HoldLog implements TableObserver, AutoCloseable {
         }
     }
 
-    private void logGrants(ClaimId claim, LockName first, LockTable table) {
-        List<LockName> names = new ArrayList<>(List.of(first));
-        table.lock(first)
-                .flatMap(lock -> lock.grant(claim))
-                .ifPresent(grant -> names.addAll(grant.claim().together()));
-        for (LockName name : names) {
-            table.lock(name).flatMap(lock -> lock.grant(claim)).ifPresent(grant -> {
-                Grant before = holdsOf(claim).put(name, grant);
-                if (before == null
-                        || !before.claim().demand().equals(grant.claim().demand())) {
-                    write(before == null ? "granted" : "converted", name, grant);
-                }
-            });
-        }
+    private void logGrant(ClaimId claim, LockName name, LockTable table) {
+        table.lock(name).flatMap(lock -> lock.grant(claim)).ifPresent(grant -> {
+            Grant before = holdsOf(claim).put(name, grant);
+            if (before == null || !before.claim().demand().equals(grant.claim().demand())) {
+                write(before == null ? "granted" : "converted", name, grant);
+            }
+        });
     }
 
     private void write(String event, LockName lock, Grant grant) {

@@ -33,10 +33,26 @@ final class PendingAuditEntries {
 
     /** Records a forwarded call if it needs auditing. The id of the caller's own session has no owner prefix. */
     void begin(long id, Command command) {
-        boolean kicks = command instanceof Command.CloseSession close
-                && !SessionNamespace.ownerOf(close.session()).isEmpty()
-                && !SessionNamespace.ownerOf(close.session()).equals(user);
-        if (kicks || command instanceof Command.BreakHolds) {
+        boolean isAudited = switch (command) {
+            case Command.BreakHolds _ -> true;
+            case Command.CloseSession(String session) ->
+                !SessionNamespace.ownerOf(session).isEmpty()
+                        && !SessionNamespace.ownerOf(session).equals(user);
+            case Command.Acquire _,
+                    Command.Withdraw _,
+                    Command.Release _,
+                    Command.ReleaseOne _,
+                    Command.Convert _,
+                    Command.Settle _,
+                    Command.Attach _,
+                    Command.OpenSession _,
+                    Command.Heartbeat _,
+                    Command.ExpireSession _,
+                    Command.NewTerm _,
+                    Command.Tick _,
+                    Command.RaiseTokens _ -> false;
+        };
+        if (isAudited) {
             open.put(id, command);
         }
     }
@@ -70,10 +86,22 @@ final class PendingAuditEntries {
     }
 
     private void record(Command command, String outcome, List<Grant> lost) {
-        if (command instanceof Command.BreakHolds breaking) {
-            audit.broke(user, breaking, outcome, lost);
-        } else if (command instanceof Command.CloseSession close) {
-            audit.kicked(user, SessionNamespace.ownerOf(close.session()), outcome);
+        switch (command) {
+            case Command.BreakHolds breaking -> audit.broke(user, breaking, outcome, lost);
+            case Command.CloseSession close -> audit.kicked(user, SessionNamespace.ownerOf(close.session()), outcome);
+            case Command.Acquire _,
+                    Command.Withdraw _,
+                    Command.Release _,
+                    Command.ReleaseOne _,
+                    Command.Convert _,
+                    Command.Settle _,
+                    Command.Attach _,
+                    Command.OpenSession _,
+                    Command.Heartbeat _,
+                    Command.ExpireSession _,
+                    Command.NewTerm _,
+                    Command.Tick _,
+                    Command.RaiseTokens _ -> {}
         }
     }
 }

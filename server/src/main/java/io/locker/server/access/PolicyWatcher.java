@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
 /** Maintains the current rules and tokens: the contents of the files, plus the group members from directories. */
@@ -18,9 +17,9 @@ final class PolicyWatcher implements AutoCloseable {
     private final WatchedFiles<Policy> files;
     private final Runnable onChange;
     /** Held while the files are loaded, which may wait for a directory. Acquired before {@code resolving}. */
-    private final ReentrantLock loading = new ReentrantLock();
+    private final Object loading = new Object();
     /** Held while the policy is assembled, which does no I/O. */
-    private final ReentrantLock resolving = new ReentrantLock();
+    private final Object resolving = new Object();
 
     private volatile Loaded loaded;
     private volatile Policy current;
@@ -31,7 +30,7 @@ final class PolicyWatcher implements AutoCloseable {
 
         static Policy of(List<Path> paths, List<byte[]> contents) {
             return new Policy(
-                    parse(paths.get(0), contents.get(0), AccessRules::parse),
+                    parse(paths.getFirst(), contents.getFirst(), AccessRules::parse),
                     paths.size() < 2
                             ? AuthenticationTokens.parse("")
                             : parse(paths.get(1), contents.get(1), AuthenticationTokens::parse));
@@ -72,8 +71,7 @@ final class PolicyWatcher implements AutoCloseable {
 
     /** Queries new directories before new rules apply, so that members keep their access when a group moves. */
     private void load() {
-        loading.lock();
-        try {
+        synchronized (loading) {
             Policy written = files.value();
             Map<GroupDirectorySettings, GroupCache> old = new HashMap<>(loaded.caches());
             Map<GroupDirectorySettings, GroupCache> caches = new HashMap<>();
@@ -84,8 +82,6 @@ final class PolicyWatcher implements AutoCloseable {
             caches.values().forEach(GroupCache::awaitFirstLookUp);
             loaded = new Loaded(written, caches);
             old.values().forEach(GroupCache::close);
-        } finally {
-            loading.unlock();
         }
         if (closed) {
             close();
@@ -95,16 +91,13 @@ final class PolicyWatcher implements AutoCloseable {
     }
 
     private void resolve() {
-        resolving.lock();
-        try {
+        synchronized (resolving) {
             Loaded now = loaded;
             AccessRules rules = now.written().rules();
             for (GroupCache cache : now.caches().values()) {
                 rules = rules.withMembers(cache.members());
             }
             current = new Policy(rules, now.written().tokens());
-        } finally {
-            resolving.unlock();
         }
         onChange.run();
     }

@@ -2,7 +2,6 @@ package io.locker.server.access;
 
 import io.locker.api.LockName;
 import io.locker.service.ServiceMessage;
-import io.locker.statemachine.Claim;
 import io.locker.statemachine.Event;
 import io.locker.statemachine.Grant;
 import io.locker.statemachine.LockDocumentCodec;
@@ -23,57 +22,48 @@ final class ResponseFilter {
     }
 
     ServiceMessage.Response asUserSees(ServiceMessage.Response answer, UserPermissions rights) {
-        if (answer instanceof ServiceMessage.CommandExecuted replied) {
-            Reply reply = asUserSees(replied.reply(), rights);
-            return new ServiceMessage.CommandExecuted(replied.id(), reply, replied.lock());
-        }
-        if (answer instanceof ServiceMessage.SessionResumed resumed) {
-            List<ServiceMessage.ClaimStatus> standings = resumed.standings().stream()
-                    .map(one -> new ServiceMessage.ClaimStatus(
-                            one.lock(),
-                            namespace.toUser(one.claim()),
-                            asUserSees(one.reply(), rights),
-                            one.surroundings()))
-                    .toList();
-            return new ServiceMessage.SessionResumed(resumed.id(), resumed.alive(), standings);
-        }
-        if (answer instanceof ServiceMessage.LockInspected inspected) {
-            String document =
-                    LockDocumentCodec.renamed(inspected.document(), claim -> shown(claim, rights), namespace::toUser);
-            return new ServiceMessage.LockInspected(
-                    inspected.id(), document, inspected.waiting(), inspected.now(), inspected.isTruncated());
-        }
-        return answer;
-    }
-
-    /**
-     * Returns a claim as the user may see it. Another user's multi-lock claim lists only the locks that this user may
-     * inspect.
-     */
-    private Claim shown(Claim claim, UserPermissions rights) {
-        Claim out = namespace.toUser(claim);
-        if (namespace.isOwn(claim.id()) || claim.together().isEmpty()) {
-            return out;
-        }
-        List<LockName> seen = claim.together().stream()
-                .filter(name -> rights.may(Permission.INSPECT, name.value()))
-                .toList();
-        return new Claim(out.id(), out.demand(), out.origin(), out.payload(), seen);
+        return switch (answer) {
+            case ServiceMessage.CommandExecuted replied -> {
+                Reply reply = asUserSees(replied.reply(), rights);
+                yield new ServiceMessage.CommandExecuted(replied.id(), reply, replied.lock());
+            }
+            case ServiceMessage.SessionResumed resumed -> {
+                List<ServiceMessage.ClaimStatus> standings = resumed.standings().stream()
+                        .map(one -> new ServiceMessage.ClaimStatus(
+                                one.lock(),
+                                namespace.toUser(one.claim()),
+                                asUserSees(one.reply(), rights),
+                                one.surroundings()))
+                        .toList();
+                yield new ServiceMessage.SessionResumed(resumed.id(), resumed.alive(), standings);
+            }
+            case ServiceMessage.LockInspected inspected -> {
+                String document = LockDocumentCodec.renamed(inspected.document(), namespace::toUser, namespace::toUser);
+                yield new ServiceMessage.LockInspected(
+                        inspected.id(), document, inspected.waiting(), inspected.now(), inspected.isTruncated());
+            }
+            case ServiceMessage.NamesListed _, ServiceMessage.Failed _ -> answer;
+        };
     }
 
     private Reply asUserSees(Reply reply, UserPermissions rights) {
-        if (reply instanceof Reply.Granted granted) {
-            return new Reply.Granted(asUserSees(granted.grant()), granted.number());
-        }
-        if (reply instanceof Reply.Converted converted) {
-            return new Reply.Converted(asUserSees(converted.grant()));
-        }
-        if (reply instanceof Reply.Deadlock deadlock) {
-            return new Reply.Deadlock(deadlock.cycle().stream()
-                    .map(wait -> asUserSees(wait, rights))
-                    .toList());
-        }
-        return reply;
+        return switch (reply) {
+            case Reply.Granted granted -> new Reply.Granted(asUserSees(granted.grant()), granted.number());
+            case Reply.Converted converted -> new Reply.Converted(asUserSees(converted.grant()));
+            case Reply.Deadlock deadlock ->
+                new Reply.Deadlock(deadlock.cycle().stream()
+                        .map(wait -> asUserSees(wait, rights))
+                        .toList());
+            case Reply.Queued _,
+                    Reply.Busy _,
+                    Reply.Refused _,
+                    Reply.Released _,
+                    Reply.Withdrawn _,
+                    Reply.Broken _,
+                    Reply.Settled _,
+                    Reply.Done _,
+                    Reply.Unknown _ -> reply;
+        };
     }
 
     private Reply.DeadlockStep asUserSees(Reply.DeadlockStep wait, UserPermissions rights) {
@@ -92,22 +82,17 @@ final class ResponseFilter {
     }
 
     private Event asUserSees(Event event) {
-        if (event instanceof Event.Granted granted) {
-            return new Event.Granted(granted.lock(), asUserSees(granted.grant()), granted.waiting());
-        }
-        if (event instanceof Event.Converted converted) {
-            return new Event.Converted(converted.lock(), asUserSees(converted.grant()));
-        }
-        if (event instanceof Event.Broken broken) {
-            return new Event.Broken(broken.lock(), namespace.toUser(broken.claim()), broken.note());
-        }
-        if (event instanceof Event.Settled settled) {
-            return new Event.Settled(settled.lock(), namespace.toUser(settled.claim()), settled.result());
-        }
-        if (event instanceof Event.Contended contended) {
-            return new Event.Contended(contended.lock(), namespace.toUser(contended.claim()));
-        }
-        Event.SessionEnded ended = (Event.SessionEnded) event;
-        return new Event.SessionEnded(namespace.toUser(ended.session()), ended.expired());
+        return switch (event) {
+            case Event.Granted granted ->
+                new Event.Granted(granted.lock(), asUserSees(granted.grant()), granted.waiting());
+            case Event.Converted converted -> new Event.Converted(converted.lock(), asUserSees(converted.grant()));
+            case Event.Broken broken ->
+                new Event.Broken(broken.lock(), namespace.toUser(broken.claim()), broken.note());
+            case Event.Settled settled ->
+                new Event.Settled(settled.lock(), namespace.toUser(settled.claim()), settled.result());
+            case Event.Contended contended ->
+                new Event.Contended(contended.lock(), namespace.toUser(contended.claim()));
+            case Event.SessionEnded ended -> new Event.SessionEnded(namespace.toUser(ended.session()), ended.expired());
+        };
     }
 }

@@ -1,12 +1,12 @@
 package io.locker.server.access;
 
-import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.ClaimOrigin;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.Command.RequestId;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -97,11 +97,6 @@ final class SessionNamespace {
         return named;
     }
 
-    /** Translates a command of this user into the table's namespace. */
-    Command toTable(Command command) {
-        return command.dispatch(new CommandTranslator());
-    }
-
     String toUser(String session) {
         return session.startsWith(prefix) ? session.substring(prefix.length()) : session;
     }
@@ -118,97 +113,54 @@ final class SessionNamespace {
         return session.startsWith(prefix);
     }
 
+    /** Leaves out the other locks of a stored claim on several, which the user may not be allowed to see. */
     Claim toUser(Claim claim) {
         ClaimOrigin origin = claim.origin();
         ClaimOrigin shown = origin.actor().isEmpty()
                 ? origin
                 : new ClaimOrigin(origin.holder(), origin.purpose(), toUser(origin.actor()));
-        return new Claim(toUser(claim.id()), claim.demand(), shown, claim.payload(), claim.together());
+        return new Claim(toUser(claim.id()), claim.demand(), shown, claim.payload(), List.of());
     }
 
-    private final class CommandTranslator implements Command.Handler<Command> {
+    /** Translates a command of this user into the table's namespace. */
+    Command toTable(Command command) {
+        return switch (command) {
+            case Command.OpenSession open ->
+                new Command.OpenSession(toTable(open.session()), open.holder(), open.lease());
+            case Command.Heartbeat beat -> new Command.Heartbeat(toTable(beat.session()));
+            case Command.CloseSession close -> closeSession(close);
+            case Command.ExpireSession _,
+                    Command.NewTerm _,
+                    Command.Tick _,
+                    Command.RaiseTokens _,
+                    Command.ReleaseOne _ -> command;
+            case Command.Acquire acquire ->
+                new Command.Acquire(
+                        toTable(acquire.request()), acquire.lock(), toTable(acquire.claim()), acquire.mayWait());
+            case Command.Withdraw withdraw ->
+                new Command.Withdraw(toTable(withdraw.request()), toTable(withdraw.claim()));
+            case Command.Release release ->
+                new Command.Release(toTable(release.request()), toTable(release.claim()), release.atLeast());
+            case Command.Convert convert ->
+                new Command.Convert(
+                        toTable(convert.request()), toTable(convert.claim()), convert.mode(), convert.mayWait());
+            case Command.Settle settle ->
+                new Command.Settle(toTable(settle.request()), toTable(settle.claim()), toTable(settle.results()));
+            case Command.Attach attach ->
+                new Command.Attach(toTable(attach.request()), toTable(attach.claim()), attach.text(), attach.keep());
+            case Command.BreakHolds breaking -> breakHolds(breaking);
+        };
+    }
 
-        @Override
-        public Command openSession(Command.OpenSession command) {
-            return new Command.OpenSession(toTable(command.session()), command.holder(), command.lease());
-        }
+    /** An administrator names another user's session with its owner prefix, so that id is left unchanged. */
+    private Command closeSession(Command.CloseSession command) {
+        return isForeign(command.session()) ? command : new Command.CloseSession(toTable(command.session()));
+    }
 
-        @Override
-        public Command beat(Command.Heartbeat command) {
-            return new Command.Heartbeat(toTable(command.session()));
-        }
-
-        /** An administrator names another user's session with its owner prefix, so that id is left unchanged. */
-        @Override
-        public Command closeSession(Command.CloseSession command) {
-            return isForeign(command.session()) ? command : new Command.CloseSession(toTable(command.session()));
-        }
-
-        @Override
-        public Command expireSession(Command.ExpireSession command) {
-            return command;
-        }
-
-        @Override
-        public Command newTerm(Command.NewTerm command) {
-            return command;
-        }
-
-        @Override
-        public Command tick(Command.Tick command) {
-            return command;
-        }
-
-        @Override
-        public Command raiseTokens(Command.RaiseTokens command) {
-            return command;
-        }
-
-        @Override
-        public Command acquire(Command.Acquire command) {
-            return new Command.Acquire(
-                    toTable(command.request()), command.lock(), toTable(command.claim()), command.mayWait());
-        }
-
-        @Override
-        public Command withdraw(Command.Withdraw command) {
-            return new Command.Withdraw(toTable(command.request()), toTable(command.claim()));
-        }
-
-        @Override
-        public Command release(Command.Release command) {
-            return new Command.Release(toTable(command.request()), toTable(command.claim()), command.atLeast());
-        }
-
-        @Override
-        public Command releaseOne(Command.ReleaseOne command) {
-            LockName lock = command.lock();
-            return new Command.ReleaseOne(toTable(command.request()), toTable(command.claim()), lock);
-        }
-
-        @Override
-        public Command convert(Command.Convert command) {
-            return new Command.Convert(
-                    toTable(command.request()), toTable(command.claim()), command.mode(), command.mayWait());
-        }
-
-        @Override
-        public Command settle(Command.Settle command) {
-            return new Command.Settle(toTable(command.request()), toTable(command.claim()), toTable(command.results()));
-        }
-
-        @Override
-        public Command attach(Command.Attach command) {
-            return new Command.Attach(
-                    toTable(command.request()), toTable(command.claim()), command.text(), command.keep());
-        }
-
-        /** Names the authenticated user as the breaker, followed by the name that the client supplied. */
-        @Override
-        public Command breakHolds(Command.BreakHolds command) {
-            String said = command.by();
-            String by = said.isBlank() || said.equals(user.name()) ? user.name() : user.name() + " (" + said + ")";
-            return new Command.BreakHolds(command.lock(), by, command.reason(), command.token());
-        }
+    /** Names the authenticated user as the breaker, followed by the name that the client supplied. */
+    private Command breakHolds(Command.BreakHolds command) {
+        String said = command.by();
+        String by = said.isBlank() || said.equals(user.name()) ? user.name() : user.name() + " (" + said + ")";
+        return new Command.BreakHolds(command.lock(), by, command.reason(), command.token());
     }
 }

@@ -39,6 +39,7 @@ final class LibraryLogFilter implements Filter {
             "^Fail to (connect|init sending channel|start replicator|add a replicator)",
             "^Fail to check (replicator|install snapshot) connection",
             "^Fail to issue RPC to .*Status\\[(EINTERNAL|ETIMEDOUT|EHOSTDOWN)",
+            "Status\\[ENOENT<[0-9]+>: The node is starting",
             "^(Heartbeat timeout!|Invoke send failed|JRaft SET )",
             "channel init failed",
             "(PreVote|RequestVote) to \\S+ error: Status\\[(EINTERNAL|ETIMEDOUT)",

@@ -22,11 +22,11 @@ final class RestoreCommand {
         ServerConfig config;
         Path file;
         try {
-            if (args.isEmpty() || args.get(0).startsWith("--")) {
+            if (args.isEmpty() || args.getFirst().startsWith("--")) {
                 throw new SettingException(
                         "A back-up file must be specified. Usage: locker server restore FILE --cluster NAME ...");
             }
-            file = Path.of(args.get(0));
+            file = Path.of(args.getFirst());
             Settings settings = Settings.read(args.subList(1, args.size()), environment);
             ConsoleLogFormatter.begin(false);
             settings.required(Setting.CLUSTER);

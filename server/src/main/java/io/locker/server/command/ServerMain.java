@@ -54,10 +54,10 @@ public final class ServerMain {
             out.print(SettingsHelp.text());
             return 0;
         }
-        if (!args.isEmpty() && args.get(0).equals("restore")) {
+        if (!args.isEmpty() && args.getFirst().equals("restore")) {
             return RestoreCommand.run(args.subList(1, args.size()), environment, out);
         }
-        boolean checksOnly = !args.isEmpty() && args.get(0).equals("check");
+        boolean checksOnly = !args.isEmpty() && args.getFirst().equals("check");
         ServerConfig config;
         ServerConfig unqualified;
         Launch launch;

@@ -9,15 +9,16 @@ final class CommandSessionExtractor {
 
     /** Returns the session for which a command counts as a heartbeat, or null if there is none. */
     static @Nullable String session(Command command) {
-        if (command instanceof Command.ClientCommand requested) {
-            return requested.request().session();
-        }
-        if (command instanceof Command.Heartbeat beat) {
-            return beat.session();
-        }
-        if (command instanceof Command.OpenSession open) {
-            return open.session();
-        }
-        return command instanceof Command.CloseSession close ? close.session() : null;
+        return switch (command) {
+            case Command.ClientCommand requested -> requested.request().session();
+            case Command.Heartbeat beat -> beat.session();
+            case Command.OpenSession open -> open.session();
+            case Command.CloseSession close -> close.session();
+            case Command.ExpireSession _,
+                    Command.NewTerm _,
+                    Command.Tick _,
+                    Command.RaiseTokens _,
+                    Command.BreakHolds _ -> null;
+        };
     }
 }

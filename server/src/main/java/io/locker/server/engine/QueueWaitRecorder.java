@@ -35,18 +35,32 @@ final class QueueWaitRecorder {
 
     /** Takes note of a command that was just applied to the table. */
     void applied(Command command, LockTable.CommandResult result, LockTable table, long now) {
-        if (command instanceof Command.Acquire acquire && result.reply() instanceof Reply.Queued) {
-            begin(acquire, table, now);
-        } else if (command instanceof Command.Withdraw withdraw && !(result.reply() instanceof Reply.Refused)) {
-            end(withdraw.claim(), now);
+        switch (command) {
+            case Command.Acquire acquire when result.reply() instanceof Reply.Queued -> begin(acquire, table, now);
+            case Command.Withdraw withdraw
+            when !(result.reply() instanceof Reply.Refused) -> end(withdraw.claim(), now);
+            case Command.Acquire _,
+                    Command.Withdraw _,
+                    Command.Release _,
+                    Command.ReleaseOne _,
+                    Command.Convert _,
+                    Command.Settle _,
+                    Command.Attach _,
+                    Command.OpenSession _,
+                    Command.Heartbeat _,
+                    Command.CloseSession _,
+                    Command.ExpireSession _,
+                    Command.NewTerm _,
+                    Command.Tick _,
+                    Command.RaiseTokens _,
+                    Command.BreakHolds _ -> {}
         }
         for (Event event : result.events()) {
-            if (event instanceof Event.Granted granted) {
-                end(granted.claim(), now);
-            } else if (event instanceof Event.Settled settled) {
-                end(settled.claim(), now);
-            } else if (event instanceof Event.SessionEnded) {
-                endAll(event.session(), now);
+            switch (event) {
+                case Event.Granted granted -> end(granted.claim(), now);
+                case Event.Settled settled -> end(settled.claim(), now);
+                case Event.SessionEnded _ -> endAll(event.session(), now);
+                case Event.Converted _, Event.Broken _, Event.Contended _ -> {}
             }
         }
     }

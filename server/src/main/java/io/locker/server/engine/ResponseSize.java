@@ -16,15 +16,17 @@ final class ResponseSize {
     private ResponseSize() {}
 
     static long of(ServiceMessage message) {
-        if (message instanceof ServiceMessage.LockInspected inspected) {
-            return inspected.document().length();
-        }
-        if (message instanceof ServiceMessage.NamesListed listed) {
-            return listed.names().stream().mapToLong(ResponseSize::of).sum();
-        }
-        return message instanceof ServiceMessage.SessionResumed resumed
-                ? resumed.standings().stream().mapToLong(ResponseSize::of).sum()
-                : 0;
+        return switch (message) {
+            case ServiceMessage.LockInspected inspected -> inspected.document().length();
+            case ServiceMessage.NamesListed listed ->
+                listed.names().stream().mapToLong(ResponseSize::of).sum();
+            case ServiceMessage.SessionResumed resumed ->
+                resumed.standings().stream().mapToLong(ResponseSize::of).sum();
+            case ServiceMessage.CommandExecuted _,
+                    ServiceMessage.Failed _,
+                    ServiceMessage.ReleaseAccepted _,
+                    ServiceMessage.SessionEvent _ -> 0;
+        };
     }
 
     private static long of(ServiceMessage.ClaimStatus status) {
@@ -34,18 +36,27 @@ final class ResponseSize {
     }
 
     private static long of(Reply reply) {
-        if (reply instanceof Reply.Granted granted) {
-            Claim claim = granted.grant().claim();
-            return of(claim.origin().holder())
-                    + of(claim.origin().purpose())
-                    + of(claim.origin().actor())
-                    + of(claim.payload())
-                    + claim.together().stream().mapToLong(ResponseSize::of).sum();
-        }
-        if (reply instanceof Reply.Broken broken) {
-            return of(broken.by()) + of(broken.reason());
-        }
-        return reply instanceof Reply.Settled settled ? of(settled.result()) : 0;
+        return switch (reply) {
+            case Reply.Granted granted -> {
+                Claim claim = granted.grant().claim();
+                yield of(claim.origin().holder())
+                        + of(claim.origin().purpose())
+                        + of(claim.origin().actor())
+                        + of(claim.payload())
+                        + claim.together().stream().mapToLong(ResponseSize::of).sum();
+            }
+            case Reply.Broken broken -> of(broken.by()) + of(broken.reason());
+            case Reply.Settled settled -> of(settled.result());
+            case Reply.Queued _,
+                    Reply.Busy _,
+                    Reply.Refused _,
+                    Reply.Released _,
+                    Reply.Withdrawn _,
+                    Reply.Converted _,
+                    Reply.Done _,
+                    Reply.Unknown _,
+                    Reply.Deadlock _ -> 0;
+        };
     }
 
     private static long of(LockName name) {

@@ -165,13 +165,15 @@ final class ServerCore {
         } else if (backlog.calls() + asked.size() + reads.size() + deferred.waiting() >= limits.calls()) {
             call.fail(new BackendUnavailableException(
                     "The server is overloaded; try again later. calls=" + limits.calls(), null));
-        } else if (call.call() instanceof ServiceCall.ExecuteCommand carry) {
-            submitCommand(call, carry.command(), now);
-        } else if (call.call() instanceof ServiceCall.ResumeSession resume) {
-            sessionExpiry.sign(resume.session(), served.table(), now);
-            asked.add(call);
         } else {
-            deferred.afterwards(() -> asked.add(call));
+            switch (call.call()) {
+                case ServiceCall.ExecuteCommand carry -> submitCommand(call, carry.command(), now);
+                case ServiceCall.ResumeSession resume -> {
+                    sessionExpiry.sign(resume.session(), served.table(), now);
+                    asked.add(call);
+                }
+                case ServiceCall.InspectLock _, ServiceCall.ListNames _ -> deferred.afterwards(() -> asked.add(call));
+            }
         }
     }
 
@@ -307,10 +309,23 @@ final class ServerCore {
             resumeReadsAfter(call);
         }
         for (Command chore : batch.chores()) {
-            if (chore instanceof Command.NewTerm) {
-                leading.announceAgain(now + PAUSE);
-            } else if (chore instanceof Command.ExpireSession expire) {
-                sessionExpiry.takeDeferred(expire.session()).forEach(asked::add);
+            switch (chore) {
+                case Command.NewTerm _ -> leading.announceAgain(now + PAUSE);
+                case Command.ExpireSession expire ->
+                    sessionExpiry.takeDeferred(expire.session()).forEach(asked::add);
+                case Command.Acquire _,
+                        Command.Withdraw _,
+                        Command.Release _,
+                        Command.ReleaseOne _,
+                        Command.Convert _,
+                        Command.Settle _,
+                        Command.Attach _,
+                        Command.OpenSession _,
+                        Command.Heartbeat _,
+                        Command.CloseSession _,
+                        Command.Tick _,
+                        Command.RaiseTokens _,
+                        Command.BreakHolds _ -> {}
             }
         }
     }
@@ -444,24 +459,33 @@ final class ServerCore {
         LockTable table = served.table();
         ServiceMessageTranslator translator = served.translator();
         ServiceCall asks = call.call();
-        if (asks instanceof ServiceCall.ExecuteCommand carry && carry.command() instanceof Command.Heartbeat beat) {
-            if (!sessionExpiry.deferWhileExpiring(beat.session(), call)) {
-                Reply reply = table.session(beat.session()).isPresent() ? Reply.DONE : Reply.UNKNOWN;
+        switch (asks) {
+            case ServiceCall.ExecuteCommand carry
+            when carry.command() instanceof Command.Heartbeat beat -> {
+                if (!sessionExpiry.deferWhileExpiring(beat.session(), call)) {
+                    Reply reply = table.session(beat.session()).isPresent() ? Reply.DONE : Reply.UNKNOWN;
+                    call.connection()
+                            .answer(new ServiceMessage.CommandExecuted(
+                                    call.call().id(), reply, null));
+                }
+            }
+            case ServiceCall.ResumeSession resume -> {
+                if (!sessionExpiry.deferWhileExpiring(resume.session(), call)) {
+                    answerResume(call, resume.session(), translator.resumed(resume.id(), resume.session()));
+                }
+            }
+            case ServiceCall.InspectLock inspect -> {
+                int waiters = limits.ofConnection().names();
                 call.connection()
-                        .answer(new ServiceMessage.CommandExecuted(call.call().id(), reply, null));
+                        .answer(translator.looked(
+                                inspect.id(), inspect.name(), waiters, limits.excerptCharacters(), time(now)));
             }
-        } else if (asks instanceof ServiceCall.ResumeSession resume) {
-            if (!sessionExpiry.deferWhileExpiring(resume.session(), call)) {
-                answerResume(call, resume.session(), translator.resumed(resume.id(), resume.session()));
+            case ServiceCall.ListNames list -> {
+                int most =
+                        Math.max(0, Math.min(list.limit(), limits.ofConnection().names()));
+                call.connection().answer(translator.listed(list.id(), list.prefix(), list.after(), most));
             }
-        } else if (asks instanceof ServiceCall.InspectLock inspect) {
-            int waiters = limits.ofConnection().names();
-            call.connection()
-                    .answer(translator.looked(
-                            inspect.id(), inspect.name(), waiters, limits.excerptCharacters(), time(now)));
-        } else if (asks instanceof ServiceCall.ListNames list) {
-            int most = Math.max(0, Math.min(list.limit(), limits.ofConnection().names()));
-            call.connection().answer(translator.listed(list.id(), list.prefix(), list.after(), most));
+            case ServiceCall.ExecuteCommand _ -> {}
         }
     }
 

@@ -70,7 +70,7 @@ public record ServerLimits(
 
     /** Returns the length from which an inspection lists no further claims. */
     int excerptCharacters() {
-        return (int) Math.max(256 << 10, Math.min(8 << 20, tableBytes / 20));
+        return Math.clamp(tableBytes / 20, 256 << 10, 8 << 20);
     }
 
     /** Returns the bytes of unsent responses, on all connections, at which further reads wait. */

@@ -102,9 +102,22 @@ final class TableMemoryLimit {
     }
 
     private static boolean addsData(Command command) {
-        return command instanceof Command.OpenSession
-                || command instanceof Command.Acquire
-                || (command instanceof Command.Attach attach && !attach.text().isEmpty());
+        return switch (command) {
+            case Command.OpenSession _, Command.Acquire _ -> true;
+            case Command.Attach attach -> !attach.text().isEmpty();
+            case Command.Heartbeat _,
+                    Command.CloseSession _,
+                    Command.ExpireSession _,
+                    Command.NewTerm _,
+                    Command.Tick _,
+                    Command.RaiseTokens _,
+                    Command.Withdraw _,
+                    Command.Release _,
+                    Command.ReleaseOne _,
+                    Command.Convert _,
+                    Command.Settle _,
+                    Command.BreakHolds _ -> false;
+        };
     }
 
     /** Large commands that come and go can use up the limit within one pause, although the table is nearly empty. */
@@ -133,10 +146,23 @@ final class TableMemoryLimit {
     }
 
     private boolean endsClaim(Command command, LockTable table) {
-        ClaimId claim = command instanceof Command.Release release
-                ? release.claim()
-                : command instanceof Command.Withdraw withdraw ? withdraw.claim() : null;
-        return claim != null && table.has(claim) && ended.add(claim);
+        return switch (command) {
+            case Command.Release release -> table.has(release.claim()) && ended.add(release.claim());
+            case Command.Withdraw withdraw -> table.has(withdraw.claim()) && ended.add(withdraw.claim());
+            case Command.Acquire _,
+                    Command.ReleaseOne _,
+                    Command.Convert _,
+                    Command.Settle _,
+                    Command.Attach _,
+                    Command.OpenSession _,
+                    Command.Heartbeat _,
+                    Command.CloseSession _,
+                    Command.ExpireSession _,
+                    Command.NewTerm _,
+                    Command.Tick _,
+                    Command.RaiseTokens _,
+                    Command.BreakHolds _ -> false;
+        };
     }
 
     /** Only a request acknowledges replies, so a client whose replies fill the table could otherwise never go on. */

@@ -23,7 +23,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +44,7 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
     private final ServerCallStreamObserver<Proto.Words> client;
     private final GrpcEndpoint endpoint;
     private final EndpointLimits limits;
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     @GuardedBy("mutex")
     private final FrameQueue<Proto.Word, Proto.Words> unsent = FrameQueue.ofServer();
@@ -91,12 +90,9 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
         try {
             ClientConnection made = acceptor.connect(this);
             boolean already;
-            mutex.lock();
-            try {
+            synchronized (mutex) {
                 clientConnection = made;
                 already = gone;
-            } finally {
-                mutex.unlock();
             }
             if (already) {
                 endpoint.aside(made::close);
@@ -125,15 +121,12 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
                         .setMaxFrameBytes(limits.frameBytes())
                         .setMaxCalls(limits.calls()))
                 .build();
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (ended) {
                 return;
             }
             client.onNext(Proto.Words.newBuilder().addWords(welcome).build());
             open = true;
-        } finally {
-            mutex.unlock();
         }
         send();
         client.request(1);
@@ -157,8 +150,7 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
         }
         boolean more;
         ClientConnection told;
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             told = ended ? null : clientConnection;
             unsent.add(refused);
             if (frame.getPing() != 0) {
@@ -167,8 +159,6 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
             unanswered += calls.size();
             more = unanswered < limits.calls();
             withheld = !more;
-        } finally {
-            mutex.unlock();
         }
         if (told != null && !calls.isEmpty()) {
             tell(told, calls);
@@ -197,8 +187,7 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
         }
         boolean more;
         boolean slow;
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (ended) {
                 return;
             }
@@ -208,8 +197,6 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
             more = withheld && unanswered <= limits.calls() / 2;
             withheld &= !more;
             slow = unsent.bytes() > limits.unsentBytes();
-        } finally {
-            mutex.unlock();
         }
         if (slow) {
             endWith(GrpcErrors.slow(limits.unsentBytes()));
@@ -219,11 +206,8 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
     }
 
     private void send() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             sendGuarded();
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -240,11 +224,8 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
 
     @Override
     public long unsentBytes() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return unsent.bytes();
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -259,8 +240,7 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
     }
 
     private void endWith(StatusRuntimeException why) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (ended) {
                 return;
             }
@@ -268,8 +248,6 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
             ended = true;
             unsent.clear();
             client.onError(why);
-        } finally {
-            mutex.unlock();
         }
         endpoint.aside(this::leave);
     }
@@ -277,14 +255,11 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
     /** Notifies the engine exactly once that the stream has ended, whatever the cause. */
     private void leave() {
         ClientConnection leaving;
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             leaving = gone ? null : clientConnection;
             gone = true;
             ended = true;
             unsent.clear();
-        } finally {
-            mutex.unlock();
         }
         endpoint.left(this);
         if (leaving != null) {
@@ -301,14 +276,11 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
     /** Called when the client has finished sending. */
     @Override
     public void onCompleted() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (!ended) {
                 ended = true;
                 client.onCompleted();
             }
-        } finally {
-            mutex.unlock();
         }
         leave();
     }

@@ -97,7 +97,7 @@ final class LeaderTransfer {
         // A busy log refuses the request, which is then retried.
         var _ = node.stopDeferring()
                 .thenComposeAsync(written ->
-                        anyWillDo ? node.log().handOver() : node.log().transferTo(responding.get(0)))
+                        anyWillDo ? node.log().handOver() : node.log().transferTo(responding.getFirst()))
                 .whenComplete((nothing, why) -> pollAfter(POLL_MILLIS));
     }
 

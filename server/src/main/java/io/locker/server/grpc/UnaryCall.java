@@ -76,10 +76,10 @@ final class UnaryCall<T> implements MessageSink {
     @Override
     public void deliver(List<ServiceMessage> messages) {
         for (ServiceMessage message : messages) {
-            if (message instanceof ServiceMessage.Failed failed) {
-                fail(GrpcErrors.failed(failed.why()));
-            } else if (message instanceof ServiceMessage.Response answer) {
-                answered(answer);
+            switch (message) {
+                case ServiceMessage.Failed failed -> fail(GrpcErrors.failed(failed.why()));
+                case ServiceMessage.Response answer -> answered(answer);
+                case ServiceMessage.ReleaseAccepted _, ServiceMessage.SessionEvent _ -> {}
             }
         }
     }

@@ -29,9 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Caller {
     private static final String FORWARDED_FOR = "Locker-Forwarded-For";
-    /** Tells the leader that the follower forwards an acquire only for a client that is still connected. */
-    private static final String CHECKED = "Locker-Connection-Checked";
-
     private static final String CERTIFICATE = "Locker-Client-Certificate";
     private static final Pattern ADDRESS = Pattern.compile("[0-9a-fA-F:.]{2,45}(%[\\w.-]{1,20})?");
 
@@ -97,12 +94,12 @@ final class Caller {
 
     Credentials credentials() {
         String from = forwardedFor == null ? connectedFrom : forwardedFor + " via " + connectedFrom;
-        return new Credentials(from, authorization, chain.isEmpty() ? null : chain.get(0));
+        return new Credentials(from, authorization, chain.isEmpty() ? null : chain.getFirst());
     }
 
     /** Adds the headers that identify this caller to the leader. */
     void addTo(HttpHeaders headers) throws CertificateException {
-        headers.set(FORWARDED_FOR, address()).set(CHECKED, "true");
+        headers.set(FORWARDED_FOR, address());
         if (authorization != null) {
             headers.set(HttpHeaderNames.AUTHORIZATION, authorization);
         }

@@ -6,6 +6,7 @@ import io.locker.ui.model.ClusterMonitor.Node;
 import io.locker.ui.model.ClusterMonitor.Numbers;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 final class ClusterNodes {
     private static final String NO_REPORT = "The node reports no figures; it is starting, or has ui=off.";
     private static final String NOT_FOLLOWING = "The node does not answer the leader; it may be starting or stopping.";
+    private static final Set<String> VOTERS = Set.of("serves", "follows", "no-leader");
 
     private final NodeAdministration engine;
 
@@ -73,10 +75,12 @@ final class ClusterNodes {
                     && (report.equals(own) || report.role().equals("follows"))
                     && said.term() == own.numbers().term();
             Long lag = replicates ? Long.valueOf(Math.max(0, own.applied() - report.applied())) : null;
+            // Only the leader can judge whether a voter keeps up.
+            boolean isUnknown = !own.role().equals("serves") && VOTERS.contains(report.role());
             return new Node(
                     name,
                     report.role(),
-                    replicates && report.applied() >= appliedBefore,
+                    isUnknown ? null : Boolean.valueOf(replicates && report.applied() >= appliedBefore),
                     new Numbers(said.term(), lag, said.sessions(), said.locks(), said.members()),
                     report.detail().isEmpty() ? null : report.detail());
         }

@@ -187,13 +187,15 @@ final class EngineConnection implements MessageSink {
     @Override
     public void deliver(List<ServiceMessage> messages) {
         for (ServiceMessage message : messages) {
-            if (message instanceof ServiceMessage.Response answer) {
-                PendingCall one = asked.remove(answer.id());
-                if (one != null) {
-                    tell(one, answer);
+            switch (message) {
+                case ServiceMessage.Response answer -> {
+                    PendingCall one = asked.remove(answer.id());
+                    if (one != null) {
+                        tell(one, answer);
+                    }
                 }
-            } else if (message instanceof ServiceMessage.SessionEvent happened) {
-                happened(happened.event());
+                case ServiceMessage.SessionEvent happened -> happened(happened.event());
+                case ServiceMessage.ReleaseAccepted _ -> {}
             }
         }
     }

@@ -170,8 +170,18 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     /** A second break could hit the next holder, and a second acquire without an id would be another claim. */
     private static boolean isRepeatable(ApiRequest wanted) {
-        return !(wanted instanceof ApiRequest.Break
-                || (wanted instanceof ApiRequest.Acquire acquire && acquire.minted()));
+        return switch (wanted) {
+            case ApiRequest.Break _ -> false;
+            case ApiRequest.Acquire acquire -> !acquire.minted();
+            case ApiRequest.Await _,
+                    ApiRequest.Renew _,
+                    ApiRequest.Release _,
+                    ApiRequest.Show _,
+                    ApiRequest.ListLocks _,
+                    ApiRequest.OpenSession _,
+                    ApiRequest.SessionRequest _,
+                    ApiRequest.NodeRequest _ -> true;
+        };
     }
 
     /** Writes the response to one request, or the leader's if this node's own is a redirect. */

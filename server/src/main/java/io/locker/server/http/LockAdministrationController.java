@@ -43,9 +43,7 @@ final class LockAdministrationController {
                 .apply(wanted.after(), wanted.limit())
                 .thenCompose(names -> names.size() < wanted.limit()
                         ? CompletableFuture.completedFuture(page(names, false))
-                        : listAfter
-                                .apply(names.get(names.size() - 1), 1)
-                                .thenApply(more -> page(names, !more.isEmpty())))
+                        : listAfter.apply(names.getLast(), 1).thenApply(more -> page(names, !more.isEmpty())))
                 .whenComplete(exchange.then(exchange::answer));
     }
 
@@ -54,7 +52,7 @@ final class LockAdministrationController {
                 200,
                 new Json.Fields()
                         .put("names", names)
-                        .put("next", more ? names.get(names.size() - 1) : null)
+                        .put("next", more ? names.getLast() : null)
                         .done());
     }
 

@@ -175,20 +175,29 @@ final class PendingClaimRequest implements ClaimRequests.Request {
         begun = true;
         Reply reply = replied.reply();
         ServiceMessage.LockDetails lock = replied.lock();
-        if (reply instanceof Reply.Granted granted
-                && lock != null
-                && lock.now() == granted.grant().since()) {
-            sawUnreported = true;
-            granted(granted.grant());
-        } else if (reply instanceof Reply.Granted) {
-            checkSession();
-        } else if (reply instanceof Reply.Queued) {
-            if (!operation.mayWait()) {
-                operation = operation.recalling(); // an earlier copy of the request has started the recall
+        switch (reply) {
+            case Reply.Granted granted
+            when lock != null && lock.now() == granted.grant().since() -> {
+                sawUnreported = true;
+                granted(granted.grant());
             }
-            checkSession();
-        } else {
-            notGranted(reply);
+            case Reply.Granted _ -> checkSession();
+            case Reply.Queued _ -> {
+                if (!operation.mayWait()) {
+                    operation = operation.recalling(); // an earlier copy of the request has started the recall
+                }
+                checkSession();
+            }
+            case Reply.Busy _,
+                    Reply.Refused _,
+                    Reply.Released _,
+                    Reply.Withdrawn _,
+                    Reply.Converted _,
+                    Reply.Broken _,
+                    Reply.Settled _,
+                    Reply.Done _,
+                    Reply.Unknown _,
+                    Reply.Deadlock _ -> notGranted(reply);
         }
     }
 
@@ -200,10 +209,10 @@ final class PendingClaimRequest implements ClaimRequests.Request {
         if (!operation.endsWithClient()) {
             held(grant);
         } else if (exchange.isGone()) {
-            abandon();
+            gone();
         } else {
             exchange.afterNextPoll(grantDelay.minusNanos(claims.now() - began), () -> {
-                if (!over) {
+                if (!over && !exchange.isGone()) {
                     held(grant);
                 }
             });
@@ -234,13 +243,22 @@ final class PendingClaimRequest implements ClaimRequests.Request {
     private void sessionSeen(ServiceMessage.SessionResumed resumed) {
         begun = true;
         Reply reply = ClaimController.standing(resumed, name(), id());
-        if (reply instanceof Reply.Granted granted) {
-            granted(granted.grant());
-        } else if (reply instanceof Reply.Queued queued) {
-            queued(queued);
-        } else {
-            stop();
-            exchange.fail(ProblemMapper.of(name(), id(), reply));
+        switch (reply) {
+            case Reply.Granted granted -> granted(granted.grant());
+            case Reply.Queued queued -> queued(queued);
+            case Reply.Busy _,
+                    Reply.Refused _,
+                    Reply.Released _,
+                    Reply.Withdrawn _,
+                    Reply.Converted _,
+                    Reply.Broken _,
+                    Reply.Settled _,
+                    Reply.Done _,
+                    Reply.Unknown _,
+                    Reply.Deadlock _ -> {
+                stop();
+                exchange.fail(ProblemMapper.of(name(), id(), reply));
+            }
         }
     }
 
@@ -347,18 +365,24 @@ final class PendingClaimRequest implements ClaimRequests.Request {
         if (over || !begun) {
             return;
         }
-        if (event instanceof Event.SessionEnded ended) {
-            stop();
-            exchange.fail(Problem.of(410, "session-ended", "The session has ended. expired=" + ended.expired(), false)
-                    .with("session", ended.session()));
-        } else if (event instanceof Event.ClaimEvent ofClaim && ofClaim.claim().equals(id())) {
-            if (event instanceof Event.Granted granted && granted.lock().equals(name())) {
+        switch (event) {
+            case Event.SessionEnded ended -> {
+                stop();
+                exchange.fail(
+                        Problem.of(410, "session-ended", "The session has ended. expired=" + ended.expired(), false)
+                                .with("session", ended.session()));
+            }
+            case Event.Granted granted
+            when granted.claim().equals(id()) && granted.lock().equals(name()) -> {
                 sawUnreported = true;
                 granted(granted.grant());
-            } else if (event instanceof Event.Broken broken) {
+            }
+            case Event.Broken broken
+            when broken.claim().equals(id()) -> {
                 stop();
                 exchange.fail(ProblemMapper.of(name(), id(), broken.note()));
             }
+            case Event.Granted _, Event.Converted _, Event.Broken _, Event.Settled _, Event.Contended _ -> {}
         }
     }
 
@@ -372,8 +396,8 @@ final class PendingClaimRequest implements ClaimRequests.Request {
 
     /**
      * Called when the client disconnects before any response was sent. Until the claim's state is known, the request
-     * goes on. A long wait may be between two of its requests while a late copy comes and goes, so it keeps its place
-     * briefly.
+     * goes on. A long wait may be between two of its requests while a late copy comes and goes, so it briefly keeps its
+     * place, and the lock if its turn comes.
      */
     private void gone() {
         if (over || (lastPlace == null && !hasGrant)) {
@@ -381,7 +405,7 @@ final class PendingClaimRequest implements ClaimRequests.Request {
         }
         if (!operation.endsWithClient()) {
             stop();
-        } else if (mayContinue && !hasGrant) {
+        } else if (mayContinue) {
             cancelTimers();
             timers.add(exchange.later(GRACE, this::abandon));
         } else {

@@ -1,10 +1,13 @@
 package io.locker.server.http;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.CommittedDespiteLossException;
 import io.locker.api.DeadlockException;
 import io.locker.api.LimitReachedException;
 import io.locker.api.LockException;
+import io.locker.api.LockLostException;
 import io.locker.api.LockName;
+import io.locker.api.LockTimeoutException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.server.http.request.Problem;
@@ -34,22 +37,15 @@ final class ProblemMapper {
     /** Returns the problem for an exception from the engine. */
     static Problem of(LockException failure) {
         String message = String.valueOf(failure.getMessage());
-        if (failure instanceof BackendUnavailableException) {
-            return Problem.unavailable(message);
-        }
-        if (failure instanceof OutcomeUnknownException) {
-            return Problem.of(503, "outcome-unknown", message, false);
-        }
-        if (failure instanceof LimitReachedException) {
-            return Problem.of(429, "limit-reached", message, true);
-        }
-        if (failure instanceof NotPermittedException) {
-            return Problem.of(403, "not-permitted", message, false);
-        }
-        if (failure instanceof DeadlockException) {
-            return Problem.of(409, "deadlock", message, false);
-        }
-        return Problem.of(500, "fault", message, failure.retryIsSafe());
+        return switch (failure) {
+            case BackendUnavailableException _ -> Problem.unavailable(message);
+            case OutcomeUnknownException _ -> Problem.of(503, "outcome-unknown", message, false);
+            case LimitReachedException _ -> Problem.of(429, "limit-reached", message, true);
+            case NotPermittedException _ -> Problem.of(403, "not-permitted", message, false);
+            case DeadlockException _ -> Problem.of(409, "deadlock", message, false);
+            case LockTimeoutException _, LockLostException _, CommittedDespiteLossException _ ->
+                Problem.of(500, "fault", message, failure.retryIsSafe());
+        };
     }
 
     /** Returns the problem for an unsuccessful reply. */
@@ -61,29 +57,35 @@ final class ProblemMapper {
     }
 
     private static Problem about(Reply reply) {
-        if (reply instanceof Reply.Refused refused) {
-            return refused(refused);
-        }
-        if (reply instanceof Reply.Broken broken) {
-            return Problem.of(
-                            410,
-                            "broken",
-                            "The hold was broken by an administrator. by=\"" + broken.by() + "\" reason=\""
-                                    + broken.reason() + "\"",
-                            false)
-                    .with("by", broken.by())
-                    .with("reason", broken.reason())
-                    .with("token", text(broken.token()));
-        }
-        if (reply instanceof Reply.Deadlock deadlock) {
-            return Problem.of(
-                    409,
-                    "deadlock",
-                    "Waiting for the lock would cause a deadlock. steps="
-                            + deadlock.cycle().size(),
-                    false);
-        }
-        return notHeld();
+        return switch (reply) {
+            case Reply.Refused refused -> refused(refused);
+            case Reply.Broken broken ->
+                Problem.of(
+                                410,
+                                "broken",
+                                "The hold was broken by an administrator. by=\"" + broken.by() + "\" reason=\""
+                                        + broken.reason() + "\"",
+                                false)
+                        .with("by", broken.by())
+                        .with("reason", broken.reason())
+                        .with("token", text(broken.token()));
+            case Reply.Deadlock deadlock ->
+                Problem.of(
+                        409,
+                        "deadlock",
+                        "Waiting for the lock would cause a deadlock. steps="
+                                + deadlock.cycle().size(),
+                        false);
+            case Reply.Granted _,
+                    Reply.Queued _,
+                    Reply.Busy _,
+                    Reply.Released _,
+                    Reply.Withdrawn _,
+                    Reply.Converted _,
+                    Reply.Settled _,
+                    Reply.Done _,
+                    Reply.Unknown _ -> notHeld();
+        };
     }
 
     /** Returns the problem for a claim that has ended. */
@@ -122,8 +124,8 @@ final class ProblemMapper {
             problem = problem.with("truncated", true);
         }
         if (!holders.isEmpty()) {
-            problem = problem.with("holder", holders.get(0).getOrDefault("holder", ""))
-                    .with("token", holders.get(0).getOrDefault("token", ""));
+            problem = problem.with("holder", holders.getFirst().getOrDefault("holder", ""))
+                    .with("token", holders.getFirst().getOrDefault("token", ""));
         }
         return problem;
     }

@@ -77,28 +77,22 @@ final class RequestRouter {
 
     private void answer(
             Exchange exchange, EngineConnection connection, ApiRequest wanted, Supplier<EventStream> stream) {
-        if (wanted instanceof ApiRequest.Acquire acquire) {
-            claims.acquire(exchange, connection, acquire);
-        } else if (wanted instanceof ApiRequest.Await await) {
-            claims.await(exchange, connection, await);
-        } else if (wanted instanceof ApiRequest.Renew renew) {
-            claims.renew(exchange, connection, renew);
-        } else if (wanted instanceof ApiRequest.Release release) {
-            claims.release(exchange, connection, release);
-        } else if (wanted instanceof ApiRequest.Break breaking) {
-            LockAdministrationController.breakHolds(exchange, connection, breaking);
-        } else if (wanted instanceof ApiRequest.ListLocks list) {
-            LockAdministrationController.list(exchange, connection, list);
-        } else if (wanted instanceof ApiRequest.OpenSession open) {
-            sessions.open(exchange, connection, open);
-        } else if (wanted instanceof ApiRequest.Show show && show.again()) {
-            LockAdministrationController.watch(exchange, connection, show.name(), stream);
-        } else if (wanted instanceof ApiRequest.Show show) {
-            LockAdministrationController.show(exchange, connection, show.name());
-        } else if (wanted instanceof ApiRequest.SessionRequest ofSession && ofSession.route() == Route.WATCH_SESSION) {
-            sessions.watch(exchange, connection, ofSession.session(), stream);
-        } else if (wanted instanceof ApiRequest.SessionRequest ofSession) {
-            sessions.of(exchange, connection, ofSession);
+        switch (wanted) {
+            case ApiRequest.Acquire acquire -> claims.acquire(exchange, connection, acquire);
+            case ApiRequest.Await await -> claims.await(exchange, connection, await);
+            case ApiRequest.Renew renew -> claims.renew(exchange, connection, renew);
+            case ApiRequest.Release release -> claims.release(exchange, connection, release);
+            case ApiRequest.Break breaking -> LockAdministrationController.breakHolds(exchange, connection, breaking);
+            case ApiRequest.ListLocks list -> LockAdministrationController.list(exchange, connection, list);
+            case ApiRequest.OpenSession open -> sessions.open(exchange, connection, open);
+            case ApiRequest.Show show
+            when show.again() -> LockAdministrationController.watch(exchange, connection, show.name(), stream);
+            case ApiRequest.Show show -> LockAdministrationController.show(exchange, connection, show.name());
+            case ApiRequest.SessionRequest ofSession
+            when ofSession.route() == Route.WATCH_SESSION ->
+                sessions.watch(exchange, connection, ofSession.session(), stream);
+            case ApiRequest.SessionRequest ofSession -> sessions.of(exchange, connection, ofSession);
+            case ApiRequest.NodeRequest _ -> {}
         }
     }
 }

@@ -44,7 +44,15 @@ final class SessionEventStreamer implements SessionListener {
                         .put("number", ProblemMapper.text(queued.number()))
                         .put("position", queued.position() + 1);
             case Reply.Broken broken -> broken(fields.put("state", "broken"), broken);
-            default -> fields.put("state", "over");
+            case Reply.Converted _,
+                    Reply.Busy _,
+                    Reply.Released _,
+                    Reply.Withdrawn _,
+                    Reply.Done _,
+                    Reply.Unknown _,
+                    Reply.Refused _,
+                    Reply.Settled _,
+                    Reply.Deadlock _ -> fields.put("state", "over");
         }
         return fields.done();
     }
@@ -64,26 +72,27 @@ final class SessionEventStreamer implements SessionListener {
     }
 
     private static void tell(Event event, EventStream stream) {
-        if (event instanceof Event.SessionEnded ended) {
-            stream.tell("session-ended", Map.of("session", ended.session(), "expired", ended.expired()));
-            stream.end();
-            return;
-        }
-        if (event instanceof Event.ClaimEvent ofClaim) {
-            Json.Fields fields = new Json.Fields()
-                    .put("name", ofClaim.lock().value())
-                    .put("claim", ProblemMapper.text(ofClaim.claim().number()));
-            if (event instanceof Event.Granted granted) {
-                stream.tell(
-                        "granted",
-                        fields.put("token", ProblemMapper.text(granted.grant().token()))
-                                .done());
-            } else if (event instanceof Event.Broken broken) {
-                stream.tell("broken", broken(fields, broken.note()).done());
-            } else if (event instanceof Event.Contended) {
-                stream.tell("contended", fields.done());
+        switch (event) {
+            case Event.SessionEnded(String session, boolean expired) -> {
+                stream.tell("session-ended", Map.of("session", session, "expired", expired));
+                stream.end();
             }
+            case Event.Granted granted -> {
+                String token = ProblemMapper.text(granted.grant().token());
+                stream.tell("granted", fieldsOf(granted).put("token", token).done());
+            }
+            case Event.Broken broken ->
+                stream.tell("broken", broken(fieldsOf(broken), broken.note()).done());
+            case Event.Contended contended ->
+                stream.tell("contended", fieldsOf(contended).done());
+            case Event.Converted _, Event.Settled _ -> {}
         }
+    }
+
+    private static Json.Fields fieldsOf(Event.ClaimEvent event) {
+        return new Json.Fields()
+                .put("name", event.lock().value())
+                .put("claim", ProblemMapper.text(event.claim().number()));
     }
 
     @Override

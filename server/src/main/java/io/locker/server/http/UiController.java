@@ -41,11 +41,13 @@ import java.util.function.Supplier;
  *
  * <p>If the node's heap is below 1 GB, the monitor tracks one lock for each 8 KiB of heap.
  *
- * <p>When the leader changes, the page's timeline and waiting times start anew.
+ * <p>A monitor reads only while its node leads, so waiting times start anew when the leader changes. An open page keeps
+ * the timeline and the last known locks itself.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the exchange receives every outcome
 final class UiController implements AutoCloseable {
     private static final String ROOT = "/ui/";
+    private static final String LOGIN_ADVICE = "Ask the administrator of the lock server for a new one.";
     private static final int THREADS = 2;
     private static final int MAX_WAITING = 256;
 
@@ -74,7 +76,7 @@ final class UiController implements AutoCloseable {
         this.source = source;
         long capacity = Math.min(Monitor.MAX_LOCKS, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_LOCK);
         monitor = new Monitor(source, Monitor.INTERVAL, node.time(), (int) capacity);
-        api = new UiApi(monitor, new ClusterMonitor(new ClusterNodes(node.engine())::read, node.time()));
+        api = UiApi.ofNode(monitor, new ClusterMonitor(new ClusterNodes(node.engine())::read, node.time()));
         keepsObserving = settings.keepsObserving();
         node.engine().observe((command, result, table) -> recordBreaks(monitor, command, result));
     }
@@ -127,7 +129,7 @@ final class UiController implements AutoCloseable {
             Viewer viewer = new User(source.as(admission.admit(who)), admission.rightsOf(who), allowBreak);
             answerOrForward(exchange, request, viewer);
         } catch (NotAuthenticatedException e) {
-            exchange.answer(response(UiResponse.error(401, "login-required", String.valueOf(e.getMessage()))));
+            exchange.answer(response(UiResponse.loginRequired(String.valueOf(e.getMessage()), LOGIN_ADVICE)));
         } catch (NotPermittedException e) {
             exchange.answer(response(UiResponse.error(403, "forbidden", String.valueOf(e.getMessage()))));
         }

@@ -49,7 +49,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +81,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     private final PeerStatusClient anonymousClient;
 
     private final AtomicBoolean closed = new AtomicBoolean();
-    private final ReentrantLock changing = new ReentrantLock();
+    private final Object changing = new Object();
     private volatile @Nullable RaftGroupService service;
     private volatile long applied;
 
@@ -172,8 +171,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
 
     /** Starts the Raft node in the given role, or else with the identity stored in the directory. */
     private void begin(Optional<BootstrapDecision.Role> role) {
-        changing.lock();
-        try {
+        synchronized (changing) {
             if (!closed.get()) {
                 String wanted = settings.group().name();
                 role.ifPresent(as -> guard.beginsAs(as.identity()));
@@ -183,8 +181,6 @@ public final class RaftReplicatedLog implements ReplicatedLog {
                 idGuard.start();
                 var _ = ThreadPoolsFactory.runInThread(directory.group(), this::connectToPeers);
             }
-        } finally {
-            changing.unlock();
         }
     }
 
@@ -519,11 +515,8 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         idGuard.close();
         anonymousClient.close();
         statusClient.close();
-        changing.lock(); // waits until SOFAJRaft has finished starting
-        try {
+        synchronized (changing) { // waits until SOFAJRaft has finished starting
             end();
-        } finally {
-            changing.unlock();
         }
     }
 

@@ -28,7 +28,7 @@ public final class PeerCertificateCheck {
      */
     public static void check(ReloadingTls tls, String host) {
         TlsMaterial material = tls.each(current -> current).get();
-        X509Certificate own = material.certificates().get(0);
+        X509Certificate own = material.certificates().getFirst();
         List<X509Certificate> trusted = new ArrayList<>(material.trusted());
         if (own.getSubjectX500Principal().equals(own.getIssuerX500Principal())) {
             trusted.add(own);

@@ -137,7 +137,7 @@ public final class ReloadingTls implements AutoCloseable {
             trust.get()
                     .checkClientTrusted(
                             chain.toArray(X509Certificate[]::new),
-                            chain.get(0).getPublicKey().getAlgorithm());
+                            chain.getFirst().getPublicKey().getAlgorithm());
             return true;
         } catch (CertificateException e) {
             return false;

@@ -26,12 +26,12 @@ public final class TlsMaterial {
     /** Parses the certificates, the key and the trusted CAs; throws IllegalArgumentException if they are invalid. */
     static TlsMaterial of(TlsFiles files, List<byte[]> contents) {
         List<X509Certificate> certificates =
-                reading(files.certificates().toString(), () -> Pem.certificates(contents.get(0)));
+                reading(files.certificates().toString(), () -> Pem.certificates(contents.getFirst()));
         PrivateKey key = reading(files.key().toString(), () -> Pem.key(contents.get(1), certificates.get(0)));
         List<X509Certificate> trusted = contents.size() < 3
                 ? List.of()
                 : reading(String.valueOf(files.trusted().orElse(null)), () -> Pem.certificates(contents.get(2)));
-        checkValidity(files, certificates.get(0));
+        checkValidity(files, certificates.getFirst());
         return new TlsMaterial(key, certificates, trusted);
     }
 

@@ -94,13 +94,10 @@ class StolenSessionTest {
         @Test
         void bobCannotReleaseOrWithdrawAnnsClaims() {
             ClaimId claim = new ClaimId("s1", 1);
-            LockName orders = new LockName("orders");
 
             assertThat(bob.execute(new Command.Release(bob.request("s1"), claim, 0)))
                     .isInstanceOf(Reply.Refused.class);
             assertThat(bob.execute(new Command.Withdraw(bob.request("s1"), claim)))
-                    .isInstanceOf(Reply.Refused.class);
-            assertThat(bob.execute(new Command.ReleaseOne(bob.request("s1"), claim, orders)))
                     .isInstanceOf(Reply.Refused.class);
             annHoldsIt();
         }

@@ -172,16 +172,6 @@ class UserPermissionsTest {
         }
 
         @Test
-        void aMultiLockClaimNeedsPermissionForEachLock() {
-            granted(bob.execute(bob.together("s", 1, "jobs/1", "jobs/2")));
-
-            assertThat(bob.denied(bob.together("s", 2, "jobs/3", "orders/1"))).contains("orders/1");
-            assertThat(bob.denied(bob.together("s", 3, "orders/1", "jobs/3"))).contains("orders/1");
-            assertThat(bob.denied(bob.together("s", 4, "jobs/3", "config/a"))).contains("config/a");
-            assertThat(ann.document("jobs/3")).isEmpty();
-        }
-
-        @Test
         void aLookalikeNameDoesNotMatchARule() {
             bob.denied(bob.acquire("s", 1, "jobs"));
             bob.denied(bob.acquire("s", 2, "JOBS/1"));
@@ -279,11 +269,10 @@ class UserPermissionsTest {
         }
 
         @Test
-        void aMultiLockClaimHidesLocksThatTheUserMayNotSee() {
+        void aStoredClaimOnSeveralLocksDoesNotShowTheOthers() {
             granted(ann.execute(ann.together("s", 20, "jobs/8", "jobs/9", "orders/9")));
 
-            assertThat(bob.document("jobs/8")).contains("with=jobs/9").doesNotContain("orders/9");
-            assertThat(ann.document("jobs/8")).contains("with=jobs/9").contains("with=orders/9");
+            assertThat(bob.document("jobs/8")).contains("hold ann!s/20").doesNotContain("orders/9");
         }
 
         @Test

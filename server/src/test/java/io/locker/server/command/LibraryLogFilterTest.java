@@ -2,6 +2,8 @@ package io.locker.server.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.error.RaftError;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.util.concurrent.ExecutionException;
@@ -31,6 +33,16 @@ final class LibraryLogFilterTest {
                 .isFalse();
         assertThat(filter.isLoggable(severe(RAFT, "Fail to connect b:7422", null)))
                 .isFalse();
+    }
+
+    @Test
+    void aNodeThatStartsIsNotLoggedButOneOfAnotherClusterIs() {
+        String failure = "Fail to issue RPC to b:7422, consecutiveErrorTimes=1, error=";
+        Status starts = new Status(RaftError.ENOENT, "The node is starting, or belongs to another cluster.");
+        Status foreign = new Status(RaftError.EPERM, "The node belongs to another cluster.");
+
+        assertThat(filter.isLoggable(severe(RAFT, failure + starts, null))).isFalse();
+        assertThat(filter.isLoggable(severe(RAFT, failure + foreign, null))).isTrue();
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.locker.server.raft.RaftReplicatedLog;
 import io.locker.statemachine.LockTable;
 import io.locker.testkit.Await;
 import io.locker.testsupport.compatibility.ReleasedData;
+import io.locker.testsupport.compatibility.ReleasesWith;
 import io.locker.testsupport.server.TestServers;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -23,27 +24,13 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the back-up of each release, and the data directory of its killed node: a snapshot and later entries. */
 @Tag("ci")
 class ServerReleasedDataTest {
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "f686587",
-                "54d2a9c5",
-                "691226e5",
-                "abba17b7",
-                "5f69d555",
-                "c352309e",
-                "40cde9f6",
-                "d38c6225",
-                "f2aa323e",
-                "31ed0bea"
-            })
+    @ReleasesWith("locks.backup")
     void aBackupIsRead(String release) throws IOException {
         ReleasedData data = ReleasedData.named(release);
 
@@ -51,19 +38,7 @@ class ServerReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "f686587",
-                "54d2a9c5",
-                "691226e5",
-                "abba17b7",
-                "5f69d555",
-                "c352309e",
-                "40cde9f6",
-                "d38c6225",
-                "f2aa323e",
-                "31ed0bea"
-            })
+    @ReleasesWith("data.zip")
     void aSnapshotAndTheLaterEntriesAreRead(String release, @TempDir Path directory) throws IOException {
         ReleasedData data = ReleasedData.named(release);
         Path node = data.extractTo(directory);
@@ -73,19 +48,7 @@ class ServerReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "f686587",
-                "54d2a9c5",
-                "691226e5",
-                "abba17b7",
-                "5f69d555",
-                "c352309e",
-                "40cde9f6",
-                "d38c6225",
-                "f2aa323e",
-                "31ed0bea"
-            })
+    @ReleasesWith("locks.backup")
     void aRestoredNodeKeepsTheHoldsAndRaisesTokens(String release, @TempDir Path directory) throws Exception {
         ReleasedData data = ReleasedData.named(release);
         NodeAddress self =
@@ -106,23 +69,20 @@ class ServerReleasedDataTest {
         }
     }
 
-    /** A founder derives the id from its data directory, and a restored node has stored it. */
     @ParameterizedTest
-    @CsvSource({
-        "c352309e, founder, 17432, ''",
-        "c352309e, restored, 17442, second",
-        "40cde9f6, founder, 17432, ''",
-        "40cde9f6, restored, 17442, second",
-        "d38c6225, founder, 17432, ''",
-        "d38c6225, restored, 17442, second",
-        "f2aa323e, founder, 17432, ''",
-        "f2aa323e, restored, 17442, second",
-        "31ed0bea, founder, 17432, ''",
-        "31ed0bea, restored, 17442, second"
-    })
-    void aNodeKeepsTheIdOfItsCluster(String release, String node, int peerPort, String name, @TempDir Path directory)
+    @ReleasesWith("cluster-ids/founder")
+    void aFounderDerivesTheIdOfItsClusterFromItsDirectory(String release, @TempDir Path directory) throws Exception {
+        assertKeepsClusterId(ReleasedData.named(release + "/cluster-ids/founder"), 17432, "", directory);
+    }
+
+    @ParameterizedTest
+    @ReleasesWith("cluster-ids/restored")
+    void aRestoredNodeHasStoredTheIdOfItsCluster(String release, @TempDir Path directory) throws Exception {
+        assertKeepsClusterId(ReleasedData.named(release + "/cluster-ids/restored"), 17442, "second", directory);
+    }
+
+    private static void assertKeepsClusterId(ReleasedData data, int peerPort, String name, Path directory)
             throws Exception {
-        ReleasedData data = ReleasedData.named(release + "/cluster-ids/" + node);
         // The peer port is a part of the node's name.
         NodeAddress self = new NodeAddress("127.0.0.1", peerPort, TestServers.freePort(), TestServers.freePort());
         ServerConfig.Cluster cluster = new ServerConfig.Cluster(List.of(self), true, Duration.ofMillis(500), name);

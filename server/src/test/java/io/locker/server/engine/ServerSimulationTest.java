@@ -31,7 +31,7 @@ final class ServerSimulationTest {
      * The hash of the first seeds' runs, which is the same on every Java version. If the server, its client or the
      * simulation changes, replace it with the value that this test reports.
      */
-    private static final long HASH = 380989372605954143L;
+    private static final long HASH = 2665302561564097917L;
 
     private static Simulation world(long seed) {
         return new Simulation(SERVER, seed, EnumSet.noneOf(PlantedBug.class));

@@ -27,6 +27,12 @@ final class HttpRetrySimulationTest {
         assertThat(grants).isGreaterThan(4 * SEEDS);
     }
 
+    /** With this seed, a late copy disconnects between two requests of a long wait, and the grant follows. */
+    @Test
+    void aLongWaitKeepsATurnThatComesWhileItReconnects() {
+        assertThat(new HttpRetrySimulation(194_751_686, Bug.NONE).run()).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "DISCONNECTION_WITHDRAWS, A live request was evicted.",

@@ -51,7 +51,7 @@ final class FullDiskTest {
         boolean mounted = run("mount", "-t", "tmpfs", "-o", "size=" + MEGABYTES + "m", "tmpfs", disk.toString());
         Assumptions.assumeTrue(mounted, "Disks cannot be made here.");
         NodeAddress self = TestCluster.freeAddress();
-        server = TestServers.own(new NodeLaunchConfig(self, List.of(self)).with("--data=" + disk.resolve("data")));
+        server = TestServers.own(ProcessCluster.member(self, List.of(self)).with("--data=" + disk.resolve("data")));
     }
 
     @AfterEach

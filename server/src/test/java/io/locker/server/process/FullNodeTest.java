@@ -75,7 +75,7 @@ final class FullNodeTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @EnumSource(names = {"OPEN", "SMALL", "MULTI_LOCK", "READER", "ATTACH", "CONVERT"})
+    @EnumSource(names = {"OPEN", "SMALL", "LONG_NAME", "READER", "ATTACH", "CONVERT"})
     void aNodeFullOfOtherCommandsDoesTheSame(Kind favourite, @TempDir Path folder) throws Exception {
         fillReadAndRestart(favourite, folder);
     }

@@ -6,6 +6,7 @@ import io.locker.server.NodeAddress;
 import io.locker.server.OneAtATime;
 import io.locker.server.remote.TestCluster;
 import io.locker.testkit.Await;
+import io.locker.testsupport.server.LockerNodeLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
@@ -67,8 +68,9 @@ final class HostNamesTest {
         kill(node);
         List<String> resolver =
                 List.of("env", "JAVA_TOOL_OPTIONS='-Djdk.net.hosts.file=" + root.resolve("hosts") + "'");
-        NodeLaunchConfig config =
-                new NodeLaunchConfig(pod(node), List.of(pod(0), pod(1), pod(2)), List.of(options), resolver);
+        LockerNodeLaunchConfig config = ProcessCluster.member(pod(node), List.of(pod(0), pod(1), pod(2)))
+                .with(options)
+                .behind(resolver);
         running.put(
                 node, TestServers.own(config.with("--data=" + root.resolve(volume + node), "--listen=" + ips[node])));
     }

@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.Stream;
 
 /** Generates all commands of clients at their largest sizes. No request acknowledges a reply. */
 final class LargeCommands {
@@ -31,14 +30,13 @@ final class LargeCommands {
     enum Kind {
         OPEN,
         SMALL,
-        MULTI_LOCK,
+        LONG_NAME,
         READER,
         WORK,
         ATTACH,
         SETTLE,
         CONVERT,
         BREAK,
-        RELEASE_ONE,
         LINGER,
         WITHDRAW,
         HEARTBEAT
@@ -84,11 +82,7 @@ final class LargeCommands {
         ClaimId id = new ClaimId(any(sessions), ++numbers);
         return switch (kind) {
             case SMALL -> acquire(new LockName("s" + numbers), Claim.of(id, Demand.exclusive(), ClaimOrigin.NONE));
-            case MULTI_LOCK -> {
-                List<LockName> others =
-                        Stream.generate(this::newName).limit(SIZES.names() - 1).toList();
-                yield acquire(newName(), new Claim(id, Demand.exclusive(), origin(), "", others));
-            }
+            case LONG_NAME -> acquire(newName(), Claim.of(id, Demand.exclusive(), origin()));
             case READER -> acquire(crowded("read"), Claim.of(id, Demand.of(LockMode.SHARED), origin()));
             case WORK ->
                 acquire(crowded("work"), new Claim(id, Demand.exclusive(), origin(), text(SIZES.payload()), List.of()));
@@ -104,7 +98,6 @@ final class LargeCommands {
             case SETTLE -> settle();
             case CONVERT -> new Command.Convert(request(id), id, any(List.of(LockMode.values())), true);
             case BREAK -> new Command.BreakHolds(hold.lock(), text(SIZES.text()), text(SIZES.text()), 0);
-            case RELEASE_ONE -> new Command.ReleaseOne(request(id), id, hold.lock());
             case LINGER -> new Command.Release(request(id), id, HOUR);
             default -> new Command.Withdraw(request(id), id);
         };

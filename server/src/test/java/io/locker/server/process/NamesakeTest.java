@@ -11,6 +11,7 @@ import io.locker.server.OneAtATime;
 import io.locker.server.TestNodes;
 import io.locker.server.remote.TestCluster;
 import io.locker.testkit.Await;
+import io.locker.testsupport.server.LockerNodeLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
@@ -37,8 +38,8 @@ final class NamesakeTest {
         start(root.resolve("production"), names).forEach(LockerServer::close);
         List<LockerServer> staging = start(root.resolve("staging"), names);
         staging.remove(0).close();
-        NodeLaunchConfig moved =
-                new NodeLaunchConfig(names.get(0), names).with("--data=" + root.resolve("production/0"));
+        LockerNodeLaunchConfig moved =
+                ProcessCluster.member(names.get(0), names).with("--data=" + root.resolve("production/0"));
         try (Locker locker = Locker.open(
                         "locker://" + names.get(1).grpc() + "," + names.get(2).grpc());
                 Hold hold = locker.lock("of staging").acquire();

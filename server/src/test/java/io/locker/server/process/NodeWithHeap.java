@@ -1,6 +1,7 @@
 package io.locker.server.process;
 
 import io.locker.server.NodeAddress;
+import io.locker.testsupport.server.LockerNodeLaunchConfig;
 import io.locker.testsupport.server.ServerLaunchConfig;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,11 +10,11 @@ import java.util.Optional;
 
 /** A node with a heap that the test may change between its starts. */
 final class NodeWithHeap implements ServerLaunchConfig {
-    private final NodeLaunchConfig kind;
+    private final LockerNodeLaunchConfig kind;
     volatile String heap;
 
     NodeWithHeap(NodeAddress self, String heap) {
-        kind = new NodeLaunchConfig(self, List.of(self));
+        kind = ProcessCluster.member(self, List.of(self));
         this.heap = heap;
     }
 

@@ -43,7 +43,9 @@ final class PartitionTest {
                 .mapToObj(i -> NodeAddress.parse(VirtualNetwork.address(i)))
                 .toList();
         servers.addAll(ProcessCluster.startAll(IntStream.range(0, NODES)
-                .mapToObj(i -> new NodeLaunchConfig(nodes.get(i), nodes, List.of("--insecure"), network.on(i)))
+                .mapToObj(i -> ProcessCluster.member(nodes.get(i), nodes)
+                        .with("--insecure")
+                        .behind(network.on(i)))
                 .toList()));
         String uri = nodes.stream().map(NodeAddress::grpc).collect(Collectors.joining(",", "locker://", ""));
         List<String> command = new ArrayList<>(network.onSwitch());

@@ -8,6 +8,7 @@ import io.locker.remote.ClusterAdminClient.View;
 import io.locker.server.NodeAddress;
 import io.locker.server.remote.TestCluster;
 import io.locker.testkit.Await;
+import io.locker.testsupport.server.LockerNodeLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
 import java.time.Duration;
@@ -42,7 +43,7 @@ final class ProcessCluster implements AutoCloseable {
         List<NodeAddress> addresses =
                 IntStream.range(0, nodes).mapToObj(i -> neighbour(first, i)).toList();
         return start(addresses.stream()
-                .map(self -> new NodeLaunchConfig(self, addresses).with(options))
+                .map(self -> member(self, addresses).with(options))
                 .toList());
     }
 
@@ -51,9 +52,9 @@ final class ProcessCluster implements AutoCloseable {
         return new NodeAddress("127.0.0." + (1 + number), first.peerPort(), first.grpcPort(), first.httpPort());
     }
 
-    static ProcessCluster start(List<NodeLaunchConfig> kinds) {
+    static ProcessCluster start(List<LockerNodeLaunchConfig> kinds) {
         ProcessCluster processes = new ProcessCluster(
-                new ArrayList<>(kinds.stream().map(NodeLaunchConfig::self).toList()));
+                new ArrayList<>(kinds.stream().map(ProcessCluster::addressOf).toList()));
         boolean started = false;
         try {
             processes.servers.addAll(startAll(kinds));
@@ -68,7 +69,7 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     /** Starts nodes concurrently. If one fails to start, the others end when this process does. */
-    static List<TestServer> startAll(List<NodeLaunchConfig> kinds) {
+    static List<TestServer> startAll(List<LockerNodeLaunchConfig> kinds) {
         ExecutorService each = Executors.newFixedThreadPool(kinds.size());
         try {
             List<Future<TestServer>> starting = kinds.stream()
@@ -87,13 +88,13 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     /** Starts one more node, with its own settings. */
-    void add(NodeLaunchConfig kind) {
+    void add(LockerNodeLaunchConfig kind) {
         servers.add(TestServers.own(kind));
-        addresses.add(kind.self());
+        addresses.add(addressOf(kind));
     }
 
     /** Stops a node gracefully, and starts it with other settings. */
-    void replace(int number, NodeLaunchConfig kind) {
+    void replace(int number, LockerNodeLaunchConfig kind) {
         servers.get(number).terminate();
         servers.get(number).close();
         servers.set(number, TestServers.own(kind));
@@ -152,5 +153,19 @@ final class ProcessCluster implements AutoCloseable {
     @Override
     public void close() {
         servers.forEach(TestServer::close);
+    }
+
+    /** Configures a node of a cluster. */
+    static LockerNodeLaunchConfig member(NodeAddress self, List<NodeAddress> nodes) {
+        return new LockerNodeLaunchConfig(
+                plain(self), nodes.stream().map(ProcessCluster::plain).toList());
+    }
+
+    private static LockerNodeLaunchConfig.Address plain(NodeAddress node) {
+        return new LockerNodeLaunchConfig.Address(node.host(), node.peerPort(), node.grpcPort(), node.httpPort());
+    }
+
+    private static NodeAddress addressOf(LockerNodeLaunchConfig node) {
+        return NodeAddress.parse(node.self().toString());
     }
 }

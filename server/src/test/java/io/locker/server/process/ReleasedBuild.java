@@ -2,6 +2,7 @@ package io.locker.server.process;
 
 import io.locker.testkit.ChildJvm;
 import io.locker.testkit.TestProcess;
+import io.locker.testsupport.server.LockerNodeLaunchConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,13 +42,8 @@ record ReleasedBuild(Path root) {
     }
 
     /** Returns the configuration of a node that runs this release. */
-    NodeLaunchConfig node(NodeLaunchConfig node) {
-        return new NodeLaunchConfig(
-                node.self(),
-                node.nodes(),
-                node.options(),
-                node.before(),
-                root + "/server/target/classes:" + root + "/server/target/lib/*");
+    LockerNodeLaunchConfig node(LockerNodeLaunchConfig node) {
+        return node.withClassPath(root + "/server/target/classes:" + root + "/server/target/lib/*");
     }
 
     /** Starts this release's command. */

@@ -20,6 +20,7 @@ import io.locker.server.remote.ContendingClients;
 import io.locker.testkit.Await;
 import io.locker.testkit.ChildJvm;
 import io.locker.testkit.TestProcess;
+import io.locker.testsupport.server.LockerNodeLaunchConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,11 +79,11 @@ final class RestoreTest {
     }
 
     private ProcessCluster restored(List<NodeAddress> addresses) throws Exception {
-        List<NodeLaunchConfig> kinds = new ArrayList<>();
+        List<LockerNodeLaunchConfig> kinds = new ArrayList<>();
         for (NodeAddress self : addresses) {
             int node = kinds.size();
             LockerServer.restore(file(), config(self, addresses, node));
-            kinds.add(new NodeLaunchConfig(self, addresses).with("--data=" + data(node)));
+            kinds.add(ProcessCluster.member(self, addresses).with("--data=" + data(node)));
         }
         return ProcessCluster.start(kinds);
     }
@@ -154,10 +155,10 @@ final class RestoreTest {
             assertThat(ended.output()).isEqualTo("restored " + self + " data=" + data(0) + " cluster=second\n");
             assertThat(ended.exitCode()).isZero();
 
-            try (ProcessCluster again =
-                    ProcessCluster.start(List.of(new NodeLaunchConfig(self, all).with("--data=" + data(0))))) {
+            try (ProcessCluster again = ProcessCluster.start(
+                    List.of(ProcessCluster.member(self, all).with("--data=" + data(0))))) {
                 for (int node = 1; node < all.size(); node++) {
-                    again.add(new NodeLaunchConfig(all.get(node), all)
+                    again.add(ProcessCluster.member(all.get(node), all)
                             .with("--data=" + data(node), "--join", "--cluster=second"));
                     try (ClusterAdminClient cluster = again.client()) {
                         cluster.add(all.get(node).peer());

@@ -76,7 +76,7 @@ final class RollingRestartTest {
         try (ContendingClients turns = load();
                 ClusterAdminClient cluster = nodes.client()) {
             turns.awaitMore(50);
-            nodes.add(new NodeLaunchConfig(fourth, all).with("--join"));
+            nodes.add(ProcessCluster.member(fourth, all).with("--join"));
             cluster.add(fourth.peer());
             turns.awaitMore(50);
             int leaves = nodes.leader();

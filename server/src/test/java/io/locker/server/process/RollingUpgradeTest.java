@@ -16,6 +16,7 @@ import io.locker.server.engine.ServerLimits;
 import io.locker.server.remote.TestCluster;
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
+import io.locker.testsupport.server.LockerNodeLaunchConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,8 +42,8 @@ final class RollingUpgradeTest {
 
     RollingUpgradeTest() throws IOException {}
 
-    private NodeLaunchConfig upgraded(int node) {
-        return new NodeLaunchConfig(names.get(node), names).with("--data=" + root.resolve("node-" + node));
+    private LockerNodeLaunchConfig upgraded(int node) {
+        return ProcessCluster.member(names.get(node), names).with("--data=" + root.resolve("node-" + node));
     }
 
     private ProcessCluster startReleased() {
@@ -164,8 +165,8 @@ final class RollingUpgradeTest {
         try (ProcessCluster production = startReleased()) {
             awaitHealthy(production);
         }
-        List<NodeLaunchConfig> others = names.stream()
-                .map(self -> release.node(new NodeLaunchConfig(self, names)))
+        List<LockerNodeLaunchConfig> others = names.stream()
+                .map(self -> release.node(ProcessCluster.member(self, names)))
                 .toList();
         try (ProcessCluster staging = ProcessCluster.start(others)) {
             awaitHealthy(staging);

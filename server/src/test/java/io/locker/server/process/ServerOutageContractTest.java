@@ -49,7 +49,7 @@ final class ServerOutageContractTest extends OutageContract {
         // The proxy needs its server on 127.0.0.1.
         List<NodeAddress> nodes = List.of(TestCluster.freeAddress(), TestCluster.freeAddress());
         ProcessCluster cluster = ProcessCluster.start(
-                nodes.stream().map(self -> new NodeLaunchConfig(self, nodes)).toList());
+                nodes.stream().map(self -> ProcessCluster.member(self, nodes)).toList());
         TestServer leader = cluster.node(cluster.leader());
         return Optional.of(new ReplicatedServer(leader.url(), leader, List.of(cluster.node(cluster.follower()))));
     }

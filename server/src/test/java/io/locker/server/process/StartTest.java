@@ -24,7 +24,7 @@ final class StartTest {
     void aNodePrintsTheAbsolutePathOfItsDirectory() throws Exception {
         NodeAddress self = TestCluster.freeAddress();
         try (TestServer server =
-                TestServers.own(new NodeLaunchConfig(self, List.of(self)).with("--data=\"locks\"   # fast disk"))) {
+                TestServers.own(ProcessCluster.member(self, List.of(self)).with("--data=\"locks\"   # fast disk"))) {
             Path data = server.directory().resolve("locks");
 
             assertThat(data.resolve("log")).isDirectory();

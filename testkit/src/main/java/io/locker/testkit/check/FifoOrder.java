@@ -30,7 +30,7 @@ public final class FifoOrder {
             if (overtakers.size() > bound) {
                 violations.add("A waiter was overtaken too often. times=" + overtakers.size() + " bound=" + bound
                         + " waiter=[" + byGrant.get(i).encode() + "] last=["
-                        + overtakers.get(0).encode() + "]");
+                        + overtakers.getFirst().encode() + "]");
             }
         }
         return violations;

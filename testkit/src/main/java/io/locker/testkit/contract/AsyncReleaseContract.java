@@ -146,7 +146,7 @@ abstract class AsyncReleaseContract extends ContractPart {
         for (CompletableFuture<Release> one : two) {
             assertThat(Await.get(one)).isEqualTo(Release.RELEASED);
         }
-        assertThat(client.lock(names.get(0)).inspect().isFree()).isTrue();
+        assertThat(client.lock(names.getFirst()).inspect().isFree()).isTrue();
         assertThat(client.lock(names.get(1)).inspect().isFree()).isTrue();
         assertThat(client.lock(names.get(2)).inspect().isFree()).isFalse();
         assertThat(Await.get(all.releaseAsync())).isEqualTo(Release.RELEASED);
@@ -161,7 +161,7 @@ abstract class AsyncReleaseContract extends ContractPart {
         String gone = fixture().name() + "/a";
         String stays = fixture().name() + "/b";
         MultiHold both = client.locker().all(gone, stays).acquire(within(Await.SOON));
-        Hold one = both.holds().get(0);
+        Hold one = both.holds().getFirst();
         client.faults().cutOff();
 
         assertThatThrownBy(one::release).isInstanceOf(LockException.class);

@@ -117,7 +117,7 @@ final class ContractFixture {
 
     /** Skips the test unless the backend promises all of these. */
     void requires(Capability... needed) {
-        Client client = clients.isEmpty() ? client("asks") : clients.get(0);
+        Client client = clients.isEmpty() ? client("asks") : clients.getFirst();
         for (Capability capability : needed) {
             assumeTrue(
                     client.locker().capabilities().has(capability),
@@ -127,7 +127,7 @@ final class ContractFixture {
 
     /** Skips the test if the backend promises this. */
     void requiresAbsenceOf(Capability capability) {
-        Client client = clients.isEmpty() ? client("asks") : clients.get(0);
+        Client client = clients.isEmpty() ? client("asks") : clients.getFirst();
         assumeTrue(
                 !client.locker().capabilities().has(capability),
                 "The test applies only to backends without this capability. capability=" + capability);
@@ -175,7 +175,7 @@ final class ContractFixture {
 
     /** Interrupts what was started last. */
     void interruptLast() {
-        threads.get(threads.size() - 1).interrupt();
+        threads.getLast().interrupt();
     }
 
     /** Waits until as many claims as given stand in the queue of the test's lock. */
@@ -234,7 +234,8 @@ final class ContractFixture {
         }
         deaths.addAll(testThreads.deaths());
         if (!deaths.isEmpty()) {
-            throw new AssertionError("Test threads failed or did not terminate. count=" + deaths.size(), deaths.get(0));
+            throw new AssertionError(
+                    "Test threads failed or did not terminate. count=" + deaths.size(), deaths.getFirst());
         }
     }
 

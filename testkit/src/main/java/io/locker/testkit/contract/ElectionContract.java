@@ -273,8 +273,7 @@ abstract class ElectionContract extends ContractPart {
         Await.until("a failed listener is notified again", () -> failures.get() >= 2);
         candidate.close();
         Await.until(
-                "the end of the leadership is reported",
-                () -> told.get(told.size() - 1).isEmpty());
+                "the end of the leadership is reported", () -> told.getLast().isEmpty());
 
         assertThat(told).first().isEqualTo(Optional.empty());
         assertThat(told.stream().flatMap(Optional::stream).map(Leader::value).filter(value -> !value.isEmpty()))
@@ -286,7 +285,7 @@ abstract class ElectionContract extends ContractPart {
     }
 
     private static String last(List<Optional<Leader>> told) {
-        return told.get(told.size() - 1).map(Leader::value).orElse("");
+        return told.getLast().map(Leader::value).orElse("");
     }
 
     @Test

@@ -284,7 +284,7 @@ abstract class ExclusiveContract extends ContractPart {
         for (String name : names) {
             holds.add(client.lock(name).tryAcquire().orElseThrow(() -> new AssertionError("shared: " + name)));
         }
-        holds.get(0).release();
+        holds.getFirst().release();
 
         assertThat(holds.subList(1, holds.size())).allMatch(Hold::isValid);
         Client other = fixture().client("b");

@@ -80,7 +80,7 @@ abstract class InspectionContract extends ContractPart {
         Duration held = Duration.ofMillis(200);
         fixture().letPass(held.plus(fixture().clockError()));
 
-        LockInfo.Holder seen = lockOf(client).inspect().holders().get(0);
+        LockInfo.Holder seen = lockOf(client).inspect().holders().getFirst();
 
         Duration atMost = Duration.ofNanos(System.nanoTime() - begin).plusMillis(20);
         assertThat(seen.heldFor()).get().satisfies(since -> assertThat(since).isBetween(held.minusMillis(20), atMost));

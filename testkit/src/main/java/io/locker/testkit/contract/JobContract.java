@@ -160,7 +160,7 @@ abstract class JobContract extends ContractPart {
                     Await.loss(hold);
                 }))
                 .isInstanceOf(LockLostException.class);
-        assertThat(job.inspect().runs().get(0).failure()).contains(LockLostException.class.getName());
+        assertThat(job.inspect().runs().getFirst().failure()).contains(LockLostException.class.getName());
     }
 
     @Test

@@ -84,12 +84,12 @@ abstract class JucLockContract extends ContractPart {
         Client client = fixture().client("a");
         Lock lock = viewOf(client);
         lock.lock();
-        FencingToken outer = lockOf(client).inspect().holders().get(0).token();
+        FencingToken outer = lockOf(client).inspect().holders().getFirst().token();
 
         lock.lock();
-        FencingToken inner = lockOf(client).inspect().holders().get(0).token();
+        FencingToken inner = lockOf(client).inspect().holders().getFirst().token();
         lock.unlock();
-        FencingToken after = lockOf(client).inspect().holders().get(0).token();
+        FencingToken after = lockOf(client).inspect().holders().getFirst().token();
 
         assertThat(inner).isEqualTo(outer);
         assertThat(after).isEqualTo(outer);

@@ -233,7 +233,7 @@ abstract class LeaseContract extends ContractPart {
         long begin = fixture().clock().nanos();
         CallCounts before = client.faults().calls();
 
-        fixture().staysValid(SHORT_LEASE.multipliedBy(3), holds.get(0));
+        fixture().staysValid(SHORT_LEASE.multipliedBy(3), holds.getFirst());
         for (Hold hold : holds) {
             Await.staysValid(Duration.ZERO, hold);
         }

@@ -69,7 +69,7 @@ public class LogLockSubject implements LockSubject {
     public final Client open(LockerOptions options) {
         PausableTime time = new PausableTime(options.time());
         List<LogBackend> logs = opener.apply(options).partitions();
-        FaultyLog first = new FaultyLog(logs.get(0), time);
+        FaultyLog first = new FaultyLog(logs.getFirst(), time);
         List<LogBackend> gated = new ArrayList<>(List.of(first));
         logs.subList(1, logs.size()).forEach(log -> gated.add(first.beside(log)));
         return new Client(Locker.using(PartitionedLog.of(gated), options.withTime(time)), first.faults());

@@ -264,7 +264,7 @@ abstract class MergeContract extends ContractPart {
                 .lock(fixture().name())
                 .inspect()
                 .holders()
-                .get(0)
+                .getFirst()
                 .token();
 
         assertThatThrownBy(() -> point.submit(2, Duration.ofMillis(1)))

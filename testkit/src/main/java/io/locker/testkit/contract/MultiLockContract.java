@@ -283,7 +283,7 @@ abstract class MultiLockContract extends ContractPart {
 
         assertThat(Await.get(hold.lost()).reason()).isEqualTo(Loss.Reason.BROKEN);
         assertThat(hold.isValid()).isFalse();
-        Hold one = hold.holds().get(0);
+        Hold one = hold.holds().getFirst();
         assertThat(one.release()).isEqualTo(Release.ALREADY_LOST);
         assertThatThrownBy(one::check).isInstanceOf(LockLostException.class);
         assertThat(hold.release()).isEqualTo(Release.ALREADY_LOST);

@@ -7,7 +7,6 @@ import io.locker.testkit.fault.FaultyCalls.CallType;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -117,7 +116,7 @@ public final class FaultyLog implements LogBackend {
     /** Whoever follows, until the client is cut off. */
     private final class FaultyFollower implements Follower {
         private final Follower follower;
-        private final ReentrantLock calling = new ReentrantLock();
+        private final Object calling = new Object();
         private @Nullable BackendUnavailableException over;
 
         FaultyFollower(Follower follower) {
@@ -127,26 +126,20 @@ public final class FaultyLog implements LogBackend {
         @Override
         public void entry(Entry entry) {
             gate.deliver();
-            calling.lock();
-            try {
+            synchronized (calling) {
                 if (over == null) {
                     follower.entry(entry);
                 }
-            } finally {
-                calling.unlock();
             }
         }
 
         @Override
         public void ended(BackendUnavailableException why) {
-            calling.lock();
-            try {
+            synchronized (calling) {
                 if (over == null) {
                     over = why;
                     follower.ended(why);
                 }
-            } finally {
-                calling.unlock();
             }
         }
 

@@ -9,7 +9,6 @@ import io.locker.statemachine.Command;
 import io.locker.testkit.fault.FaultyCalls.CallType;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** A wrapper around one client's lock service that lets a test inject faults. */
@@ -61,24 +60,24 @@ public final class FaultyService implements ServiceConnector {
 
     /** What is about a claim is a write. */
     private static CallType kind(ServiceCall call) {
-        if (call instanceof ServiceCall.InspectLock) {
-            return CallType.READ;
-        }
-        if (call instanceof ServiceCall.ExecuteCommand carry) {
-            if (carry.command() instanceof Command.Heartbeat) {
-                return CallType.BEAT;
+        return switch (call) {
+            case ServiceCall.InspectLock _ -> CallType.READ;
+            case ServiceCall.ExecuteCommand carry -> {
+                if (carry.command() instanceof Command.Heartbeat) {
+                    yield CallType.BEAT;
+                }
+                boolean claims = carry.command() instanceof Command.ClientCommand
+                        || carry.command() instanceof Command.BreakHolds;
+                yield claims ? CallType.WRITE : CallType.OTHER;
             }
-            boolean claims =
-                    carry.command() instanceof Command.ClientCommand || carry.command() instanceof Command.BreakHolds;
-            return claims ? CallType.WRITE : CallType.OTHER;
-        }
-        return CallType.OTHER;
+            case ServiceCall.ResumeSession _, ServiceCall.ListNames _ -> CallType.OTHER;
+        };
     }
 
     /** A connection that the test can end without the service knowing. */
     private final class FaultyConnection implements ServiceConnection, ServiceListener {
         private final ServiceListener listener;
-        private final ReentrantLock calling = new ReentrantLock();
+        private final Object calling = new Object();
         private @Nullable ServiceConnection connection;
         private boolean over;
 
@@ -87,11 +86,8 @@ public final class FaultyService implements ServiceConnector {
         }
 
         void begin(ServiceConnection opened) {
-            calling.lock();
-            try {
+            synchronized (calling) {
                 connection = opened;
-            } finally {
-                calling.unlock();
             }
         }
 
@@ -116,8 +112,7 @@ public final class FaultyService implements ServiceConnector {
 
         /** Sends the first of some calls; false if nothing more can be sent. */
         private boolean pass(CallType kind, List<ServiceCall> calls) {
-            calling.lock();
-            try {
+            synchronized (calling) {
                 ServiceConnection open = connection;
                 if (over || open == null) {
                     return false;
@@ -131,14 +126,12 @@ public final class FaultyService implements ServiceConnector {
                     over("The test delayed the calls.");
                     return false;
                 }
-                open.send(List.of(calls.get(0)));
+                open.send(List.of(calls.getFirst()));
                 if (gate.losesReply(kind)) {
                     over("The test dropped the response.");
                     return false;
                 }
                 return true;
-            } finally {
-                calling.unlock();
             }
         }
 
@@ -150,13 +143,10 @@ public final class FaultyService implements ServiceConnector {
         }
 
         void end(String why) {
-            calling.lock();
-            try {
+            synchronized (calling) {
                 if (!over) {
                     over(why);
                 }
-            } finally {
-                calling.unlock();
             }
         }
 
@@ -167,13 +157,10 @@ public final class FaultyService implements ServiceConnector {
         }
 
         private void heardNow(List<ServiceMessage> words) {
-            calling.lock();
-            try {
+            synchronized (calling) {
                 if (!over) {
                     listener.heard(words);
                 }
-            } finally {
-                calling.unlock();
             }
         }
 
@@ -185,13 +172,10 @@ public final class FaultyService implements ServiceConnector {
         @Override
         public void close() {
             ServiceConnection open;
-            calling.lock();
-            try {
+            synchronized (calling) {
                 over = true;
                 connections.remove(this);
                 open = connection;
-            } finally {
-                calling.unlock();
             }
             if (open != null) {
                 open.close();

@@ -4,12 +4,11 @@ import io.locker.spi.TimeSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
 
 /** A clock whose timers and time can be paused, to simulate a stopped process or a suspended machine. */
 public final class PausableTime implements TimeSource {
     private final TimeSource inner;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Object lock = new Object();
     private final List<Alarm> heldUp = new ArrayList<>();
     private boolean paused;
     private boolean asleep;
@@ -27,11 +26,8 @@ public final class PausableTime implements TimeSource {
 
     @Override
     public long nanos() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             return (asleep ? asleepSince : inner.nanos()) - slept;
-        } finally {
-            lock.unlock();
         }
     }
 
@@ -49,33 +45,26 @@ public final class PausableTime implements TimeSource {
 
     /** Holds up the timers; the clock goes on. */
     void pause() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             paused = true;
-        } finally {
-            lock.unlock();
         }
     }
 
     /** Holds up the timers and stops the clock. */
     void sleep() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             if (!asleep) {
                 asleep = true;
                 asleepSince = inner.nanos();
             }
             paused = true;
-        } finally {
-            lock.unlock();
         }
     }
 
     /** Goes on: timers that have come due meanwhile run now. */
     void resume() {
         List<Alarm> due;
-        lock.lock();
-        try {
+        synchronized (lock) {
             if (asleep) {
                 slept += inner.nanos() - asleepSince;
                 asleep = false;
@@ -83,8 +72,6 @@ public final class PausableTime implements TimeSource {
             paused = false;
             due = List.copyOf(heldUp);
             heldUp.clear();
-        } finally {
-            lock.unlock();
         }
         due.forEach(Alarm::set);
     }
@@ -108,14 +95,11 @@ public final class PausableTime implements TimeSource {
         }
 
         private void ring() {
-            lock.lock();
-            try {
+            synchronized (lock) {
                 if (paused) {
                     heldUp.add(this);
                     return;
                 }
-            } finally {
-                lock.unlock();
             }
             if (nanos() - atNanos < 0) {
                 set();

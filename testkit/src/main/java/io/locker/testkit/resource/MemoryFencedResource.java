@@ -4,11 +4,10 @@ import io.locker.api.FencingToken;
 import io.locker.testkit.check.ResourceAccess;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.ReentrantLock;
 
 /** A fenced resource in the memory of one process. */
 public final class MemoryFencedResource implements FencedResource {
-    private final ReentrantLock lock = new ReentrantLock();
+    private final Object lock = new Object();
     private final List<ResourceAccess> accesses = new ArrayList<>();
     private long greatest;
 
@@ -17,24 +16,18 @@ public final class MemoryFencedResource implements FencedResource {
 
     @Override
     public boolean access(FencingToken token, String who, ResourceAccess.Kind kind) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             boolean accepted = token.value() >= greatest;
             greatest = Math.max(greatest, token.value());
             accesses.add(new ResourceAccess(accesses.size() + 1L, token.value(), who, kind, accepted));
             return accepted;
-        } finally {
-            lock.unlock();
         }
     }
 
     @Override
     public List<ResourceAccess> accesses() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             return List.copyOf(accesses);
-        } finally {
-            lock.unlock();
         }
     }
 }

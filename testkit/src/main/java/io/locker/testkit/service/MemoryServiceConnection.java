@@ -19,7 +19,7 @@ final class MemoryServiceConnection implements ServiceConnection {
     private final Executor loop;
     private final ReentrantLock guard = new ReentrantLock();
     private final Condition changed = guard.newCondition();
-    private final ReentrantLock calling = new ReentrantLock();
+    private final Object calling = new Object();
     private List<ServiceMessage> said = new ArrayList<>();
     private @Nullable BackendUnavailableException end;
     private boolean over;
@@ -84,8 +84,7 @@ final class MemoryServiceConnection implements ServiceConnection {
     }
 
     private boolean deliverNext() {
-        calling.lock();
-        try {
+        synchronized (calling) {
             List<ServiceMessage> words = takeNow();
             if (words == null) {
                 return false;
@@ -93,8 +92,6 @@ final class MemoryServiceConnection implements ServiceConnection {
             if (!words.isEmpty()) {
                 listener.heard(words);
             }
-        } finally {
-            calling.unlock();
         }
         await();
         return true;
@@ -134,11 +131,8 @@ final class MemoryServiceConnection implements ServiceConnection {
 
     /** Whoever is being called is heard out, unless it is the listener that closes. */
     private void awaitTheEar() {
-        calling.lock();
-        try {
+        synchronized (calling) {
             end = null;
-        } finally {
-            calling.unlock();
         }
     }
 

@@ -112,16 +112,17 @@ final class MemoryServiceEngine {
             return;
         }
         for (ServiceCall call : calls) {
-            if (call instanceof ExecuteCommand carry) {
-                carry(connection, carry);
-            } else if (call instanceof ResumeSession resume) {
-                say(connection, resume(connection, resume));
-            } else if (call instanceof InspectLock look) {
-                long now = Math.max(table.time(), micros());
-                say(connection, words.looked(look.id(), look.name(), MOST_SHOWN, LONGEST_EXCERPT, now));
-            } else if (call instanceof ListNames list) {
-                int limit = Math.min(list.limit(), ListNames.MAX_LIMIT);
-                say(connection, words.listed(list.id(), list.prefix(), list.after(), limit));
+            switch (call) {
+                case ExecuteCommand carry -> carry(connection, carry);
+                case ResumeSession resume -> say(connection, resume(connection, resume));
+                case InspectLock look -> {
+                    long now = Math.max(table.time(), micros());
+                    say(connection, words.looked(look.id(), look.name(), MOST_SHOWN, LONGEST_EXCERPT, now));
+                }
+                case ListNames list -> {
+                    int limit = Math.min(list.limit(), ListNames.MAX_LIMIT);
+                    say(connection, words.listed(list.id(), list.prefix(), list.after(), limit));
+                }
             }
         }
         watch();
@@ -157,11 +158,20 @@ final class MemoryServiceEngine {
             say(connection, new CommandExecuted(carry.id(), lives ? Reply.DONE : Reply.UNKNOWN, null));
             return;
         }
-        if (command instanceof Command.OpenSession open) {
-            tellOn(connection, open.session());
-            signs.put(open.session(), time.nanos());
-        } else if (command instanceof Command.ClientCommand requested) {
-            signs.replace(requested.request().session(), time.nanos());
+        switch (command) {
+            case Command.OpenSession open -> {
+                tellOn(connection, open.session());
+                signs.put(open.session(), time.nanos());
+            }
+            case Command.ClientCommand requested ->
+                signs.replace(requested.request().session(), time.nanos());
+            case Command.Heartbeat _,
+                    Command.CloseSession _,
+                    Command.ExpireSession _,
+                    Command.NewTerm _,
+                    Command.Tick _,
+                    Command.RaiseTokens _,
+                    Command.BreakHolds _ -> {}
         }
         CommandResult step = table.apply(micros(), command);
         applied++;

@@ -116,6 +116,12 @@ final class InterceptedBackend implements AutoCloseable {
         return task;
     }
 
+    static void awaitBlocked(Thread caller) {
+        Await.until(
+                "the caller blocks",
+                () -> caller.getState() == Thread.State.WAITING || caller.getState() == Thread.State.TIMED_WAITING);
+    }
+
     /** Waits for a condition while the clock stands still. Timers that are already due still fire. */
     void awaitWithoutTime(String what, BooleanSupplier condition) {
         await(Duration.ZERO, what, condition);

@@ -11,6 +11,7 @@ import io.locker.api.MultiHold;
 import io.locker.api.Release;
 import io.locker.internal.store.BatchingStore;
 import io.locker.memory.MemoryBackendProvider;
+import io.locker.memory.VirtualTime;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
@@ -19,13 +20,17 @@ import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a multi-lock uses the batches of a store. */
 final class MultiLockBatchTest {
@@ -58,6 +63,45 @@ final class MultiLockBatchTest {
             refusals.incrementAndGet();
             throw new BackendUnavailableException("One row of the batch is locked.", null);
         });
+    }
+
+    /** The opening and the batch each fit into the request timeout, but not both together. */
+    @Test
+    void aSlowOpeningOfTheSessionLeavesTheTriesTheirTimeout() {
+        VirtualTime time = new VirtualTime();
+        Duration slow = Duration.ofSeconds(3);
+        Set<String> slowCalls = ConcurrentHashMap.newKeySet();
+        Backend store = new MemoryBackendProvider().open(new OpenRequest(BackendUri.parse(address), slow, time));
+        Class<?>[] types = {StoreBackend.class, BatchingStore.class};
+        Backend proxy = (Backend) Proxy.newProxyInstance(getClass().getClassLoader(), types, (_, method, args) -> {
+            if (slowCalls.remove(method.getName())) {
+                time.advance(slow);
+            }
+            return method.invoke(store, args);
+        });
+        LockerOptions options =
+                PATIENT.withTime(time).withLease(Duration.ofHours(1)).withRequestTimeout(Duration.ofSeconds(5));
+        try (Locker client = Locker.using(proxy, options)) {
+            slowCalls.addAll(Set.of("sessions", "writeAll"));
+
+            assertThat(client.all("a", "b").tryAcquire()).isPresent();
+            assertThat(slowCalls).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 8})
+    void aFewFreeNamesTakeOneRequestAndTheirReleaseAnother(int count) throws Exception {
+        AtomicInteger batches = new AtomicInteger();
+        try (Locker client = Locker.using(store(batches::incrementAndGet), PATIENT);
+                Hold _ = client.lock("opens the session").acquire()) {
+            int before = writtenAlone.get();
+
+            client.all(Arrays.copyOf(MANY, count)).acquire().close();
+
+            assertThat(batches).hasValue(2);
+            assertThat(writtenAlone).hasValue(before);
+        }
     }
 
     @Test

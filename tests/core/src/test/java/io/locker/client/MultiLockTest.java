@@ -231,10 +231,14 @@ final class MultiLockTest {
             String[] rows = rows(count);
             AcquireOptions brief = AcquireOptions.defaults().lease(Duration.ofSeconds(1));
             backend.call(() -> backend.client.all(rows).acquire(brief));
-            Future<MultiHold> waiting = InterceptedBackend.start(backend.other.all(rows)::acquire);
-            awaitWaiter(backend, rows[0]);
-
             backend.client.abandon();
+            // The lease must end before the poll is due, because the clock does not wait for the poll's thread.
+            backend.time.advance(Duration.ofMillis(999));
+            FutureTask<MultiHold> waiting = new FutureTask<>(backend.other.all(rows)::acquire);
+            Thread caller = Thread.ofPlatform().daemon().start(waiting);
+            awaitWaiter(backend, rows[0]);
+            InterceptedBackend.awaitBlocked(caller); // It schedules the poll first.
+
             backend.time.advance(backend.other.capabilities().lookAgain().plusSeconds(1));
 
             assertThat(backend.call(waiting::get).isValid()).isTrue();

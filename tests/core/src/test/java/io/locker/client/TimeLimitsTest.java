@@ -38,8 +38,13 @@ final class TimeLimitsTest {
     private final Locker client;
     private final DistributedLock lock;
     private final AtomicInteger requests = new AtomicInteger();
+    private final Kind kind;
+
+    /** The clock waits for these requests, because one that began later would end later. */
+    private int parallelRequests = 1;
 
     TimeLimitsTest(Kind kind) {
+        this.kind = kind;
         backend = new InterceptedBackend(kind);
         client = backend.client;
         lock = client.lock("a");
@@ -69,7 +74,7 @@ final class TimeLimitsTest {
 
     private Future<?> runFor(Duration bound, Callable<?> call) {
         Future<?> result = InterceptedBackend.start(call);
-        backend.awaitWithoutTime("the call sends a request", () -> requests.get() > 0);
+        backend.awaitWithoutTime("the call sends a request", () -> requests.get() >= parallelRequests);
         backend.time.advance(bound);
         backend.awaitWithoutTime("the call ends at its bound", result::isDone);
         return result;
@@ -159,6 +164,7 @@ final class TimeLimitsTest {
     @Test
     void theReleaseOfSeveralLocksEndsAfterOneRequestTimeout() throws Exception {
         MultiHold holds = backend.call(client.all("a", "b", "c")::acquire);
+        parallelRequests = kind == Kind.STORE ? 3 : 1;
         assertFailsWithin(TIMEOUT, OutcomeUnknownException.class, holds::release);
     }
 
@@ -212,9 +218,7 @@ final class TimeLimitsTest {
         Thread thread = new Thread(task);
         thread.setDaemon(true);
         thread.start();
-        Await.until(
-                "the caller blocks",
-                () -> thread.getState() == Thread.State.WAITING || thread.getState() == Thread.State.TIMED_WAITING);
+        InterceptedBackend.awaitBlocked(thread);
         return task;
     }
 }

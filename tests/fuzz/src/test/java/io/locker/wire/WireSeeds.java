@@ -46,8 +46,8 @@ final class WireSeeds {
         Message.Builder plain = DynamicMessage.newBuilder(kind);
         List<FieldDescriptor> several = new ArrayList<>();
         for (FieldDescriptor field : kind.getFields()) {
-            if (field.getName().equals("payload")) {
-                continue; // excluded by the locks that are to be held together
+            if (field.getName().equals("together")) {
+                continue; // a valid claim names one lock
             }
             if (field.getContainingOneof() != null) {
                 several.add(field);

@@ -17,7 +17,7 @@ final class Linkage {
     private static final String BOOT = System.getProperty("linkage.boot");
     private static final String OLDEST = System.getProperty("linkage.oldest");
     private static final String NEWEST = System.getProperty("linkage.newest");
-    private static final List<String> REFUSED = List.of("2.6.15", "2.7.18", "3.1.12");
+    private static final List<String> REFUSED = List.of("2.6.15", "3.4.13");
     private static final String SPRING_BOOT = "org.springframework.boot";
     private static final String ACTUATOR = "spring-boot-starter-actuator";
 
@@ -111,6 +111,9 @@ final class Linkage {
                     each -> each.group().equals(SPRING_BOOT) && !each.version().startsWith("3."));
         } else {
             libraries.addAll(ofBoot("spring-boot-r2dbc", "spring-boot-sql")); // parts of spring-boot before Boot 4
+            libraries.replaceAll(each -> each.group().equals("org.mybatis")
+                    ? new Library(each.group(), each.artifact(), System.getProperty("linkage." + each.artifact()))
+                    : each);
         }
         return add(name, boot, starter.product(), libraries);
     }

@@ -9,7 +9,6 @@ import io.locker.client.BreakReasons;
 import io.locker.spi.Capability;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClientSource implements LockSource {
     private final String address;
     private final Supplier<Locker> opener;
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     @GuardedBy("mutex")
     private @Nullable Locker client;
@@ -57,11 +56,8 @@ public final class ClientSource implements LockSource {
 
     @Override
     public Optional<String> breakReason(LockName name, FencingToken token) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return Optional.ofNullable(client).flatMap(open -> BreakReasons.of(open.lock(name.value()), token));
-        } finally {
-            mutex.unlock();
         }
     }
 
@@ -71,27 +67,21 @@ public final class ClientSource implements LockSource {
     }
 
     private Locker client() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             if (client == null) {
                 client = opener.get();
                 hasQueues = client.capabilities().has(Capability.FIFO);
             }
             return client;
-        } finally {
-            mutex.unlock();
         }
     }
 
     @Override
     public void close() {
         Locker open;
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             open = client;
             client = null;
-        } finally {
-            mutex.unlock();
         }
         if (open != null) {
             open.close();

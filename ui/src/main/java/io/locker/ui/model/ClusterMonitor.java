@@ -52,6 +52,12 @@ public final class ClusterMonitor {
                 default -> role;
             };
         }
+
+        /** Health is measured against a leader. Without one, it is unknown for a voter that reports no fault. */
+        private Node withoutLeader() {
+            boolean votes = role.equals("follows") || role.equals("no-leader");
+            return votes && detail == null ? new Node(name, role, null, numbers, null) : this;
+        }
     }
 
     /**
@@ -64,6 +70,7 @@ public final class ClusterMonitor {
     public record Nodes(List<Node> items, @Nullable String error, long readAt) {
         private static final Set<String> ABSENT =
                 Set.of("unreachable", "stopped", "waits-to-join", "not-a-member", "other-cluster");
+        private static final Set<String> DOWN = Set.of("unreachable", "stopped");
 
         /** Returns the number of nodes that are known to be unhealthy. Any viewer may see it. */
         public long unhealthy() {
@@ -72,28 +79,48 @@ public final class ClusterMonitor {
                     .count();
         }
 
+        /** Returns the number of nodes that do not respond or have stopped. Any viewer may see it. */
+        public long down() {
+            return items.stream().filter(node -> DOWN.contains(node.role())).count();
+        }
+
+        /** Returns whether no node serves clients, while enough of them respond to elect one. */
+        public boolean isElecting() {
+            return lacksLeader() && voters() > members() / 2;
+        }
+
         /**
          * Returns why no node serves clients. Empty if one does, or if no node has responded, which says nothing about
          * the cluster. It names no node, so that any viewer may see it.
          */
         public Optional<String> outage() {
-            int members = items.stream()
+            if (!lacksLeader()) {
+                return Optional.empty();
+            }
+            String why = isElecting()
+                    ? "No leader serves clients, although a majority of the nodes responds; an election may be running."
+                    : "The cluster has no majority, so it cannot elect a leader; start or reconnect the missing nodes.";
+            return Optional.of(why + " responding=" + voters() + " members=" + members());
+        }
+
+        private boolean lacksLeader() {
+            return members() > 0 && !hasLeader(items);
+        }
+
+        private int members() {
+            return items.stream()
                     .flatMap(node -> Stream.ofNullable(node.numbers()))
                     .mapToInt(Numbers::members)
                     .max()
                     .orElse(0);
-            if (members == 0 || items.stream().anyMatch(node -> node.role().equals("serves"))) {
-                return Optional.empty();
-            }
-            long voters = items.stream()
+        }
+
+        private long voters() {
+            return items.stream()
                     .filter(node -> !ABSENT.contains(node.role()))
                     .map(Node::name)
                     .distinct()
                     .count();
-            String why = voters > members / 2
-                    ? "No leader serves clients, although a majority of the nodes responds; an election may be running."
-                    : "The cluster has no majority, so it cannot elect a leader; start or reconnect the missing nodes.";
-            return Optional.of(why + " responding=" + voters + " members=" + members);
         }
     }
 
@@ -118,10 +145,20 @@ public final class ClusterMonitor {
     /** Reads the nodes on the calling thread. */
     public Nodes read() {
         try {
-            return new Nodes(source.get(), null, time.nanos());
+            List<Node> nodes = source.get();
+            return new Nodes(
+                    hasLeader(nodes)
+                            ? nodes
+                            : nodes.stream().map(Node::withoutLeader).toList(),
+                    null,
+                    time.nanos());
         } catch (RuntimeException e) {
             return new Nodes(List.of(), String.valueOf(e.getMessage()), time.nanos());
         }
+    }
+
+    private static boolean hasLeader(List<Node> nodes) {
+        return nodes.stream().anyMatch(node -> node.role().equals("serves"));
     }
 
     private synchronized void publish(Nodes nodes) {

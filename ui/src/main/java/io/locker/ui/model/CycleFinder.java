@@ -64,9 +64,7 @@ final class CycleFinder {
         List<Edge> path = new ArrayList<>();
         Map<String, Integer> depths = new HashMap<>(Map.of(start, 0));
         while (cycles.size() < MAX_CYCLES) {
-            String at = path.isEmpty()
-                    ? start
-                    : nodeOf.apply(path.get(path.size() - 1).to());
+            String at = path.isEmpty() ? start : nodeOf.apply(path.getLast().to());
             Deque<Edge> out = unfollowed.get(at);
             Edge next = out == null ? null : out.poll();
             if (next != null) {

@@ -31,7 +31,7 @@ public record Event(
     public enum Kind {
         GRANTED("granted"),
         /** A hold was released or has expired, or it was broken and the backend has not told that. */
-        ENDED("hold ended"),
+        ENDED("ended, cause unknown"),
         QUEUED("queued"),
         /** A waiter left the queue and does not hold the lock. */
         LEFT("left the queue"),

@@ -83,12 +83,12 @@ public record JobStatus(JobHistory history, Optional<ObservedLock.Holder> unreco
         if (state() == JobState.OVERDUE) {
             parts.add(history.whyOverdue(DurationText::of));
         } else if (state() == JobState.FAILED || state() == JobState.DIED) {
-            JobRun last = history.runs().get(0);
+            JobRun last = history.runs().getFirst();
             parts.add(failure(last) + " " + elapsed(view, endOf(last)) + " ago "
                     + JobRun.place(holder.apply(last.holder())));
         }
         if (!history.running().isEmpty()) {
-            JobStart oldest = history.running().get(0);
+            JobStart oldest = history.running().getFirst();
             parts.add("running for " + elapsed(view, before(oldest.age())) + " "
                     + JobRun.place(holder.apply(oldest.holder()))
                     + (oldest.liveness() == Liveness.UNKNOWN ? ", liveness unknown" : ""));

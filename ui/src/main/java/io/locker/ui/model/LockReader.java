@@ -193,7 +193,7 @@ final class LockReader {
         readAt = OptionalLong.of(time.nanos());
         long fitting = names.size() * BATCH_NANOS / Math.max(1, readAt.getAsLong() - start);
         if (fitting < names.size() || fitting > batch) {
-            batch = (int) Math.max(MIN_BATCH, Math.min(BATCH, fitting));
+            batch = Math.clamp(fitting, MIN_BATCH, BATCH);
         }
         Map<LockName, JobHistory> jobs = new JobReader(source::statusOf, source.hasClock())
                 .jobsIn(statuses.stream().map(LockStatus::info).toList());

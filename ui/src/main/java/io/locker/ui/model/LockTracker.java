@@ -90,7 +90,7 @@ final class LockTracker {
 
     private static Set<FencingToken> tokens(List<Holder> holders) {
         return holders.size() == 1
-                ? Set.of(holders.get(0).token())
+                ? Set.of(holders.getFirst().token())
                 : holders.stream().map(Holder::token).collect(Collectors.toSet());
     }
 

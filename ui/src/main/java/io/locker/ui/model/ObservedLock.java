@@ -6,6 +6,7 @@ import io.locker.api.LockName;
 import io.locker.election.LeaderAttachment;
 import io.locker.jobs.history.JobHistory;
 import io.locker.jobs.history.JobRecordKind;
+import io.locker.jobs.scheduling.JobOwnership;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -183,12 +184,24 @@ public record ObservedLock(
         return Optional.ofNullable(value).map(Value::job);
     }
 
-    /** Returns whether this lock only stores when a job starts, which listings omit. */
-    boolean storesSchedule() {
-        return value != null
-                && (JobRecordKind.TICKS.matches(name, value.text())
-                        || JobRecordKind.INTERVAL.matches(name, value.text())
-                        || (value.job() == null && JobRecordKind.SCHEDULE.matches(name, value.text())));
+    /**
+     * Returns whether this lock serves only the bookkeeping of a job, which listings omit. A history is not such a
+     * lock, because it stands for its job. A lock without a record is known by the purposes of its claims, so one that
+     * has no claims counts as internal too.
+     */
+    boolean isInternal() {
+        if (name.value().indexOf('~') < 0) {
+            return false;
+        }
+        if (value == null) {
+            return claimants()
+                    .map(Claimant::purpose)
+                    .allMatch(purpose ->
+                            JobRecordKind.isAnyWrittenBy(name, purpose) || JobOwnership.isClaimedBy(name, purpose));
+        }
+        return JobRecordKind.TICKS.matches(name, value.text())
+                || JobRecordKind.INTERVAL.matches(name, value.text())
+                || (value.job() == null && JobRecordKind.SCHEDULE.matches(name, value.text()));
     }
 
     boolean isIdle() {

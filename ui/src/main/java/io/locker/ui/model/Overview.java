@@ -42,7 +42,7 @@ public final class Overview {
         List<ObservedLock> quiet = new ArrayList<>();
         List<ObservedLock> histories = new ArrayList<>();
         for (ObservedLock lock : snapshot.locks()) {
-            if (!isVisible(lock.name()) || lock.storesSchedule()) {
+            if (!isVisible(lock.name()) || lock.isInternal()) {
                 continue;
             }
             if (lock.job().isPresent()) {

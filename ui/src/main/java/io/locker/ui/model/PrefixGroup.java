@@ -42,7 +42,7 @@ public record PrefixGroup(
     private static PrefixGroup group(String name, List<ObservedLock> locks) {
         return new PrefixGroup(
                 name,
-                locks.size() > 1 || !locks.get(0).name().value().equals(name),
+                locks.size() > 1 || !locks.getFirst().name().value().equals(name),
                 locks,
                 locks.stream().mapToInt(lock -> lock.blocked().size()).sum(),
                 locks.stream().flatMap(lock -> lock.longestWait().stream()).min(Comparator.naturalOrder()));

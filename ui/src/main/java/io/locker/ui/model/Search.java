@@ -59,10 +59,14 @@ public record Search(String text) {
                                 || member.shards().stream().anyMatch(this::matches));
     }
 
-    /** Returns whether the name of a job, its state, the reason for that, or the client of its last run matches. */
+    /**
+     * Returns whether the name of a job, its state, the reason for that, or the client of its last run matches. A job
+     * that needs attention also matches "failing", the word by which the page counts it.
+     */
     public boolean matches(JobStatus job, View view) {
         return matches(job.history().job().value())
                 || matches(job.label())
+                || (job.needsAttention() && matches("failing"))
                 || matches(job.detail(view, UnaryOperator.identity()))
                 || job.history().runs().stream().limit(1).anyMatch(run -> matches(run.holder()));
     }

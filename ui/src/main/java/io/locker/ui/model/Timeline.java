@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * The latest differences between reads. Thread-safe.
  *
  * <p>A hold that was broken elsewhere appears as broken on Kafka, on RabbitMQ and on the lock server's own page. Other
- * backends keep the reason only until the holder has read it, so there the hold may appear as ended, unless the holder
- * is frozen or dead.
+ * backends keep the reason only until the holder has read it, so there the cause of the end may be unknown, unless the
+ * holder is frozen or dead.
  */
 final class Timeline {
     static final int CAPACITY = 1_000;
@@ -85,7 +85,7 @@ final class Timeline {
     void addChanges(ObservedLock before, ObservedLock after, LockSource source) {
         if (after.job().isPresent()) {
             addRuns(before, after.job().get());
-        } else if (before.job().isEmpty() && !after.storesSchedule()) {
+        } else if (before.job().isEmpty() && !(before.isInternal() && after.isInternal())) {
             addHolds(before, after, source);
             if (!before.waiters().isEmpty() || !after.waiters().isEmpty()) {
                 addWaits(before, after);

@@ -58,7 +58,7 @@ record Columns<T>(Map<String, Comparator<T>> orders) {
     private static Optional<ObservedLock.Holder> holder(ObservedLock lock) {
         return lock.holders().isEmpty()
                 ? Optional.empty()
-                : Optional.of(lock.holders().get(0));
+                : Optional.of(lock.holders().getFirst());
     }
 
     /** A row without an age counts as the youngest. */

@@ -7,6 +7,7 @@ import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.ui.model.Blocker;
 import io.locker.ui.model.ClusterMonitor;
+import io.locker.ui.model.Event;
 import io.locker.ui.model.Grants;
 import io.locker.ui.model.Monitor;
 import io.locker.ui.model.ObservedLock;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -37,10 +39,26 @@ public final class UiApi {
     private final Monitor monitor;
     private final @Nullable ClusterMonitor cluster;
 
+    /** Tells this monitor from others that answer the same page, or is null if there are no others. */
+    private final @Nullable String observer;
+
     /** Creates the routes. The cluster is null unless the backend is the lock server. */
     public UiApi(Monitor monitor, @Nullable ClusterMonitor cluster) {
+        this(monitor, cluster, null);
+    }
+
+    private UiApi(Monitor monitor, @Nullable ClusterMonitor cluster, @Nullable String observer) {
         this.monitor = monitor;
         this.cluster = cluster;
+        this.observer = observer;
+    }
+
+    /**
+     * Creates the routes of a node of the lock server. The node that answers a page changes with the leader, so the
+     * page remembers what each one has told it.
+     */
+    public static UiApi ofNode(Monitor monitor, ClusterMonitor cluster) {
+        return new UiApi(monitor, cluster, UUID.randomUUID().toString());
     }
 
     /** Returns the response to an {@linkplain UiRequest#isForApi() API request}. */
@@ -77,7 +95,9 @@ public final class UiApi {
         ViewJson json = new ViewJson(view);
         Search search = new Search(query.text("q"));
         Optional<ClusterMonitor.Nodes> nodes = Optional.ofNullable(cluster).flatMap(ClusterMonitor::look);
-        JsonObject status = json.status(viewer, cluster != null, nodes).put("keepsObserving", monitor.keepsObserving());
+        JsonObject status = json.status(viewer, cluster != null, nodes)
+                .put("keepsObserving", monitor.keepsObserving())
+                .put("observer", observer);
         Listing out = new Listing(new JsonObject().put("status", status), query);
         return switch (route) {
             case "locks" -> locks(out, view, viewer);
@@ -88,10 +108,20 @@ public final class UiApi {
                 out.page(all.elections(), one -> search.matchesElection(one, view), Columns.none(), json::election);
             case "shards" -> out.page(all.shardGroups(), search::matches, Columns.none(), ViewJson::shardGroup);
             case "jobs" -> out.page(all.jobs(), job -> search.matches(job, view), Columns.JOBS, json::job);
-            case "timeline" -> out.page(view.events(), search::matches, Columns.none(), json::event);
+            case "timeline" -> out.page(eventsAfter(view, query), search::matches, Columns.none(), json::event);
             case "nodes" -> nodes(out.response(), view, viewer);
             default -> out.response();
         };
+    }
+
+    /** A page that remembers the timeline asks only for the events after the last one that it has. */
+    private static List<Event> eventsAfter(View view, Parameters query) {
+        String after = query.text("after");
+        if (!after.matches("[0-9]{0,18}")) {
+            throw RefusedException.badRequest("The parameter must be the id of an event. after=" + after);
+        }
+        long id = after.isEmpty() ? 0 : Long.parseLong(after);
+        return view.events().stream().filter(event -> event.when().id() > id).toList();
     }
 
     /** The history counts the waiters of all locks, so a viewer with limited rights does not get it. */
@@ -194,6 +224,10 @@ public final class UiApi {
                 .put("grants", lock.map(Grants::of).map(Grants::digest))
                 .put("mayBreak", viewer.breaking() == Viewer.Breaking.ON && viewer.mayBreak(name))
                 .put("job", job.findFirst())
+                .put(
+                        "election",
+                        lock.filter(known -> known.kind() == ObservedLock.Kind.ELECTION)
+                                .map(json::election))
                 .put("events", events.limit(DEFAULT_ITEMS).toList());
     }
 
@@ -259,7 +293,7 @@ public final class UiApi {
      */
     private Grants currentGrants(LockName name, Viewer viewer) {
         return viewer.mayBreak(name)
-                ? Grants.of(monitor.source().statusOf(List.of(name)).get(0).info())
+                ? Grants.of(monitor.source().statusOf(List.of(name)).getFirst().info())
                 : new Grants(List.of());
     }
 

@@ -33,6 +33,16 @@ public record UiResponse(int status, String type, String text) {
         return json(status, new JsonObject().put("error", code).put("message", message));
     }
 
+    /** Returns the refusal of a login. The advice is a sentence on where a valid token comes from. */
+    public static UiResponse loginRequired(String message, String advice) {
+        return json(
+                401,
+                new JsonObject()
+                        .put("error", "login-required")
+                        .put("message", message)
+                        .put("advice", advice));
+    }
+
     /** Returns the body. */
     public byte[] body() {
         return text.getBytes(StandardCharsets.UTF_8);

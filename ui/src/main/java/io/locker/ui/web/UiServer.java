@@ -127,7 +127,7 @@ public final class UiServer implements AutoCloseable {
     private UiResponse answer(HttpExchange exchange) throws IOException {
         Headers headers = exchange.getRequestHeaders();
         List<String> hosts = headers.getOrDefault("Host", List.of());
-        if (hosts.size() != 1 || !OriginCheck.isOwnHost(hosts.get(0), listen.getHostString())) {
+        if (hosts.size() != 1 || !OriginCheck.isOwnHost(hosts.getFirst(), listen.getHostString())) {
             return UiResponse.error(
                     403,
                     "forbidden",
@@ -146,12 +146,15 @@ public final class UiServer implements AutoCloseable {
         if (!request.isForApi()) {
             return PageFiles.answer(request);
         }
-        if (!OriginCheck.isOwnOrigin(hosts.get(0), headers.getFirst("Origin"), headers.getFirst("Sec-Fetch-Site"))) {
+        if (!OriginCheck.isOwnOrigin(
+                hosts.getFirst(), headers.getFirst("Origin"), headers.getFirst("Sec-Fetch-Site"))) {
             return UiResponse.error(403, "forbidden", "Cross-site requests are not allowed.");
         }
         String authorization = headers.getFirst("Authorization");
         if (authorization == null ? access.readsNeedToken() : !isToken(authorization)) {
-            return UiResponse.error(401, "login-required", "Log in with the token that locker ui printed at start-up.");
+            return UiResponse.loginRequired(
+                    "Log in with the token that locker ui printed at start-up.",
+                    "locker ui prints a new one at each start.");
         }
         Viewer.Breaking ifAllowed = authorization == null ? Viewer.Breaking.LOGIN : Viewer.Breaking.ON;
         return api.answer(request, new Operator(access.allowBreak() ? ifAllowed : Viewer.Breaking.OFF, source));

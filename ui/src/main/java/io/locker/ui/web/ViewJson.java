@@ -79,7 +79,11 @@ final class ViewJson {
     }
 
     private static JsonObject health(ClusterMonitor.Nodes nodes) {
-        return new JsonObject().put("count", nodes.items().size()).put("unhealthy", nodes.unhealthy());
+        return new JsonObject()
+                .put("count", nodes.items().size())
+                .put("unhealthy", nodes.unhealthy())
+                .put("down", nodes.down())
+                .put("electing", nodes.isElecting());
     }
 
     private JsonObject counts(Overview all) {
@@ -118,7 +122,11 @@ final class ViewJson {
         return waiting(json, "longestWaitMillis", lock.longestWait())
                 .put("inCycle", graph.isInCycle(lock.name()))
                 .put("leaderless", lock.leaderless().isPresent())
-                .put("value", Optional.ofNullable(lock.value()).map(this::value))
+                .put(
+                        "value",
+                        Optional.ofNullable(lock.value())
+                                .filter(value -> value.leader() == null)
+                                .map(this::value))
                 .put("readAgoMillis", view.ago(lock.readAt()));
     }
 

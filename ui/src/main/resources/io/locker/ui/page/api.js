@@ -4,6 +4,7 @@ const TOKEN_KEY = `locker-token ${location.pathname}`;
 const TIMEOUT_MILLIS = 15_000;
 
 let tokenRefused = false;
+let advice = '';
 
 /** A request that failed. Its status is 0 if no answer arrived. */
 export class ApiError extends Error {
@@ -29,6 +30,11 @@ export function hasToken() {
 /** Whether the last login has ended because the server refused its token. */
 export function wasTokenRefused() {
     return tokenRefused;
+}
+
+/** Returns a sentence on where a valid token comes from, which the server gave as it refused one, or nothing. */
+export function loginAdvice() {
+    return advice;
 }
 
 /** @param {string | null} token null to log out */
@@ -86,6 +92,7 @@ async function request(url, options) {
     if (response.status === 401 && token !== null && token === sessionStorage.getItem(TOKEN_KEY)) {
         setToken(null);
         tokenRefused = true;
+        advice = String(body?.advice ?? '');
     }
     throw new ApiError(response.status,
         String(body?.message ?? body?.detail ?? `The server refused the request. status=${response.status}`));

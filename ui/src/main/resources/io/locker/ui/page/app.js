@@ -6,7 +6,9 @@ import { askToBreak, cancelBreak, followLock } from './break-dialog.js';
 import { isOutdated } from './connection.js';
 import { byId, patch } from './dom.js';
 import { showHeader } from './header.js';
+import { placeholder } from './listing.js';
 import { askToLogIn, takeTokenFromUrl } from './login.js';
+import { bestKnown } from './memory.js';
 import { poller } from './poller.js';
 import { currentRoute, href, hrefWith } from './route.js';
 import { userString, userText } from './text.js';
@@ -28,6 +30,12 @@ const search = byId('search', HTMLInputElement);
 let status = null;
 let answeredAt = 0;
 let lateTimer = 0;
+/**
+ * Shows the last answer for the current view, whose ages grow while no other answer arrives.
+ *
+ * @type {(() => void) | null}
+ */
+let showContent = null;
 /** Identifies what the content shows: a view, and for one lock its name. */
 let subject = '';
 /** The view that the navigation marks. For one lock, only an answer tells. */
@@ -55,16 +63,21 @@ function show({ name, query, hadToken, answer, error }) {
         return 0;
     }
     const isRefused = error?.isRefusal ?? false;
-    status = error?.status === 401 ? null : answer?.status ?? status;
+    const known = answer && bestKnown(name, query, answer);
+    const shown = known?.answer;
+    status = error?.status === 401 ? null : known?.status ?? status;
     const view = VIEWS.get(name);
-    section = view?.section ? (answer ? view.section(answer) : section) : name;
+    section = view?.section ? (shown ? view.section(shown) : section) : name;
     answeredAt = answer ? performance.now() : answeredAt;
-    showConnection(error, false);
-    if (answer && name === 'lock') {
-        followLock(answer);
+    if (known) {
+        showContent = () => patch(content, shown ? view?.render(shown, query, performance.now() - known.at)
+            : placeholder('This view was not read while the last leader served.'));
+    } else if (isRefused) {
+        showContent = () => patch(content);
     }
-    if (answer || isRefused) {
-        patch(content, answer && view?.render(answer, query));
+    showConnection(error, false);
+    if (shown && name === 'lock') {
+        followLock(shown);
     }
     if (isRefused) {
         // Repeating the request would only fill the server's audit log.
@@ -84,6 +97,7 @@ function showConnection(error, isLate) {
     const connection = { status, error, isLate, silentMillis: performance.now() - answeredAt };
     showHeader(connection, section);
     showBanners(connection);
+    showContent?.();
     content.classList.toggle('stale', isOutdated(connection, section !== 'nodes'));
     clearTimeout(lateTimer);
     if (!error?.isRefusal) {
@@ -104,6 +118,7 @@ function navigate() {
         patch(title, lock === null ? view.title : userText(lock));
         patch(byId('subtitle', HTMLElement), view.subtitle);
         patch(content);
+        showContent = null;
         cancelBreak();
         document.title = `${lock === null ? view.title : userString(lock)} · Locker`;
         if (subject) {

@@ -1,6 +1,6 @@
 // Says when the content is old, incomplete or missing, and raises the alarms that concern every view.
 
-import { wasTokenRefused } from './api.js';
+import { loginAdvice, wasTokenRefused } from './api.js';
 import { byId, h, patch } from './dom.js';
 import { currentRoute, href } from './route.js';
 import { count, duration, number, userText } from './text.js';
@@ -14,11 +14,15 @@ import { count, duration, number, userText } from './text.js';
 /** If a pass over all names takes longer than this, the page is no longer live for every lock. */
 const SLOW_PASS_MILLIS = 5000;
 
+/** The banners that come and go while the page loads. They follow the content, so that they do not move it. */
+const PROGRESS = new Set(['resuming', 'checking', 'partial']);
+
 /** @param {Connection} connection */
 export function showBanners(connection) {
     const { status, error } = connection;
     const banners = [...ofConnection(connection), ...(status && !error ? ofStatus(status) : [])];
-    patch(byId('banners', HTMLElement), banners.map(element));
+    patch(byId('banners', HTMLElement), banners.filter(each => !PROGRESS.has(each.key)).map(element));
+    patch(byId('progress', HTMLElement), banners.filter(each => PROGRESS.has(each.key)).map(element));
     // The dialog covers the page, so it needs banners of its own.
     patch(byId('break-banners', HTMLElement), byId('break-dialog', HTMLDialogElement).open
         && ofConnection(connection).map(element));
@@ -67,8 +71,8 @@ function ofConnection({ status, error, isLate, silentMillis }) {
 function ofLogin() {
     const button = h('button.primary', { 'type': 'button', 'data-action': 'login' }, 'Log in');
     return wasTokenRefused()
-        ? banner('login', 'bad', 'The server refused the login token.', 'It is wrong, or no longer valid: ',
-            h('code', {}, 'locker ui'), ' prints a new one at each start.', button)
+        ? banner('login', 'bad', 'The server refused the login token.', 'It is wrong, or no longer valid. ',
+            loginAdvice(), button)
         : banner('login', 'info', 'This page requires a login.', button);
 }
 
@@ -99,8 +103,7 @@ function ofError(error, age) {
 function ofStatus({ state, scan, viewer, counts, nodes, hasQueues }) {
     const isLive = state === 'live';
     return [
-        !!nodes?.unhealthy && banner('nodes', 'bad',
-            `${number(nodes.unhealthy)} of ${count(nodes.count, 'node')} unhealthy.`,
+        !!(nodes?.unhealthy || nodes?.electing) && banner('nodes', 'bad', ofNodes(nodes),
             currentRoute().name !== 'nodes' && h('a', { href: href('nodes') }, 'Show the nodes')),
         isLive && scan.complete && [counts.cycles, counts.leaderless].includes(null) && banner('checking', 'warn',
             'Checking for cycles and elections without a leader.', 'Either must last 5 s to be shown.'),
@@ -122,4 +125,13 @@ function ofStatus({ state, scan, viewer, counts, nodes, hasQueues }) {
         viewer.restricted && banner('restricted', 'info', 'Access rules apply.',
             'The page shows only the locks that you may inspect.'),
     ].filter(each => each !== false);
+}
+
+/** @param {NonNullable<Status['nodes']>} nodes */
+function ofNodes({ count: total, unhealthy, down, electing }) {
+    const all = count(total, 'node');
+    if (!electing) {
+        return `${number(unhealthy)} of ${all} unhealthy.`;
+    }
+    return down ? `${number(down)} of ${all} down, and an election is under way.` : 'An election is under way.';
 }

@@ -10,10 +10,13 @@ import { count, number, userText } from './text.js';
 /** @typedef {{lock: Lock, grants: string}} Target a lock, and the server's digest of its grants */
 
 const NOTICE_MILLIS = 8000;
+/** How long a new question cannot be confirmed. It outlasts any double click. */
+const READING_MILLIS = 2000;
 const ASK_AGAIN = 'The holders have changed, so nothing was broken. Check the list, and confirm again.';
 
 const dialog = byId('break-dialog', HTMLDialogElement);
 const cancel = byId('break-cancel', HTMLElement);
+const submit = byId('break-submit', HTMLButtonElement);
 
 /** @type {Target | null} */
 let latest = null;
@@ -22,6 +25,7 @@ let asked = '';
 /** Whether the server has found other holds than those. The viewer is then asked about the next ones in the list. */
 let isOutdated = false;
 let noticeTimer = 0;
+let readingTimer = 0;
 
 /** @param {{status: Status, lock?: Lock | null, grants?: string | null}} answer about the lock that the page shows */
 export function followLock({ lock, grants }) {
@@ -30,6 +34,7 @@ export function followLock({ lock, grants }) {
         showHolders(latest.lock);
         if (isOutdated && asked !== identity(latest)) {
             askAbout(latest);
+            leaveTimeToRead();
         }
     }
 }
@@ -46,6 +51,7 @@ export async function askToBreak() {
     }
     askAbout(latest);
     showHolders(latest.lock);
+    submit.disabled = false;
     await runDialog('break', async () => {
         const first = latest?.lock.holders[0];
         if (!latest || !first) {
@@ -80,7 +86,17 @@ function identity({ lock, grants }) {
 /** Moves the focus, so that a key that is still down does not confirm again. */
 function askAgain() {
     cancel.focus();
+    leaveTimeToRead();
     return new Error(ASK_AGAIN);
+}
+
+/** A click that was meant for the previous question must not answer this one. */
+function leaveTimeToRead() {
+    submit.disabled = true;
+    clearTimeout(readingTimer);
+    readingTimer = setTimeout(() => {
+        submit.disabled = false;
+    }, READING_MILLIS);
 }
 
 /** @param {ApiError} error */

@@ -13,7 +13,7 @@
 
 /**
  * @param {Connection} connection
- * @returns {'refused' | 'disconnected' | 'stale' | 'connecting' | 'unavailable' | 'checking' | 'live'}
+ * @returns {'refused' | 'disconnected' | 'stale' | 'connecting' | 'electing' | 'unavailable' | 'checking' | 'live'}
  */
 export function stateOf({ status, error, isLate }) {
     if (error) {
@@ -24,6 +24,9 @@ export function stateOf({ status, error, isLate }) {
     }
     if (isLate) {
         return 'stale';
+    }
+    if (status.nodes?.electing) {
+        return 'electing';
     }
     if (status.state === 'unavailable') {
         return 'unavailable';

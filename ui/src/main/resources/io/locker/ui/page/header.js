@@ -12,6 +12,7 @@ import { count, number, userText } from './text.js';
 const STATES = {
     connecting: { label: 'Connecting', tone: 'neutral' },
     checking: { label: 'Checking', tone: 'warn' },
+    electing: { label: 'Electing a leader', tone: 'warn' },
     stale: { label: 'Stale', tone: 'bad' },
     live: { label: 'Live', tone: 'good' },
     unavailable: { label: 'Backend unavailable', tone: 'bad' },

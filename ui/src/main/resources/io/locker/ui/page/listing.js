@@ -7,7 +7,7 @@ import { number } from './text.js';
 /** @import { Child } from './dom.js' */
 /** @import { Listing, Status } from './types.js' */
 
-const PAGE_SIZE = 50;
+export const PAGE_SIZE = 50;
 
 /**
  * @template T

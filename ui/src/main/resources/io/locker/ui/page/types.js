@@ -15,9 +15,11 @@
  *     | 'shardGroups' | 'jobs' | 'failedJobs', number> & Record<'cycles' | 'selfWaits' | 'leaderless', number | null>}
  *     counts null if not known yet
  * @property {boolean} hasNodes
- * @property {{count: number, unhealthy: number} | null} [nodes] null if their health is not known
+ * @property {{count: number, unhealthy: number, down?: number, electing?: boolean} | null} [nodes] null if their
+ *     health is not known
  * @property {boolean} hasQueues
  * @property {boolean} keepsObserving
+ * @property {string | null} [observer] identifies the node that answers, if the lock server serves the page
  * @property {{user: string | null, restricted: boolean, breaking: 'off' | 'login' | 'on'}} viewer
  */
 
@@ -100,7 +102,7 @@
 
 /**
  * @typedef {{id: number, at: number, agoMillis: number, kind: string, lock: string | null, client: string | null,
- *     token: string | null, detail: string | null, label?: string}} LockEvent
+ *     token: string | null, detail: string | null, label?: string, observer?: string}} LockEvent
  */
 
 /**
@@ -117,7 +119,8 @@
  * @property {string} subtitle
  * @property {string} [search] what the search field matches, if the view has one
  * @property {(answer: T) => string} [section] the view that the navigation marks, if it is another one
- * @property {(answer: T, query: URLSearchParams) => import('./dom.js').Child} render
+ * @property {(answer: T, query: URLSearchParams, sinceMillis: number) => import('./dom.js').Child} render is also
+ *     given the time since the answer arrived
  */
 
 export {};

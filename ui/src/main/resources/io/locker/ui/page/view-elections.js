@@ -18,10 +18,18 @@ export const elections = {
 
 /** @param {Election} election */
 function electionCard(election) {
-    const { name, leader, value, transferTo, candidates, candidateCount, leaderlessMillis } = election;
+    const { name, leaderlessMillis } = election;
     const isLeaderless = leaderlessMillis !== null;
     const heading = h('h2', {}, row(lockLink(name), isLeaderless && badge('no leader', 'bad')));
-    return h(isLeaderless ? 'section.card.leaderless' : 'section.card', { 'data-key': name }, heading, facts([
+    return h(isLeaderless ? 'section.card.leaderless' : 'section.card', { 'data-key': name }, heading,
+        electionFacts(election));
+}
+
+/** @param {Election} election */
+export function electionFacts(election) {
+    const { leader, value, transferTo, candidates, candidateCount, leaderlessMillis } = election;
+    const isLeaderless = leaderlessMillis !== null;
+    return facts([
         ['Leader', leader ? candidate(leader) : badge('none', 'warn')],
         isLeaderless && ['Vacant for', elapsed(leaderlessMillis, election.leaderlessAtLeast)],
         leader && !isLeaderless && ['Leads for', elapsed(leader.heldMillis, leader.heldAtLeast)],
@@ -32,7 +40,7 @@ function electionCard(election) {
             ...candidates.map(waiter => h('div', {}, candidate(waiter))),
             more(candidateCount, candidates.length),
         ]],
-    ]));
+    ]);
 }
 
 /** @param {Claimant} claimant */

@@ -7,11 +7,15 @@ import {
 } from './parts.js';
 import { table } from './table.js';
 import { ago, count, userText } from './text.js';
+import { electionFacts } from './view-elections.js';
 import { jobState, runCard } from './view-jobs.js';
 import { eventTable } from './view-timeline.js';
 
-/** @import { Job, Lock, LockEvent, Status, View } from './types.js' */
-/** @typedef {{status: Status, lock: Lock | null, mayBreak: boolean, job: Job | null, events: LockEvent[]}} Answer */
+/** @import { Election, Job, Lock, LockEvent, Status, View } from './types.js' */
+/**
+ * @typedef {{status: Status, lock: Lock | null, mayBreak: boolean, job: Job | null, election?: Election | null,
+ *     events: LockEvent[]}} Answer
+ */
 
 /** Matches the value with which `--once-per` and `runOncePer` remember a success. */
 const SUCCESS_RECORD = /^locker run succeeded, started (\d+ ms before this|at \S+)$/;
@@ -21,21 +25,22 @@ export const lock = {
     title: 'Lock',
     subtitle: '',
     section: ({ job }) => (job ? 'jobs' : 'locks'),
-    render({ status, lock: shown, mayBreak, job, events }) {
+    render({ status, lock: shown, mayBreak, job, election, events }, _query, sinceMillis) {
         if (!shown) {
             return placeholder('This lock has not been read yet.');
         }
         const { value } = shown;
         const isSuccess = value && SUCCESS_RECORD.test(value.text);
         return [
-            summary(shown, job, mayBreak || status.viewer.breaking === 'login'),
+            summary(shown, job, mayBreak || status.viewer.breaking === 'login', shown.readAgoMillis + sinceMillis),
+            election && card('election', 'Election', electionFacts(election)),
             shown.holderCount > 0 && holders(shown),
             shown.waiterCount > 0 && queue(shown),
             isSuccess && !job && card('success', 'Last success', h('p.value', {}, `Ended ${ago(value.ageMillis)}`)),
             value && !isSuccess && card('value', ['Value ', note(`attached ${ago(value.ageMillis)}`)],
                 h('p.value', {}, h('code', {}, userText(value.text)), value.truncated && note(' (shortened)'))),
             job && runCard(job),
-            events.length > 0 && card('events', 'Observed', eventTable(events, false)),
+            events.length > 0 && card('events', 'Observed', eventTable(events, false, sinceMillis)),
         ];
     },
 };
@@ -44,13 +49,14 @@ export const lock = {
  * @param {Lock} shown
  * @param {Job | null} job its state replaces that of the lock, which is free between runs however they end
  * @param {boolean} offersBreak
+ * @param {number} ageMillis the time since the lock was read
  */
-function summary(shown, job, offersBreak) {
+function summary(shown, job, offersBreak, ageMillis) {
     const [first] = shown.holders;
     return h('div.summary', { 'data-key': 'summary' },
         row(job ? jobState(job) : first ? badge('held', 'info') : badge('free', 'good'),
             shown.waiterCount > 0 && badge(count(shown.waiterCount, 'waiter'), 'warn'),
-            lockBadges(shown), note(`Read ${shown.readAgoMillis < 2000 ? 'just now' : ago(shown.readAgoMillis)}`)),
+            lockBadges(shown), note(`Read ${ageMillis < 2000 ? 'just now' : ago(ageMillis)}`)),
         first && offersBreak && h('button.risky', { 'data-action': 'break' }, 'Break…'));
 }
 

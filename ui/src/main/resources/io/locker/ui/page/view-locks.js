@@ -1,7 +1,7 @@
 // All locks, the contended ones first, below the numbers that say whether anything is wrong.
 
 import { h } from './dom.js';
-import { listing } from './listing.js';
+import { empty, listing } from './listing.js';
 import {
     badge, bar, cycleBadge, elapsed, holdBadges, leaderlessBadge, lockBadges, lockLink, markedClient, mode, more, note,
     purpose, row,
@@ -30,6 +30,10 @@ export const locks = {
         const { status, history } = answer;
         const things = FILTERS.get(query.get('only') ?? '') ?? 'locks';
         const hint = !query.get('only') && 'A lock is listed while it has a holder, a waiter or a value.';
+        if (status.state === 'starting' && status.ageMillis === null) {
+            // The first read decides whether there is a chart, and so where the links are.
+            return empty(status, `No ${things}`, hint);
+        }
         return [
             tiles(status, query),
             history && history.waiters.length > 0 && status.hasQueues
@@ -67,11 +71,11 @@ function scope({ status, grouped, orderKnown, heldBy, awaitedBy }, query) {
  * @param {URLSearchParams} query
  */
 function tiles({ state, counts, scan, ageMillis, hasQueues }, query) {
-    const unknown = state !== 'unavailable' && hasQueues ? 'Checking' : '–';
+    const unknown = () => (state !== 'unavailable' && hasQueues ? h('small', {}, 'Checking') : '–');
     /** @type {(label: string, value: number | null, tone: string, link: {href: string}) => Element} */
     const tile = (label, value, tone, link) => h(`a.tile.${value ? tone : 'neutral'}`, link,
         h('span', {}, label), ' ',
-        h('strong', {}, ageMillis === null ? '–' : value === null ? unknown
+        h('strong', {}, ageMillis === null ? '–' : value === null ? unknown()
             : [number(value), !scan.complete && h('small', {}, ' so far')]));
     /** @param {number | null} value */
     const ofQueues = value => (hasQueues ? value : null);

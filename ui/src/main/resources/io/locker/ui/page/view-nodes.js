@@ -12,7 +12,7 @@ import { ago, number, userText } from './text.js';
 export const nodes = {
     title: 'Nodes',
     subtitle: 'The lock server. Lag is the number of log entries that a node is behind the leader.',
-    render({ known, ageMillis, error, items }) {
+    render({ known, ageMillis, error, items }, _query, sinceMillis) {
         if (items.length === 0) {
             return known ? placeholder('The nodes cannot be shown.', userText(error ?? ''))
                 : placeholder('Asking the nodes…');
@@ -27,7 +27,7 @@ export const nodes = {
                 ['Sessions', node => figure(node.sessions), 'short'],
                 ['Locks', node => figure(node.locks), 'short'],
             ]),
-            ageMillis !== null && h('p.muted', {}, `Read ${ago(ageMillis)}.`),
+            ageMillis !== null && h('p.muted', {}, `Read ${ago(ageMillis + sinceMillis)}.`),
         ];
     },
 };

@@ -25,17 +25,19 @@ export const timeline = {
     title: 'Timeline',
     subtitle: 'What changed between two reads, while the backend was observed. Short holds are missed.',
     search: 'events',
-    render: answer => listing(answer, 'events', null, items => eventTable(items, true)),
+    render: (answer, _query, sinceMillis) => (
+        listing(answer, 'events', null, items => eventTable(items, true, sinceMillis))),
 };
 
 /**
  * @param {LockEvent[]} events
  * @param {boolean} namesLocks false if the events are all about one lock
+ * @param {number} sinceMillis the time since the events arrived
  */
-export function eventTable(events, namesLocks) {
-    return table('Events', events, event => event.id, [
+export function eventTable(events, namesLocks, sinceMillis) {
+    return table('Events', events, event => `${event.observer ?? ''} ${event.id}`, [
         ['Time', event => row(h('time.elapsed', { title: dateAndTime(event.at) }, timeOfDay(event.at)),
-            note(ago(event.agoMillis))), 'medium'],
+            note(ago(event.agoMillis + sinceMillis))), 'medium'],
         ['Event', event => badge(event.label ?? event.kind, TONES[event.kind]), 'medium'],
         ['Subject', ({ lock, client, detail }) => (lock ?? detail) !== null && row(
             namesLocks && lock !== null && lockLink(lock),

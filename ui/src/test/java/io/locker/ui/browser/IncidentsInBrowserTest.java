@@ -82,6 +82,39 @@ final class IncidentsInBrowserTest extends BrowserTest {
         browser.awaitText("#notice", "ended 3 holds");
     }
 
+    @Test
+    void aDoubleClickDoesNotBreakTheNextHolder() throws Exception {
+        Hold first = page.client("alice").lock("job").acquire();
+        openBreakDialog("job");
+        browser.type("#break-reason", "hangs");
+        first.close();
+        Hold second = page.client("bob").lock("job").acquire();
+        browser.awaitExactly(LISTED, "bob");
+
+        // The second click follows the question at once, however slow the machine is.
+        String isBreaking = browser.evaluate("""
+                const form = document.getElementById('break-form');
+                const button = document.getElementById('break-submit');
+                return new Promise(resolve => {
+                    const question = new MutationObserver(() => {
+                        if (form.ariaBusy === 'false') {
+                            question.disconnect();
+                            button.click();
+                            resolve(form.ariaBusy);
+                        }
+                    });
+                    question.observe(form, { attributes: true });
+                    button.click();
+                });
+                """);
+
+        assertThat(isBreaking).isEqualTo("false");
+        browser.awaitText("#break-error", "The holders have changed, so nothing was broken.");
+        assertThat(page.client("bob").lock("job").inspect().holders()).hasSize(1);
+        browser.click("#break-submit");
+        assertThat(Await.loss(second).reason()).isEqualTo(Loss.Reason.BROKEN);
+    }
+
     private DistributedSemaphore pool(String client) {
         return page.client(client).semaphore("pool", 3);
     }
@@ -246,6 +279,7 @@ final class IncidentsInBrowserTest extends BrowserTest {
         search("jobs", "failed", NAMES, "report");
         search("jobs", "succeeded", NAMES, "backup");
         search("clients", "orders", "tbody strong", "alice");
+        search("jobs", "failing", NAMES, "report");
     }
 
     private void search(String view, String text, String selector, String found) {
@@ -261,6 +295,7 @@ final class IncidentsInBrowserTest extends BrowserTest {
     void aRefusedTokenInTheUrlIsReported() {
         browser.open(page.server().url() + "#token=wrong");
         browser.awaitText(".banner[data-key=login]", "The server refused the login token.");
+        browser.awaitText(".banner[data-key=login]", "locker ui prints a new one");
 
         browser.click(LOG_IN);
         browser.type("#login-token", page.server().token(), Keys.ENTER);

@@ -266,6 +266,7 @@ final class PageInBrowserTest extends BrowserTest {
         browser.awaitExactly("[data-label=Holds]", "report");
         open("#/jobs");
         browser.awaitExactly("tbody .badge", "failed", "running");
+        browser.awaitText(".banner[data-key=nodes]", "1 of 2 nodes unhealthy.");
         browser.click(NAMES);
         browser.awaitText("[data-key=runs]", "1 min 30 s");
         browser.click("#views a[href='#/nodes']");

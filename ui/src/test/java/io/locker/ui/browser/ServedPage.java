@@ -41,6 +41,9 @@ final class ServedPage implements AutoCloseable {
     /** Whether the backend has always more names, so that no pass over them ends. */
     volatile boolean isEndless;
 
+    /** Whether the reason for a break is gone by the next read, as on a store whose holder has read it. */
+    volatile boolean forgetsBreaks;
+
     volatile List<ClusterMonitor.Node> nodes = List.of(LEADER);
 
     private final String address = "memory:" + UUID.randomUUID();
@@ -152,7 +155,7 @@ final class ServedPage implements AutoCloseable {
 
         @Override
         public Optional<String> breakReason(LockName name, FencingToken token) {
-            return real.breakReason(name, token);
+            return forgetsBreaks ? Optional.empty() : real.breakReason(name, token);
         }
 
         @Override

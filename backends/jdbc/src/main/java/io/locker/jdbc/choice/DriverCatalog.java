@@ -76,7 +76,7 @@ record DriverCatalog(Connection connection, String qualifier, String table) {
         if (!qualifier.isEmpty() || schemas.isEmpty()) {
             return qualifier;
         }
-        return schemas.size() == 1 && isReachable() ? schemas.get(0) : connection.getSchema();
+        return schemas.size() == 1 && isReachable() ? schemas.getFirst() : connection.getSchema();
     }
 
     private boolean isReachable() throws SQLException {

@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +55,7 @@ public final class ConnectionPool implements ConnectionSource {
     private final LoginThrottle logins = new LoginThrottle();
     private final AbandonedConnections abandoned;
     private final Set<Loan> loans = ConcurrentHashMap.newKeySet();
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     /** The most recently used connection comes first, so that surplus ones expire. */
     @GuardedBy("mutex")
@@ -271,23 +270,17 @@ public final class ConnectionPool implements ConnectionSource {
     }
 
     private @Nullable IdleConnection takeIdle() {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             return idle.poll();
-        } finally {
-            mutex.unlock();
         }
     }
 
     private void putIdle(OwnConnection own) {
         long now = System.nanoTime();
         IdleConnection expired;
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             idle.push(new IdleConnection(own, now));
             expired = now - idle.getLast().since() < MAX_IDLE_NANOS ? null : idle.removeLast();
-        } finally {
-            mutex.unlock();
         }
         if (expired != null) {
             discard(expired.own());

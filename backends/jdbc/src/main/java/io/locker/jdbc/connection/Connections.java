@@ -43,7 +43,7 @@ public final class Connections {
     /** Returns at least one, because drivers treat zero as no limit. */
     public static int millisUntil(long deadline) {
         long millis = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-        return (int) Math.max(1, Math.min(millis, Integer.MAX_VALUE));
+        return Math.clamp(millis, 1, Integer.MAX_VALUE);
     }
 
     /** Returns whether the server did not respond in time. */

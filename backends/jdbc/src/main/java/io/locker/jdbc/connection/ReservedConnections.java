@@ -44,9 +44,9 @@ final class ReservedConnections implements ConnectionSource {
     private ReservedConnections(DataSourceConnections pool, List<BorrowedConnection> reserved, boolean listening) {
         this.pool = pool;
         slots = reserved.stream().map(Slot::new).toList();
-        listener = listening ? slots.get(0) : null;
+        listener = listening ? slots.getFirst() : null;
         requests = slots.get(listening ? 1 : 0);
-        heartbeats = slots.get(slots.size() - 1);
+        heartbeats = slots.getLast();
     }
 
     /**

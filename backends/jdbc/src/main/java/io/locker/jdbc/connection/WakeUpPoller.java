@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +36,7 @@ public abstract class WakeUpPoller {
     private final Map<String, WakeListener> listeners = new ConcurrentHashMap<>();
 
     /** Guards starting and stopping the thread, so that no session is left without one. */
-    private final ReentrantLock threadMutex = new ReentrantLock();
+    private final Object threadMutex = new Object();
 
     private volatile @Nullable Thread thread;
     private volatile @Nullable Runnable afterLastPoll;
@@ -67,8 +66,7 @@ public abstract class WakeUpPoller {
 
     /** Begins to deliver the wake-ups of a session. */
     public void listen(String session, WakeListener listener) {
-        threadMutex.lock();
-        try {
+        synchronized (threadMutex) {
             listeners.put(session, listener);
             afterLastPoll = null;
             if (thread == null) {
@@ -76,8 +74,6 @@ public abstract class WakeUpPoller {
                 thread = fresh;
                 fresh.start();
             }
-        } finally {
-            threadMutex.unlock();
         }
         signal();
     }
@@ -177,15 +173,12 @@ public abstract class WakeUpPoller {
         if (!closed && !listeners.isEmpty()) {
             return false;
         }
-        threadMutex.lock();
-        try {
+        synchronized (threadMutex) {
             boolean unused = closed || listeners.isEmpty();
             if (unused) {
                 thread = null;
             }
             return unused;
-        } finally {
-            threadMutex.unlock();
         }
     }
 }

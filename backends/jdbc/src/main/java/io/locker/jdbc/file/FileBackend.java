@@ -80,6 +80,11 @@ final class FileBackend implements StoreBackend, BatchingStore {
     }
 
     @Override
+    public boolean wasReached() {
+        return true;
+    }
+
+    @Override
     public LockRecord read(LockName name) {
         sessions.followFileIfIdle();
         // A single statement reads a consistent state, and needs no transaction.

@@ -10,7 +10,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
-import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -163,10 +162,9 @@ final class FileDatabase {
     private Connection connect() throws SQLException {
         SQLiteConfig config = new SQLiteConfig();
         config.resetOpenMode(SQLiteOpenMode.CREATE);
-        Properties settings = config.toProperties();
-        settings.setProperty("jdbc.get_generated_keys", "false"); // the driver of Spring Boot 3.2 has no setter for it
+        config.setGetGeneratedKeys(false);
         // Use a URI, so that no character of the path is mistaken for the start of parameters.
         String uri = "file:" + location.database().toUri().getRawPath();
-        return new JDBC4Connection("jdbc:sqlite:" + uri, uri, settings);
+        return new JDBC4Connection("jdbc:sqlite:" + uri, uri, config.toProperties());
     }
 }

@@ -84,7 +84,7 @@ final class FileRecordStore {
     LockRecord read(LockName name) throws SQLException {
         List<InboxEntry> inbox = new ArrayList<>(0);
         LockRecord found =
-                sql.all(row -> readRow(row, inbox), RECORD, name.value()).get(0);
+                sql.all(row -> readRow(row, inbox), RECORD, name.value()).getFirst();
         inbox.sort(IN_ORDER);
         return withInbox(found, inbox);
     }

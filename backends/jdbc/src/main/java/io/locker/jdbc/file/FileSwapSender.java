@@ -63,7 +63,7 @@ final class FileSwapSender implements GroupCommit.Sender<SwapRequest, SwapResult
 
     @Override
     public Map<Integer, SwapResult> sendBatch(List<SwapRequest> requests) {
-        return inTurn(requests.get(0), () -> write(requests));
+        return inTurn(requests.getFirst(), () -> write(requests));
     }
 
     private <T> T inTurn(SwapRequest first, Supplier<T> write) {

@@ -37,7 +37,7 @@ final class SessionFileLocks {
     @GuardedBy("OPENING")
     private static final Map<Object, SessionFileLocks> BY_FILE = new HashMap<>();
 
-    private static final ReentrantLock OPENING = new ReentrantLock();
+    private static final Object OPENING = new Object();
 
     private final FileChannel channel;
 
@@ -52,8 +52,7 @@ final class SessionFileLocks {
 
     /** Returns the locks of a file, which is created if it is missing. */
     static SessionFileLocks of(Path file) throws IOException {
-        OPENING.lock();
-        try {
+        synchronized (OPENING) {
             // Creating a file opens and closes it. Under this mutex, no thread can have locked it before.
             DataFileCreator.makeFile(file);
             Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
@@ -64,8 +63,6 @@ final class SessionFileLocks {
                 BY_FILE.put(identity, known);
             }
             return known;
-        } finally {
-            OPENING.unlock();
         }
     }
 

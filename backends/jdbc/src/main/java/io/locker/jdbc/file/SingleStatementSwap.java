@@ -65,7 +65,7 @@ final class SingleStatementSwap {
         List<LockRecord> rows = document == null
                 ? sql.all(SingleStatementSwap::removed, REMOVE, name, swap.expected())
                 : sql.all(row -> written(row, document), WRITE, name, swap.expected(), document);
-        return rows.isEmpty() ? null : new SwapResult(true, rows.get(0));
+        return rows.isEmpty() ? null : new SwapResult(true, rows.getFirst());
     }
 
     private static LockRecord written(ResultSet row, String document) throws SQLException {

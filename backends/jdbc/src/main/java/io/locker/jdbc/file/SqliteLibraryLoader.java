@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.ReentrantLock;
 import org.sqlite.SQLiteJDBCLoader;
 import org.sqlite.util.LibraryLoaderUtil;
 
@@ -23,7 +22,7 @@ final class SqliteLibraryLoader {
     private static final String PATH = "org.sqlite.lib.path";
     private static final String SCRATCH = "org.sqlite.tmpdir";
 
-    private static final ReentrantLock LOADING = new ReentrantLock();
+    private static final Object LOADING = new Object();
 
     @GuardedBy("LOADING")
     private static boolean loaded;
@@ -36,11 +35,8 @@ final class SqliteLibraryLoader {
      * @throws Exception whatever the driver throws if it cannot be loaded
      */
     static void load() throws Exception {
-        LOADING.lock();
-        try {
+        synchronized (LOADING) {
             loaded = loaded || loadCopy() || SQLiteJDBCLoader.initialize();
-        } finally {
-            LOADING.unlock();
         }
     }
 

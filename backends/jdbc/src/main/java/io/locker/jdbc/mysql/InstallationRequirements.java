@@ -60,6 +60,6 @@ final class InstallationRequirements {
                 "select lower(convert(? using utf8mb4)) like lower(convert(? using utf8mb4)) escape '|'",
                 database,
                 pattern.replace('\\', '|'));
-        return sender.ask(Purpose.REQUEST, like, row -> row.getBoolean(1)).get(0);
+        return sender.ask(Purpose.REQUEST, like, row -> row.getBoolean(1)).getFirst();
     }
 }

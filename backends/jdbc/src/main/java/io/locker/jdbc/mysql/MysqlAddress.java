@@ -7,6 +7,7 @@ import io.locker.internal.credentials.PasswordSource;
 import io.locker.internal.tls.TlsOptions;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
+import io.locker.jdbc.failover.FailoverPause;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
 import java.time.Duration;
@@ -34,6 +35,7 @@ final class MysqlAddress {
             "prefix",
             "lookAgain",
             "connections",
+            FailoverPause.PARAMETER,
             StoreKind.PARAMETER,
             "user",
             "password",
@@ -175,7 +177,8 @@ final class MysqlAddress {
                 uri.parameters().getOrDefault("prefix", defaults.prefix()),
                 uri.duration("lookAgain", TimeUnit.MILLISECONDS, Duration.ofMillis(1), Duration.ofHours(3))
                         .orElse(defaults.lookAgain()),
-                SqlTarget.parseConnections(uri, "connections"));
+                SqlTarget.parseConnections(uri, "connections"),
+                FailoverPause.limitOf(uri, FailoverPause.PARAMETER).orElse(null));
     }
 
     /** Returns the driver's name of the mode, or {@link #PREFERRED}, which the driver lacks. */

@@ -8,9 +8,11 @@ import static io.locker.jdbc.mysql.MysqlStatement.textList;
 import io.locker.api.LockName;
 import io.locker.internal.setup.UpgradableSchema;
 import io.locker.internal.store.BatchingStore;
+import io.locker.internal.store.PauseSeekingStore;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
+import io.locker.jdbc.failover.FailoverPause;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
 import io.locker.spi.LockRecord;
@@ -18,6 +20,7 @@ import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions;
 import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
+import io.locker.spi.TimeSource;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +43,7 @@ import java.util.Set;
  * <p>On MySQL and MariaDB, tables stand in for notifications, sequences and advisory locks. These servers have no
  * notifications, no common form of sequences, and no advisory locks that end with a transaction.
  */
-final class MysqlBackend implements StoreBackend, BatchingStore, UpgradableSchema {
+final class MysqlBackend implements StoreBackend, BatchingStore, PauseSeekingStore, UpgradableSchema {
     private static final Set<Capability> CAN = Set.of(
             Capability.FENCED,
             Capability.FIFO,
@@ -54,17 +57,23 @@ final class MysqlBackend implements StoreBackend, BatchingStore, UpgradableSchem
     private final MysqlSwapSender swaps;
     private final MysqlBatchWriter batches;
     private final MysqlWakeUpPoller poller;
-    private final MysqlSessionStore sessions;
+    private final FailoverPause pause;
+    private final StoreSessions sessions;
     private final Capabilities capabilities;
 
-    private MysqlBackend(MysqlRequestSender sender, MysqlSchema schema, Capabilities capabilities) {
+    private MysqlBackend(MysqlRequestSender sender, MysqlSchema schema, ServerSettings server, MysqlOptions options) {
         this.sender = sender;
         this.schema = schema;
-        this.capabilities = capabilities;
-        swaps = new MysqlSwapSender(sender, schema, capabilities.maxDocument());
+        capabilities = new Capabilities(CAN, options.lookAgain(), server.maxDocument());
+        pause = new FailoverPause(
+                new MysqlServerRecord(sender, schema, server),
+                options.maxGrantPause(),
+                sender.requestTimeout(),
+                TimeSource.system());
+        swaps = new MysqlSwapSender(sender, schema, capabilities.maxDocument(), pause);
         batches = new MysqlBatchWriter(sender, schema, swaps, this::readAll);
         poller = new MysqlWakeUpPoller(sender, schema, capabilities.lookAgain(), name -> readAll(List.of(name)));
-        sessions = new MysqlSessionStore(sender, schema, poller);
+        sessions = pause.watch(new MysqlSessionStore(sender, schema, poller, pause));
     }
 
     /** Checks the server and installs the schema, so that the caller learns of a problem at once. */
@@ -83,8 +92,7 @@ final class MysqlBackend implements StoreBackend, BatchingStore, UpgradableSchem
             server.requireOnlyWriter();
             MysqlSchema schema = new MysqlSchema(sender, options.prefix(), policy);
             schema.prepare();
-            backend =
-                    new MysqlBackend(sender, schema, new Capabilities(CAN, options.lookAgain(), server.maxDocument()));
+            backend = new MysqlBackend(sender, schema, server, options);
             return backend;
         } catch (SQLException e) {
             throw sender.errors().failed(e, false);
@@ -98,6 +106,11 @@ final class MysqlBackend implements StoreBackend, BatchingStore, UpgradableSchem
     @Override
     public Capabilities capabilities() {
         return capabilities;
+    }
+
+    @Override
+    public boolean wasReached() {
+        return true;
     }
 
     @Override
@@ -118,7 +131,7 @@ final class MysqlBackend implements StoreBackend, BatchingStore, UpgradableSchem
         for (int i = 0; i < names.size(); i++) {
             poller.observe(names.get(i), records.get(i), sentAt);
         }
-        return records;
+        return records.stream().map(pause::mark).toList();
     }
 
     @Override
@@ -132,13 +145,13 @@ final class MysqlBackend implements StoreBackend, BatchingStore, UpgradableSchem
         LockRecord record = RecordRow.records(rows, null).get(0);
         poller.observe(name, record, sentAt);
         poller.noteContention(name, true);
-        return record;
+        return pause.mark(record);
     }
 
     @Override
     public SwapResult compareAndSet(Swap swap) {
         long sentAt = System.nanoTime();
-        SwapResult result = schema.repairing(() -> swaps.compareAndSet(swap));
+        SwapResult result = pause.swap(swap, () -> schema.repairing(() -> swaps.compareAndSet(swap)), this::read);
         observe(swap, result, sentAt);
         return result;
     }
@@ -151,8 +164,8 @@ final class MysqlBackend implements StoreBackend, BatchingStore, UpgradableSchem
     @Override
     public List<Outcome> writeAll(List<Write> writes) {
         long sentAt = System.nanoTime();
-        List<Outcome> outcomes =
-                batches.writeAll(writes.stream().map(Write::swap).toList());
+        List<Outcome> outcomes = pause.writeAll(
+                writes, () -> batches.writeAll(writes.stream().map(Write::swap).toList()));
         for (int i = 0; i < writes.size(); i++) {
             SwapResult result = outcomes.get(i).result();
             if (result != null) {
@@ -160,6 +173,11 @@ final class MysqlBackend implements StoreBackend, BatchingStore, UpgradableSchem
             }
         }
         return outcomes;
+    }
+
+    @Override
+    public void lookForPause() {
+        pause.look();
     }
 
     private void observe(Swap swap, SwapResult result, long sentAt) {

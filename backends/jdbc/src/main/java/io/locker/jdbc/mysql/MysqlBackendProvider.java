@@ -84,13 +84,14 @@ public final class MysqlBackendProvider implements SqlStoreProvider {
     public StoreBackend openStore(SqlTarget target, Policy policy) {
         MysqlOptions options =
                 MysqlOptions.defaults().withPrefix(target.prefix()).withConnections(target.connections());
+        options = target.maxGrantPause().map(options::withMaxGrantPause).orElse(options);
         return MysqlBackend.open(
                 pool(target), options, target.shown(), target.request().requestTimeout(), policy);
     }
 
     @Override
     public void examineStore(SqlTarget target, Checkup checkup) {
-        MysqlExaminer.examine(target, checkup);
+        MysqlExaminer.examine(target, target.maxGrantPause().orElse(null), checkup);
     }
 
     static ConnectionPool pool(SqlTarget target) {

@@ -23,6 +23,7 @@ final class MysqlErrors implements RequestRunner.Errors {
     static final int NO_SUCH_DATABASE = 1049;
     static final int DUPLICATE_KEY = 1062;
     static final int NO_SUCH_THREAD = 1094;
+    static final int UNKNOWN_VARIABLE = 1193;
     static final int LOCK_WAIT = 1205;
     static final int DEADLOCK = 1213;
     static final int READ_ONLY = 1290;
@@ -30,6 +31,7 @@ final class MysqlErrors implements RequestRunner.Errors {
     static final int NO_SUCH_PROCEDURE = 1305;
     static final int EXECUTE_DENIED = 1370;
     static final int IN_TRANSACTION = 1568;
+    static final int OUT_OF_RANGE = 1690;
 
     /** The state of an error that Locker raises itself, with a complete message, about a server that it cannot use. */
     static final String UNSUPPORTED = "LK100";
@@ -52,6 +54,7 @@ final class MysqlErrors implements RequestRunner.Errors {
     private static final String USER_LIMIT =
             "The user has reached a limit on its connections or statements; raise the limits of its account.";
 
+    private static final String OTHER_SERVER = "The request has reached another MySQL server than the last one.";
     private static final String NO_SPACE = "The MySQL server is out of disk space; free some space and try again.";
 
     /** Other errors after which the request is certainly rolled back. */
@@ -67,6 +70,8 @@ final class MysqlErrors implements RequestRunner.Errors {
                     1129,
                     "The MySQL server has blocked this machine after too many broken handshakes; have an administrator"
                             + " run mysqladmin flush-hosts."),
+            Map.entry(UNKNOWN_VARIABLE, OTHER_SERVER),
+            Map.entry(OUT_OF_RANGE, OTHER_SERVER),
             Map.entry(1203, USER_LIMIT),
             Map.entry(LOCK_WAIT, BLOCKED),
             Map.entry(DEADLOCK, "The request timed out after repeated conflicts with other transactions."),

@@ -3,6 +3,7 @@ package io.locker.jdbc.mysql;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.credentials.PasswordSource;
 import io.locker.internal.hosts.SilentHosts;
+import io.locker.internal.store.PauseReport;
 import io.locker.internal.tls.CertificateExaminer;
 import io.locker.jdbc.choice.SqlStoreProvider;
 import io.locker.jdbc.choice.SqlTarget;
@@ -22,8 +23,10 @@ import java.io.InputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Examines the server for {@code locker doctor}. It creates no table, and changes no row.
@@ -67,7 +70,7 @@ final class MysqlExaminer {
             if (StoreKind.selectsPortable(request.uri())) {
                 SqlStoreProvider.of("jdbc").examineStore(target, checkup);
             } else {
-                examine(target, checkup);
+                examine(target, address.options().maxGrantPause(), checkup);
             }
             checkup.reportEncryption(((MysqlConnector) target.opener()).wasEncrypted());
             // The logins that follow reset the count of aborted connections, for which a server blocks a client.
@@ -81,14 +84,14 @@ final class MysqlExaminer {
         }
     }
 
-    static void examine(SqlTarget target, Checkup checkup) {
+    static void examine(SqlTarget target, @Nullable Duration maxGrantPause, Checkup checkup) {
         MysqlRequestSender sender = new MysqlRequestSender(
                 MysqlBackendProvider.pool(target),
                 new MysqlErrors(target.shown()),
                 target.request().requestTimeout());
         try {
             if (sender.survey(target.prefix()).examine(StoreKind.NATIVE, checkup)) {
-                new MysqlExaminer(sender, checkup).examineServer(target.prefix());
+                new MysqlExaminer(sender, checkup).examineServer(target.prefix(), maxGrantPause);
             }
         } finally {
             sender.close();
@@ -111,10 +114,18 @@ final class MysqlExaminer {
                         .array());
     }
 
-    private void examineServer(String prefix) {
+    private String consequenceOfLoss(@Nullable Duration maxGrantPause) {
+        return MysqlServerRecord.waitsForReplica(sender)
+                ? " Commits wait for one replica, so grants do not pause; promote only the most advanced replica."
+                : PauseReport.consequence(maxGrantPause);
+    }
+
+    private void examineServer(String prefix, @Nullable Duration maxGrantPause) {
         checkup.claim(Question.RESTART);
         MysqlServerChecks server = new MysqlServerChecks(
-                query -> sender.ask(Purpose.REQUEST, MysqlStatement.of(query), ServerQueries::texts), checkup);
+                query -> sender.ask(Purpose.REQUEST, MysqlStatement.of(query), ServerQueries::texts),
+                consequenceOfLoss(maxGrantPause),
+                checkup);
         checkup.sound(Check.CONNECTION, "A writable server accepts the login.");
         boolean isMariaDb = server.isMariaDb();
         checkup.version(isMariaDb ? "MariaDB" : "MySQL", server.variable("version"), isMariaDb ? "10.6" : "8.0.29");
@@ -126,6 +137,6 @@ final class MysqlExaminer {
 
     private Instant serverTime() {
         return Instant.ofEpochMilli(
-                sender.ask(Purpose.REQUEST, TIME, row -> row.getLong(1)).get(0) / 1_000);
+                sender.ask(Purpose.REQUEST, TIME, row -> row.getLong(1)).getFirst() / 1_000);
     }
 }

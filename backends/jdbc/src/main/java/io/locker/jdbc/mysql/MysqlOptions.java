@@ -4,11 +4,14 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.DataSourceStrategy;
+import io.locker.jdbc.failover.FailoverPause;
 import io.locker.spi.StoreBackend;
 import io.locker.start.Startup;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Objects;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The options for opening a MySQL or MariaDB backend on the application's {@link DataSource}. Instances are immutable.
@@ -39,8 +42,13 @@ import javax.sql.DataSource;
  * @param prefix the prefix of table and procedure names; each prefix has a separate set of locks
  * @param lookAgain how often a waiter reads its lock, in case a wake-up was lost
  * @param connections the maximum number of Locker's own connections for requests
+ * @param maxGrantPause the longest pause of grants after a failover; null for no limit
  */
-public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
+public record MysqlOptions(
+        String prefix,
+        Duration lookAgain,
+        int connections,
+        @Nullable Duration maxGrantPause) {
     private static final MysqlOptions DEFAULTS =
             new MysqlOptions("locker", Duration.ofMillis(500), ConnectionSource.DEFAULT_CONNECTIONS);
 
@@ -50,9 +58,11 @@ public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
      * @param prefix the prefix of table and procedure names
      * @param lookAgain the polling interval
      * @param connections the maximum number of connections for requests
+     * @param maxGrantPause the longest pause of grants, or null
      * @throws IllegalArgumentException if a component is out of range
      */
     public MysqlOptions {
+        FailoverPause.checkLimit(maxGrantPause);
         // Table names are case-sensitive on some systems, and procedure names never are.
         if (!prefix.matches("[a-z][a-z0-9_]{0,49}")) {
             throw new IllegalArgumentException("A prefix must start with a letter, and have at most 50 lower-case"
@@ -66,6 +76,17 @@ public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
             throw new IllegalArgumentException(
                     "The number of connections must be between 1 and 100. connections=" + connections);
         }
+    }
+
+    /**
+     * Creates options that do not limit the pause of grants.
+     *
+     * @param prefix the prefix of table and procedure names
+     * @param lookAgain the polling interval
+     * @param connections the maximum number of connections for requests
+     */
+    public MysqlOptions(String prefix, Duration lookAgain, int connections) {
+        this(prefix, lookAgain, connections, null);
     }
 
     /**
@@ -84,7 +105,7 @@ public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
      * @return a modified copy
      */
     public MysqlOptions withPrefix(String prefix) {
-        return new MysqlOptions(prefix, lookAgain, connections);
+        return new MysqlOptions(prefix, lookAgain, connections, maxGrantPause);
     }
 
     /**
@@ -94,7 +115,7 @@ public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
      * @return a modified copy
      */
     public MysqlOptions withLookAgain(Duration lookAgain) {
-        return new MysqlOptions(prefix, lookAgain, connections);
+        return new MysqlOptions(prefix, lookAgain, connections, maxGrantPause);
     }
 
     /**
@@ -104,7 +125,17 @@ public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
      * @return a modified copy
      */
     public MysqlOptions withConnections(int connections) {
-        return new MysqlOptions(prefix, lookAgain, connections);
+        return new MysqlOptions(prefix, lookAgain, connections, maxGrantPause);
+    }
+
+    /**
+     * Limits the pause of grants that follows a failover which may have lost commits.
+     *
+     * @param maxGrantPause the longest pause that this client observes; zero for none
+     * @return a modified copy
+     */
+    public MysqlOptions withMaxGrantPause(Duration maxGrantPause) {
+        return new MysqlOptions(prefix, lookAgain, connections, Objects.requireNonNull(maxGrantPause, "maxGrantPause"));
     }
 
     /**

@@ -101,7 +101,7 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
                         Purpose.REQUEST,
                         MysqlStatement.of("select cast(database() as binary)"),
                         row -> MysqlStatement.text(row, 1))
-                .get(0);
+                .getFirst();
         if (database.isEmpty()) {
             throw unsupported("The connection has no current database; name one in the URL.");
         }
@@ -312,6 +312,21 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
                 policy.quietPeriod().toSeconds());
     }
 
+    /**
+     * Returns whether a restore has just replaced the inbox, which comes first in a dump and has no marker. The locks
+     * still have theirs then, unlike in tables that are new or were emptied.
+     */
+    boolean isInboxBeingRestored() {
+        String created = "(select create_time from information_schema.tables"
+                + " where table_schema = convert(? using utf8mb4) and table_name = '" + prefix + "_%s')";
+        return hasRow(
+                "select 1 from " + name("lock") + " where name = '' and " + created.formatted("inbox") + " > greatest("
+                        + created.formatted("wake") + ", now() - interval ? second)",
+                database,
+                database,
+                policy.quietPeriod().toSeconds());
+    }
+
     /** A table that a restore has just dropped looks like one that has long been missing, but only for a moment. */
     private boolean changesSoon() {
         String before = tableFingerprint();
@@ -364,7 +379,7 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
                         + " where table_schema = convert(? using utf8mb4)",
                 database);
         return sender.ask(Purpose.REQUEST, query, row -> MysqlStatement.text(row, 1))
-                .get(0);
+                .getFirst();
     }
 
     /** Returns entries such as {@code table locker_lock}. Drivers would log the error about a missing table. */
@@ -387,9 +402,9 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
         }
         List<Integer> versions = sender.ask(
                 Purpose.REQUEST, MysqlStatement.of("select version from " + name("schema")), row -> row.getInt(1));
-        if (!versions.isEmpty() && versions.get(0) != VERSION) {
+        if (!versions.isEmpty() && versions.getFirst() != VERSION) {
             throw unsupported("Another version of Locker created the tables; use that version, or another prefix."
-                    + " prefix=" + prefix + " version=" + versions.get(0) + " supported=" + VERSION);
+                    + " prefix=" + prefix + " version=" + versions.getFirst() + " supported=" + VERSION);
         }
         return !versions.isEmpty();
     }
@@ -444,7 +459,7 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
     private void execute(String sql) {
         MysqlStatement statement = MysqlStatement.of(sql.replace("@database@", qualifier));
         try {
-            if (sql.startsWith("create table if not exists @database@" + prefix + "_" + TABLES.get(0))) {
+            if (sql.startsWith("create table if not exists @database@" + prefix + "_" + TABLES.getFirst())) {
                 createFirstTable(statement);
             } else {
                 sender.ask(Purpose.REQUEST, statement, row -> 0);

@@ -5,6 +5,8 @@ import static io.locker.jdbc.mysql.MysqlStatement.call;
 import io.locker.api.LockException;
 import io.locker.internal.concurrent.Throttle;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
+import io.locker.jdbc.failover.ServerConditions;
+import io.locker.jdbc.failover.ServerRecordStore;
 import io.locker.spi.StoreSessions;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -25,13 +27,16 @@ final class MysqlSessionStore implements StoreSessions {
     private final MysqlRequestSender sender;
     private final MysqlSchema schema;
     private final MysqlWakeUpPoller poller;
+    private final ServerConditions conditions;
     private final Throttle warnings = new Throttle();
     private volatile boolean hasClosedSession;
 
     /** One heartbeat in ten seconds also removes expired sessions that nobody asks about. */
     private final Throttle sweeps = new Throttle(Duration.ofSeconds(10));
 
-    MysqlSessionStore(MysqlRequestSender sender, MysqlSchema schema, MysqlWakeUpPoller poller) {
+    MysqlSessionStore(
+            MysqlRequestSender sender, MysqlSchema schema, MysqlWakeUpPoller poller, ServerConditions conditions) {
+        this.conditions = conditions;
         this.sender = sender;
         this.schema = schema;
         this.poller = poller;
@@ -47,7 +52,7 @@ final class MysqlSessionStore implements StoreSessions {
                 schema.name("open"),
                 session.id(),
                 TimeUnit.MICROSECONDS.convert(session.timeToLive()),
-                session.holder());
+                ServerRecordStore.holderOf(session));
         try {
             schema.repairing(() -> sender.change(Purpose.SESSION, open, row -> true));
         } catch (LockException e) {
@@ -67,7 +72,8 @@ final class MysqlSessionStore implements StoreSessions {
     @Override
     public boolean beat(String session, Duration timeout) {
         poller.noteHeartbeat(session);
-        MysqlStatement beat = call(schema.name("beat"), session, sweeps.tryAcquire(System.nanoTime()));
+        MysqlStatement beat = call(schema.name("beat"), session, sweeps.tryAcquire(System.nanoTime()))
+                .requiring(conditions.ofHeartbeat());
         try {
             boolean alive = schema.repairing(() -> sender.beat(beat, row -> row.getBoolean(1), timeout))
                     .get(0);

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,19 @@ final class MysqlStatement {
                 "call " + procedure + "(" + placeholders(values.length + 1) + ")",
                 Arrays.<@Nullable Object>asList(values),
                 true);
+    }
+
+    /**
+     * Returns this call with a last argument that overflows unless the condition holds, before the procedure starts.
+     */
+    MysqlStatement requiring(Optional<String> condition) {
+        int last = sql.lastIndexOf('?');
+        return condition
+                .map(test -> new MysqlStatement(
+                        sql.substring(0, last) + "0 * exp(if(" + test + ", 0, 1000)) + " + sql.substring(last),
+                        values,
+                        takesTimeout))
+                .orElse(this);
     }
 
     static String placeholders(int count) {

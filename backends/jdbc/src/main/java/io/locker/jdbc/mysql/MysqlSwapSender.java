@@ -8,6 +8,7 @@ import io.locker.api.LockException;
 import io.locker.internal.store.GroupCommit;
 import io.locker.jdbc.connection.Row;
 import io.locker.jdbc.connection.SwapRequest;
+import io.locker.jdbc.failover.ServerConditions;
 import io.locker.spi.LockRecord;
 import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
@@ -17,7 +18,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /**
  * Sends swaps. Those that concern no other client share transactions, or take a short form, if the database has the
@@ -44,10 +47,12 @@ final class MysqlSwapSender implements GroupCommit.Sender<SwapRequest, SwapResul
 
     private final MysqlRequestSender sender;
     private final MysqlSchema schema;
+    private final ServerConditions conditions;
     private final GroupCommit<SwapRequest, SwapResult> batches;
 
     /** Creates a sender for a server whose packets have room for {@code maxDocument} characters. */
-    MysqlSwapSender(MysqlRequestSender sender, MysqlSchema schema, int maxDocument) {
+    MysqlSwapSender(MysqlRequestSender sender, MysqlSchema schema, int maxDocument, ServerConditions conditions) {
+        this.conditions = conditions;
         this.sender = sender;
         this.schema = schema;
         int characters = Math.min(maxDocument / 2, LARGEST_BATCH_CHARACTERS);
@@ -94,12 +99,13 @@ final class MysqlSwapSender implements GroupCommit.Sender<SwapRequest, SwapResul
     public SwapResult sendAlone(SwapRequest request) {
         Swap swap = request.swap();
         boolean createsOrRemoves = (swap.expected() == 0) != (swap.document() == null);
+        Optional<String> condition = conditions.ofSwaps(Stream.of(swap));
         List<RecordRow> rows = List.of();
         if (createsOrRemoves && fitsBatch(swap)) {
-            rows = callOptional(uncontended(swap), RecordRow::read, request.deadline());
+            rows = callOptional(uncontended(swap).requiring(condition), RecordRow::read, request.deadline());
         }
         if (rows.isEmpty()) {
-            rows = sender.change(general(swap), RecordRow::read, request.deadline());
+            rows = sender.change(general(swap).requiring(condition), RecordRow::read, request.deadline());
         }
         boolean applied = rows.get(0).startsAppliedSwap();
         return new SwapResult(
@@ -141,7 +147,8 @@ final class MysqlSwapSender implements GroupCommit.Sender<SwapRequest, SwapResul
                     .append(document);
         }
         List<Map<Integer, SwapResult>> rows = callOptional(
-                call(schema.name("swap_batch"), names.toString(), swaps.toString()),
+                call(schema.name("swap_batch"), names.toString(), swaps.toString())
+                        .requiring(conditions.ofSwaps(requests.stream().map(SwapRequest::swap))),
                 row -> results(requests, MysqlStatement.text(row, 1), row.getLong(2)),
                 requests.get(0).deadline());
         return rows.isEmpty() ? Map.of() : rows.get(0);

@@ -107,7 +107,7 @@ final class MysqlWakeUpPoller extends WakeUpPoller {
         if (waitsAtServer(now)) {
             return SHORTEST_PAUSE;
         }
-        return isActive(now) ? Math.max(SHORTEST_PAUSE, Math.min(WAITER_PAUSE, (now - changedAt) / 4)) : INACTIVE_PAUSE;
+        return isActive(now) ? Math.clamp((now - changedAt) / 4, SHORTEST_PAUSE, WAITER_PAUSE) : INACTIVE_PAUSE;
     }
 
     /** A short uncontended hold causes no query. */
@@ -131,7 +131,7 @@ final class MysqlWakeUpPoller extends WakeUpPoller {
             return;
         }
         List<WakeUp> fresh =
-                waitsAtServer(now) ? table.await(ids.get(0), Math.max(0, now - changedAt)) : table.read(ids);
+                waitsAtServer(now) ? table.await(ids.getFirst(), Math.max(0, now - changedAt)) : table.read(ids);
         fresh.forEach(this::deliver);
         table.trim();
     }

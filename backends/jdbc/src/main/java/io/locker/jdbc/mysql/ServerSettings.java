@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The server variables that decide whether Locker can use a server.
@@ -28,6 +29,11 @@ final class ServerSettings {
 
     static Map.Entry<String, String> read(ResultSet row) throws SQLException {
         return Map.entry(row.getString(1), Objects.requireNonNullElse(row.getString(2), ""));
+    }
+
+    /** Returns the names of the variables that this server has. */
+    Set<String> names() {
+        return Set.copyOf(variables.keySet());
     }
 
     /** Refuses a replica, and a cluster whose nodes do not share row locks. */

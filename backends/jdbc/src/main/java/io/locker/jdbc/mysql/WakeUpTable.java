@@ -115,9 +115,9 @@ final class WakeUpTable {
         List<RecordRow> sorted = parts.stream()
                 .sorted(Comparator.comparingInt(RecordRow::kind).thenComparingLong(RecordRow::number))
                 .toList();
-        return sorted.isEmpty() || sorted.get(0).number() == 0
+        return sorted.isEmpty() || sorted.getFirst().number() == 0
                 ? null
-                : RecordRow.records(sorted, null).get(0);
+                : RecordRow.records(sorted, null).getFirst();
     }
 
     /** Removes the delivered rows, if there are enough of them. */

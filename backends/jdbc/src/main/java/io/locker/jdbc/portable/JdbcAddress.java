@@ -62,7 +62,7 @@ final class JdbcAddress implements ConnectionOpener {
     JdbcAddress(OpenRequest request, boolean mayCreate) {
         this.request = request;
         uri = request.uri();
-        uri.allowOnly(Set.of(USER, PREFIX, STORE, CONNECTIONS, StorePassword.PARAMETER));
+        uri.allowOnly(Set.of(USER, PREFIX, STORE, CONNECTIONS, SqlTarget.MAX_GRANT_PAUSE, StorePassword.PARAMETER));
         if (RESENDS.matcher(uri.rest()).find()) {
             throw new IllegalArgumentException("AUTO_RECONNECT and AUTO_SERVER let H2's driver repeat a write; remove"
                     + " them, and share the database through an H2 server. address=" + uri);

@@ -3,6 +3,7 @@ package io.locker.jdbc.portable;
 import io.locker.internal.sql.SqlFailure;
 import io.locker.internal.sql.SqlProduct;
 import io.locker.internal.store.BulkWriteStore;
+import io.locker.internal.work.InterruptSwitch;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.SchemaRepair;
@@ -34,7 +35,7 @@ import java.util.UUID;
  * <p>On PostgreSQL, MySQL and MariaDB, {@link PrimaryQuery} detects a replica. Elsewhere, reads share their connections
  * with writes, which a replica refuses. A proxy that splits the statements of a connection is not detected.
  */
-final class SqlStore extends AbstractVersionedStore implements BulkWriteStore {
+final class SqlStore extends AbstractVersionedStore implements BulkWriteStore, InterruptSwitch.Store {
     /** Covers the tick of a server's system clock. */
     private static final Duration CLOCK_RESOLUTION = Duration.ofMillis(20);
 
@@ -112,6 +113,11 @@ final class SqlStore extends AbstractVersionedStore implements BulkWriteStore {
         List<Item> found = send(
                 attempt, (statements, seconds) -> safeguards.get(statements, statement(sql, seconds, 0, key), key));
         return found.stream().findFirst();
+    }
+
+    @Override
+    public boolean isClosedByInterrupt() {
+        return database.closedByInterrupt();
     }
 
     @Override

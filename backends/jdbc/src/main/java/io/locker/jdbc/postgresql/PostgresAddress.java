@@ -5,6 +5,7 @@ import io.locker.internal.credentials.PasswordSource;
 import io.locker.internal.text.BooleanText;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
+import io.locker.jdbc.failover.FailoverPause;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
 import java.net.URLEncoder;
@@ -51,6 +52,7 @@ record PostgresAddress(
             LOOK_AGAIN,
             LISTEN,
             CONNECTIONS,
+            FailoverPause.PARAMETER,
             StoreKind.PARAMETER,
             PasswordSource.PARAMETER,
             "host",
@@ -138,6 +140,9 @@ record PostgresAddress(
         }
         options = uri.duration(LOOK_AGAIN, TimeUnit.MILLISECONDS, Duration.ofMillis(1), Duration.ofHours(3))
                 .map(options::withLookAgain)
+                .orElse(options);
+        options = FailoverPause.limitOf(uri, FailoverPause.PARAMETER)
+                .map(options::withMaxGrantPause)
                 .orElse(options);
         String listen = parameters.getOrDefault(LISTEN, "true");
         return options.withListening(BooleanText.parse(listen)

@@ -3,12 +3,14 @@ package io.locker.jdbc.postgresql;
 import io.locker.api.LockName;
 import io.locker.internal.setup.UpgradableSchema;
 import io.locker.internal.store.BatchingStore;
+import io.locker.internal.store.PauseSeekingStore;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.choice.StoreName;
 import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.jdbc.connection.SwapRequest;
+import io.locker.jdbc.failover.FailoverPause;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
 import io.locker.spi.LockRecord;
@@ -16,6 +18,7 @@ import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions;
 import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
+import io.locker.spi.TimeSource;
 import io.locker.spi.UncontendedRelease;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -24,7 +27,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Locks in a PostgreSQL database, for any number of processes on any machines. */
-final class PostgresBackend implements StoreBackend, BatchingStore, UpgradableSchema {
+final class PostgresBackend implements StoreBackend, BatchingStore, PauseSeekingStore, UpgradableSchema {
 
     /*
      * Every request is one call of a function in the database, so that it is one round trip and one transaction;
@@ -48,6 +51,8 @@ final class PostgresBackend implements StoreBackend, BatchingStore, UpgradableSc
     private final PostgresWakeUps watch;
     private final PostgresSessionStore sessions;
     private final PostgresRecovery recovery;
+    private final FailoverPause pause;
+    private final StoreSessions watchedSessions;
     private final Capabilities capabilities;
 
     private PostgresBackend(
@@ -60,12 +65,18 @@ final class PostgresBackend implements StoreBackend, BatchingStore, UpgradableSc
         this.calls = calls;
         PostgresWakeKey key = new PostgresWakeKey();
         PostgresEpoch epoch = new PostgresEpoch(calls, schema);
-        store = new PostgresRecordStore(calls, schema, optionalFunctions, key);
+        recovery = new PostgresRecovery(tables, epoch, policy);
+        pause = new FailoverPause(
+                new PostgresServerRecord(calls, options.schema(), recovery),
+                options.maxGrantPause(),
+                calls.requestTimeout(),
+                TimeSource.system());
+        store = new PostgresRecordStore(calls, schema, optionalFunctions, key, pause);
         watch = new PostgresWakeUps(calls, key, epoch);
         boolean woken = options.listening() && watch.start();
         this.tables = tables;
-        recovery = new PostgresRecovery(tables, epoch, policy);
-        sessions = new PostgresSessionStore(calls, schema, watch, recovery, key);
+        sessions = new PostgresSessionStore(calls, schema, watch, recovery, pause);
+        watchedSessions = pause.watch(sessions);
         Set<Capability> can = EnumSet.complementOf(EnumSet.copyOf(UNSUPPORTED));
         if (!woken) {
             can.remove(Capability.PUSH);
@@ -131,29 +142,44 @@ final class PostgresBackend implements StoreBackend, BatchingStore, UpgradableSc
     }
 
     @Override
+    public boolean wasReached() {
+        return true;
+    }
+
+    @Override
     public LockRecord read(LockName name) {
-        return recovery.record(() -> store.read(name));
+        return pause.mark(recovery.record(() -> store.read(name)));
     }
 
     @Override
     public List<LockRecord> readAll(List<LockName> names) {
-        return recovery.records(() -> store.readAll(names));
+        return recovery.records(() -> store.readAll(names)).stream()
+                .map(pause::mark)
+                .toList();
     }
 
     @Override
     public LockRecord post(LockName name, List<String> requests, Set<String> wake) {
-        return recovery.record(() -> store.post(name, requests, wake));
+        return pause.mark(recovery.record(() -> store.post(name, requests, wake)));
     }
 
     @Override
     public SwapResult compareAndSet(Swap swap) {
-        return recovery.swap(() -> store.compareAndSet(swap, true));
+        return swap(swap, true);
     }
 
     @Override
     public SwapResult release(UncontendedRelease release) {
-        boolean flush = mustFlush(release);
-        return recovery.swap(() -> store.compareAndSet(release.swap(), flush));
+        return swap(release.swap(), mustFlush(release));
+    }
+
+    private SwapResult swap(Swap swap, boolean flush) {
+        return pause.swap(swap, () -> recovery.swap(() -> store.compareAndSet(swap, flush)), this::read);
+    }
+
+    @Override
+    public void lookForPause() {
+        pause.look();
     }
 
     @Override
@@ -167,7 +193,8 @@ final class PostgresBackend implements StoreBackend, BatchingStore, UpgradableSc
         List<SwapRequest> requests = writes.stream()
                 .map(write -> new SwapRequest(write.swap(), mustFlush(write.release()), deadline))
                 .toList();
-        return Outcome.byPosition(recovery.swaps(() -> store.writeAll(requests)), writes.size());
+        return pause.writeAll(
+                writes, () -> Outcome.byPosition(recovery.swaps(() -> store.writeAll(requests)), writes.size()));
     }
 
     private boolean mustFlush(@Nullable UncontendedRelease release) {
@@ -202,7 +229,7 @@ final class PostgresBackend implements StoreBackend, BatchingStore, UpgradableSc
 
     @Override
     public StoreSessions sessions() {
-        return sessions;
+        return watchedSessions;
     }
 
     @Override

@@ -101,6 +101,7 @@ public final class PostgresBackendProvider implements SqlStoreProvider {
     }
 
     private static PostgresOptions options(SqlTarget target) {
-        return PostgresOptions.defaults().withSchema(target.prefix());
+        PostgresOptions options = PostgresOptions.defaults().withSchema(target.prefix());
+        return target.maxGrantPause().map(options::withMaxGrantPause).orElse(options);
     }
 }

@@ -65,7 +65,7 @@ final class PostgresEpoch {
             LOG.log(
                     Level.WARNING,
                     "The database was restored or lost its data, so Locker raised the epoch to keep fencing tokens"
-                            + " increasing. highestRevision=" + floor + " epoch=" + raised.get(0));
+                            + " increasing. highestRevision=" + floor + " epoch=" + raised.getFirst());
         }
     }
 }

@@ -2,6 +2,7 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.internal.credentials.PasswordSource;
 import io.locker.internal.hosts.SilentHosts;
+import io.locker.internal.store.PauseReport;
 import io.locker.internal.tls.CertificateExaminer;
 import io.locker.internal.tls.UnenforcedTls;
 import io.locker.jdbc.choice.SqlStoreProvider;
@@ -175,7 +176,7 @@ final class PostgresExaminer {
         }
         checkup.clock(this::serverTime, Guarantee.LINEARIZABLE);
         if (!isReadOnly) {
-            server.examineReplication(tables.publications());
+            server.examineReplication(tables.publications(), PauseReport.consequence(options.maxGrantPause()));
             if (mayUseTables && !checkup.isReplica()) {
                 examineCopy();
             }
@@ -282,7 +283,7 @@ final class PostgresExaminer {
     private Instant serverTime() {
         return Instant.ofEpochMilli(
                 Long.parseLong(texts("select (extract(epoch from clock_timestamp()) * 1000)::bigint")
-                        .get(0)));
+                        .getFirst()));
     }
 
     /** Returns the first column of each row, with an empty text for null. */

@@ -4,10 +4,12 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.DataSourceStrategy;
+import io.locker.jdbc.failover.FailoverPause;
 import io.locker.spi.StoreBackend;
 import io.locker.start.Startup;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +26,13 @@ import org.jspecify.annotations.Nullable;
  * @param lookAgain the maximum interval at which a waiter polls; null for half a second if wake-ups are delivered, and
  *     100 ms otherwise
  * @param listening whether to keep one connection for {@code LISTEN}, which wakes waiters at once
+ * @param maxGrantPause the longest pause of grants after a failover; null for no limit
  */
-public record PostgresOptions(String schema, @Nullable Duration lookAgain, boolean listening) {
+public record PostgresOptions(
+        String schema,
+        @Nullable Duration lookAgain,
+        boolean listening,
+        @Nullable Duration maxGrantPause) {
     private static final PostgresOptions DEFAULTS = new PostgresOptions("locker", null, true);
 
     /**
@@ -34,10 +41,12 @@ public record PostgresOptions(String schema, @Nullable Duration lookAgain, boole
      * @param schema the schema of the tables
      * @param lookAgain the maximum polling interval, or null for the default
      * @param listening whether to keep a connection for {@code LISTEN}
+     * @param maxGrantPause the longest pause of grants, or null
      * @throws IllegalArgumentException if the schema is not a plain SQL name, or the interval is less than a
      *     millisecond
      */
     public PostgresOptions {
+        FailoverPause.checkLimit(maxGrantPause);
         if (!schema.matches("[A-Za-z_][A-Za-z0-9_]{0,62}")) {
             throw new IllegalArgumentException(
                     "A schema name must have 1 to 63 letters, digits and underscores, and must not start with a digit."
@@ -47,6 +56,17 @@ public record PostgresOptions(String schema, @Nullable Duration lookAgain, boole
             throw new IllegalArgumentException(
                     "The polling interval must be at least one millisecond. lookAgain=" + lookAgain);
         }
+    }
+
+    /**
+     * Creates options that do not limit the pause of grants.
+     *
+     * @param schema the schema of the tables
+     * @param lookAgain the maximum polling interval, or null for the default
+     * @param listening whether to keep a connection for {@code LISTEN}
+     */
+    public PostgresOptions(String schema, @Nullable Duration lookAgain, boolean listening) {
+        this(schema, lookAgain, listening, null);
     }
 
     /**
@@ -65,7 +85,7 @@ public record PostgresOptions(String schema, @Nullable Duration lookAgain, boole
      * @return a modified copy
      */
     public PostgresOptions withSchema(String schema) {
-        return new PostgresOptions(schema, lookAgain, listening);
+        return new PostgresOptions(schema, lookAgain, listening, maxGrantPause);
     }
 
     /**
@@ -75,7 +95,7 @@ public record PostgresOptions(String schema, @Nullable Duration lookAgain, boole
      * @return a modified copy
      */
     public PostgresOptions withLookAgain(Duration lookAgain) {
-        return new PostgresOptions(schema, lookAgain, listening);
+        return new PostgresOptions(schema, lookAgain, listening, maxGrantPause);
     }
 
     /**
@@ -85,7 +105,18 @@ public record PostgresOptions(String schema, @Nullable Duration lookAgain, boole
      * @return a modified copy
      */
     public PostgresOptions withListening(boolean listening) {
-        return new PostgresOptions(schema, lookAgain, listening);
+        return new PostgresOptions(schema, lookAgain, listening, maxGrantPause);
+    }
+
+    /**
+     * Limits the pause of grants that follows a failover which may have lost commits.
+     *
+     * @param maxGrantPause the longest pause that this client observes; zero for none
+     * @return a modified copy
+     */
+    public PostgresOptions withMaxGrantPause(Duration maxGrantPause) {
+        return new PostgresOptions(
+                schema, lookAgain, listening, Objects.requireNonNull(maxGrantPause, "maxGrantPause"));
     }
 
     /**

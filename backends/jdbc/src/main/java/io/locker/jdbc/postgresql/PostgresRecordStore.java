@@ -6,6 +6,7 @@ import io.locker.internal.text.Digests;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.Row;
 import io.locker.jdbc.connection.SwapRequest;
+import io.locker.jdbc.failover.ServerConditions;
 import io.locker.jdbc.postgresql.PostgresRequestSender.Request;
 import io.locker.jdbc.product.PostgresSafeguards;
 import io.locker.spi.DocumentCache;
@@ -71,6 +72,7 @@ final class PostgresRecordStore implements GroupCommit.Sender<SwapRequest, SwapR
     private final DocumentCache documents;
     private final boolean optionalFunctions;
     private final PostgresWakeKey wakeKey;
+    private final ServerConditions conditions;
     private final GroupCommit<SwapRequest, SwapResult> batches;
     private final UncontendedSwapSender uncontended;
     private final PostgresStandbyAck standbyAck = new PostgresStandbyAck();
@@ -88,13 +90,18 @@ final class PostgresRecordStore implements GroupCommit.Sender<SwapRequest, SwapR
     private final String names;
 
     PostgresRecordStore(
-            PostgresRequestSender calls, String schema, boolean optionalFunctions, PostgresWakeKey wakeKey) {
+            PostgresRequestSender calls,
+            String schema,
+            boolean optionalFunctions,
+            PostgresWakeKey wakeKey,
+            ServerConditions conditions) {
+        this.conditions = conditions;
         this.wakeKey = wakeKey;
         this.calls = calls;
         this.optionalFunctions = optionalFunctions;
         documents =
                 new DocumentCache(Digests::sha256, optionalFunctions ? SHORTEST_CACHED_DOCUMENT : Integer.MAX_VALUE);
-        uncontended = new UncontendedSwapSender(calls, schema, optionalFunctions);
+        uncontended = new UncontendedSwapSender(calls, schema, optionalFunctions, conditions);
         Duration longestWait = Duration.ofMillis(BATCH_LOCK_TIMEOUT_MILLIS);
         batches = new GroupCommit<>(
                 this,
@@ -237,7 +244,7 @@ final class PostgresRecordStore implements GroupCommit.Sender<SwapRequest, SwapR
         KnownDocument.Splice splice = known == null ? null : known.spliceFor(wanted);
         String name = wanted.name().value();
         String key = wake.isEmpty() ? null : wakeKey.get();
-        String statement = key == null ? swapSpliced : swapSigned;
+        String statement = conditional(key == null ? swapSpliced : swapSigned, Stream.of(wanted));
         return (sql, lockTimeoutMillis) -> {
             List<@Nullable Object> values = new ArrayList<>();
             Collections.addAll(values, referringTo(known, standbyAck.known(wanted.name()), lockTimeoutMillis));
@@ -300,12 +307,13 @@ final class PostgresRecordStore implements GroupCommit.Sender<SwapRequest, SwapR
     @Override
     public Map<Integer, SwapResult> sendBatch(List<SwapRequest> requests) {
         Object[] values = batchParameters(requests);
+        String statement = conditional(swapBatch, requests.stream().map(SwapRequest::swap));
         Row<Map.Entry<Integer, SwapResult>> answer = row -> {
             int position = row.getInt(11) - 1;
             return Map.entry(position, result(row, requests.get(position).swap()));
         };
         Request<List<Map.Entry<Integer, SwapResult>>> batch =
-                (sql, lockTimeoutMillis) -> sql.all(answer, swapBatch, values);
+                (sql, lockTimeoutMillis) -> sql.all(answer, statement, values);
         Map<Integer, SwapResult> results = new HashMap<>();
         calls.change(batch, batch, requests.get(0).deadline())
                 .forEach(row -> results.put(row.getKey(), row.getValue()));
@@ -342,7 +350,7 @@ final class PostgresRecordStore implements GroupCommit.Sender<SwapRequest, SwapR
         Swap wanted = request.swap();
         return (sql, lockTimeoutMillis) -> sql.one(
                 row -> result(row, wanted),
-                request.flush() ? swap : swapWithoutFlush,
+                conditional(request.flush() ? swap : swapWithoutFlush, Stream.of(wanted)),
                 standbyAck.known(wanted.name()),
                 lockTimeoutMillis,
                 wanted.name().value(),
@@ -352,6 +360,10 @@ final class PostgresRecordStore implements GroupCommit.Sender<SwapRequest, SwapR
                 wanted.taken().all(),
                 wake.toArray(NOBODY),
                 lockTimeoutMillis);
+    }
+
+    private String conditional(String statement, Stream<Swap> swaps) {
+        return PostgresServerRecord.requiring(conditions.ofSwaps(swaps), statement);
     }
 
     /** Checks for a read-only transaction, because a swap that changes nothing would not fail on a standby. */

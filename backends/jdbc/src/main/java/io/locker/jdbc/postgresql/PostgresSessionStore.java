@@ -5,6 +5,8 @@ import io.locker.api.LockName;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.concurrent.Throttle;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
+import io.locker.jdbc.failover.ServerConditions;
+import io.locker.jdbc.failover.ServerRecordStore;
 import io.locker.jdbc.product.PostgresSafeguards;
 import io.locker.spi.StoreSessions;
 import io.locker.spi.UncontendedRelease;
@@ -38,6 +40,8 @@ final class PostgresSessionStore implements StoreSessions {
     private final PostgresWakeUps watch;
     private final PostgresRecovery recovery;
     private final PostgresWakeKey key;
+    private final ServerConditions conditions;
+    private final String renew;
     private final String open;
     private final String beat;
     private final String beatAndCheck;
@@ -59,14 +63,15 @@ final class PostgresSessionStore implements StoreSessions {
             String schema,
             PostgresWakeUps watch,
             PostgresRecovery recovery,
-            PostgresWakeKey key) {
-        this.key = key;
+            ServerConditions conditions) {
+        key = watch.key();
+        this.conditions = conditions;
         this.recovery = recovery;
         this.calls = calls;
         this.watch = watch;
         open = "select " + schema + ".locker_open(?, ?, ?, ?, ?), " + PostgresWakeKey.column(schema) + ", "
                 + PostgresSafeguards.REPLICATED_AND_WARNED;
-        String renew = "select " + schema + ".locker_beat(?, ?, ?)";
+        renew = "select " + schema + ".locker_beat(?, ?, ?)";
         beat = renew + ", " + PostgresSafeguards.REPLICATED_AND_WARNED;
         beatAndCheck = renew + ", case when set_config('lock_timeout', '50ms', true) is not null then"
                 + " array(select u.name from unnest(?::text[], ?::text[]) u (name, marker), " + schema
@@ -99,7 +104,7 @@ final class PostgresSessionStore implements StoreSessions {
                     open,
                     session.id(),
                     session.timeToLive().toMillis(),
-                    session.holder(),
+                    ServerRecordStore.holderOf(session),
                     watch.channel(),
                     lockTimeoutMillis)));
         } finally {
@@ -191,7 +196,7 @@ final class PostgresSessionStore implements StoreSessions {
             try {
                 BeatResult result = sql.one(
                         BeatResult::read,
-                        beatAndCheck,
+                        conditional(beatAndCheck),
                         session,
                         sweep,
                         lockTimeoutMillis,
@@ -207,7 +212,11 @@ final class PostgresSessionStore implements StoreSessions {
                 }
             }
         }
-        return sql.one(row -> row.getBoolean(1), beat, session, sweep, lockTimeoutMillis);
+        return sql.one(row -> row.getBoolean(1), conditional(beat), session, sweep, lockTimeoutMillis);
+    }
+
+    private String conditional(String heartbeat) {
+        return PostgresServerRecord.requiring(conditions.ofHeartbeat(), renew) + heartbeat.substring(renew.length());
     }
 
     private static String[] names(List<UncontendedRelease> releases) {

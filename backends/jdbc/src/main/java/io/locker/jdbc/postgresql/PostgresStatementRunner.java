@@ -99,7 +99,7 @@ final class PostgresStatementRunner {
         if (rows.size() != 1) {
             throw new SQLException("The query did not return exactly one row. rows=" + rows.size());
         }
-        return rows.get(0);
+        return rows.getFirst();
     }
 
     private static <T> List<T> rows(PreparedStatement statement, Row<T> row) throws SQLException {

@@ -94,6 +94,11 @@ final class PostgresWakeUps {
         }
     }
 
+    /** Returns the key that signs the records in wake-ups. */
+    PostgresWakeKey key() {
+        return key;
+    }
+
     /** Starts listening, and returns whether notifications reach this client. */
     boolean start() {
         return calls.usesProgramsConnections() ? TransactionShield.call(this::probeAndStart) : probeAndStart();

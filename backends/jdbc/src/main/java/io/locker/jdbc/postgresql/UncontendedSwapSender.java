@@ -1,6 +1,7 @@
 package io.locker.jdbc.postgresql;
 
 import io.locker.jdbc.connection.SwapRequest;
+import io.locker.jdbc.failover.ServerConditions;
 import io.locker.jdbc.postgresql.PostgresRequestSender.Request;
 import io.locker.jdbc.product.PostgresSafeguards;
 import io.locker.spi.LockRecord;
@@ -10,6 +11,7 @@ import io.locker.spi.SwapResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Sends the swaps that take a free lock, or free it again, through the cheaper {@code locker_swap_uncontended}.
@@ -31,10 +33,13 @@ final class UncontendedSwapSender {
     private static final int FIELDS_BEFORE_INBOX = 5;
 
     private final PostgresRequestSender calls;
+    private final ServerConditions conditions;
     private final String statement;
     private volatile boolean usable;
 
-    UncontendedSwapSender(PostgresRequestSender calls, String schema, boolean hasFunction) {
+    UncontendedSwapSender(
+            PostgresRequestSender calls, String schema, boolean hasFunction, ServerConditions conditions) {
+        this.conditions = conditions;
         this.calls = calls;
         statement = "select " + schema + ".locker_swap_uncontended(?, ?, ?, ?, ?, ?), " + PostgresSafeguards.REPLICATED;
         usable = hasFunction;
@@ -52,7 +57,7 @@ final class UncontendedSwapSender {
         }
         Request<String[]> call = (sql, lockTimeoutMillis) -> sql.one(
                 row -> PostgresStatementRunner.texts(row, 1),
-                statement,
+                PostgresServerRecord.requiring(conditions.ofSwaps(Stream.of(swap)), statement),
                 swap.name().value(),
                 swap.expected(),
                 swap.document(),

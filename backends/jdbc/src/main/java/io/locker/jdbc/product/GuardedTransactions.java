@@ -53,7 +53,7 @@ record GuardedTransactions(ServerQueries queries, Checkup checkup) {
                         "An open transaction keeps a row of locker_guard, and later holders of that lock cannot pass"
                                 + " the guard until it ends.",
                         row,
-                        "select pg_terminate_backend(" + row.get(0) + ")");
+                        "select pg_terminate_backend(" + row.getFirst() + ")");
             }
         } catch (NotPermittedException | BackendUnavailableException e) {
             reportUnlisted(e);
@@ -70,7 +70,7 @@ record GuardedTransactions(ServerQueries queries, Checkup checkup) {
                         "An open transaction has changed rows in the database of locker_guard; if it is guarded,"
                                 + " later holders of its lock cannot pass the guard until it ends.",
                         row,
-                        "kill " + row.get(0));
+                        "kill " + row.getFirst());
             }
         } catch (NotPermittedException | BackendUnavailableException e) {
             reportUnlisted(e);

@@ -71,7 +71,7 @@ final class MysqlLimits {
             if (ofAccount > 0) {
                 new ConnectionLimit("MAX_USER_CONNECTIONS", number(row.get(2)), ofAccount).examine(checkup);
             }
-            long ofServer = number(row.get(0));
+            long ofServer = number(row.getFirst());
             if (ofServer > 0) {
                 for (List<String> status : queries.rows("show global status like 'Threads_connected'")) {
                     new ConnectionLimit("max_connections", number(status.get(1)), ofServer).examine(checkup);

@@ -10,7 +10,9 @@ public final class MysqlSafeguards {
     public static final String VARIABLES = """
             show global variables where variable_name in ('read_only', 'innodb_read_only', 'max_allowed_packet',
               'wsrep_on', 'wsrep_provider', 'group_replication_group_name',
-              'group_replication_single_primary_mode')""";
+              'group_replication_single_primary_mode', 'server_uuid', 'rpl_semi_sync_master_enabled',
+              'rpl_semi_sync_source_enabled', 'rpl_semi_sync_source_wait_no_replica',
+              'rpl_semi_sync_master_wait_no_slave')""";
 
     /** A condition for whether the server is read-only, as a replica is. */
     public static final String READ_ONLY =

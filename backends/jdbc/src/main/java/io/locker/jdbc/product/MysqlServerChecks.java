@@ -26,12 +26,18 @@ public final class MysqlServerChecks {
             " An election after a crash can take over 20 s, so give holds a lease of 60 s.";
 
     private final ServerQueries queries;
+    private final String consequence;
     private final Checkup checkup;
     private final Map<String, String> variables;
 
-    /** Reads the server's variables. */
-    public MysqlServerChecks(ServerQueries queries, Checkup checkup) {
+    /**
+     * Reads the server's variables.
+     *
+     * @param consequence what follows from a lost grant in this store, with a space before it
+     */
+    public MysqlServerChecks(ServerQueries queries, String consequence, Checkup checkup) {
         this.queries = queries;
+        this.consequence = consequence;
         this.checkup = checkup;
         variables = queries.variables(VARIABLES);
     }
@@ -124,7 +130,7 @@ public final class MysqlServerChecks {
         try {
             // A member is listed as a replica only while it joins, and for a while afterwards.
             replicas = queries.rows(listReplicas).stream()
-                    .filter(row -> members == null || !members.containsKey(row.get(row.size() - 1)))
+                    .filter(row -> members == null || !members.containsKey(row.getLast()))
                     .count();
         } catch (NotPermittedException | BackendUnavailableException e) {
             checkup.notChecked(
@@ -142,8 +148,7 @@ public final class MysqlServerChecks {
         } else {
             checkup.finding(
                     Check.REPLICATION,
-                    "A replica can miss the latest grants, so a failover can give a lock two holders. replicas="
-                            + replicas,
+                    "A replica can miss a grant, so a failover can undo it." + consequence + " replicas=" + replicas,
                     Guarantee.LINEARIZABLE,
                     "Protect the resource with a guard. Semi-synchronous replication helps only until it times out."
                             + waitPointAdvice());

@@ -160,13 +160,17 @@ public final class PostgresServerChecks {
         return flushes && repairsPages;
     }
 
-    /** A publication is no finding, because its readers may have the tables, or not need them. */
-    public void examineReplication(Publications publications) {
+    /**
+     * A publication is no finding, because its readers may have the tables, or not need them.
+     *
+     * @param consequence what follows from a lost grant in this store, with a space before it
+     */
+    public void examineReplication(Publications publications, String consequence) {
         if (isNeon()) {
             checkup.notChecked(
                     Check.REPLICATION, "Neon replicates in its storage service, which a client cannot examine.");
         } else {
-            new PostgresStandbys(setting("synchronous_standby_names"), checkup).examine(queries);
+            new PostgresStandbys(setting("synchronous_standby_names"), consequence, checkup).examine(queries);
         }
         try {
             examineSubscriptions();
@@ -184,7 +188,7 @@ public final class PostgresServerChecks {
     /** A subscriber accepts writes, unlike a standby. A primary may also subscribe to a few tables of another. */
     private void examineSubscriptions() {
         for (List<String> row : queries.rows(SUBSCRIPTIONS.replace("@tables@", tables))) {
-            String field = "subscription=" + row.get(0);
+            String field = "subscription=" + row.getFirst();
             if (Boolean.parseBoolean(row.get(1))) {
                 checkup.reportReplica(
                         field,
@@ -258,6 +262,6 @@ public final class PostgresServerChecks {
     }
 
     public String setting(String name) {
-        return queries.column("select current_setting('" + name + "')").get(0);
+        return queries.column("select current_setting('" + name + "')").getFirst();
     }
 }

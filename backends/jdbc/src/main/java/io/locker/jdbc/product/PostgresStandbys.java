@@ -2,6 +2,7 @@ package io.locker.jdbc.product;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
+import io.locker.internal.store.PauseReport;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
@@ -29,14 +30,16 @@ final class PostgresStandbys {
     private static final Pattern REQUIRED = Pattern.compile("(?i)\\s*(?:(?:any|first)\\s+)?([0-9]{1,9})\\s*\\(");
 
     private final String names;
+    private final String consequence;
     private final Checkup checkup;
 
     /** A receiver of the log, whose state is empty if this user may not see it. */
     private record Receiver(String name, String state, boolean isStandby) {}
 
-    /** Creates the check for the value of {@code synchronous_standby_names}. */
-    PostgresStandbys(String names, Checkup checkup) {
+    /** Creates the check for the value of {@code synchronous_standby_names}. Any name there turns the pause off. */
+    PostgresStandbys(String names, String consequence, Checkup checkup) {
         this.names = names;
+        this.consequence = names.isEmpty() ? consequence : PauseReport.WITHOUT_PAUSE;
         this.checkup = checkup;
     }
 
@@ -82,7 +85,7 @@ final class PostgresStandbys {
         } else if (others.size() >= required) {
             checkup.finding(
                     Check.REPLICATION,
-                    "A grant does not wait for a standby, so a failover can give a lock two holders." + fields,
+                    "A grant does not wait for a standby, so a failover can undo it." + consequence + fields,
                     Guarantee.LINEARIZABLE,
                     "Name only standbys in synchronous_standby_names, or protect the resource with a guard."
                             + (isHidden

@@ -16,7 +16,7 @@ public interface ServerQueries {
 
     /** Returns the first column of each row. */
     default List<String> column(String query) {
-        return rows(query).stream().map(row -> row.get(0)).toList();
+        return rows(query).stream().map(row -> row.getFirst()).toList();
     }
 
     /** Returns the rows of a query for names and values. */

@@ -283,4 +283,7 @@ insert ignore into @database@@prefix@_stripe (id, issued) values (-1, 0)$$
 insert ignore into @database@@prefix@_lock (name, revision, written_at, document) values ('', 0, 0, '')$$
 insert ignore into @database@@prefix@_wake (session_id, name, id) values ('', '', 0)$$
 
+-- The place of the server's record. It tells a new inbox from one that a restore is about to load.
+insert ignore into @database@@prefix@_inbox (name, id, request) values ('', 0, 'no server')$$
+
 insert ignore into @database@@prefix@_schema (id, version) values (1, 1)$$

@@ -11,28 +11,16 @@ import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.locker.testsupport.compatibility.ReleasedData;
+import io.locker.testsupport.compatibility.ReleasesWith;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens the directory that a killed process of each release left behind, with its write-ahead log. */
 class FileReleasedDataTest {
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "f686587",
-                "54d2a9c5",
-                "691226e5",
-                "abba17b7",
-                "5f69d555",
-                "c352309e",
-                "40cde9f6",
-                "d38c6225",
-                "f2aa323e",
-                "31ed0bea"
-            })
+    @ReleasesWith("data.zip")
     void theLocksAreReadAndPassOnWithGreaterTokens(String release, @TempDir Path directory) throws Exception {
         ReleasedData data = ReleasedData.named(release);
         String address = "file:" + data.extractTo(directory);

@@ -15,6 +15,7 @@ import io.locker.jdbc.connection.ConnectionOpener;
 import io.locker.jdbc.connection.ConnectionPool;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.jdbc.connection.SwapRequest;
+import io.locker.jdbc.failover.ServerConditions;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.Swap;
@@ -96,7 +97,7 @@ abstract class BatchBehavior {
     private static MysqlSwapSender swapSender(MysqlRequestSender sender) {
         MysqlSchema installed = new MysqlSchema(sender, "locker", Policy.INSTALL);
         installed.prepare();
-        return new MysqlSwapSender(sender, installed, 1 << 20);
+        return new MysqlSwapSender(sender, installed, 1 << 20, ServerConditions.NONE);
     }
 
     @AfterEach

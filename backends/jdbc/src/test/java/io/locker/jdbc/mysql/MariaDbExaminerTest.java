@@ -90,7 +90,7 @@ final class MariaDbExaminerTest extends HealthContract {
             Await.until(
                     "the replica is found",
                     () -> !examine(schema.address()).findings().isEmpty());
-            assertFinds(address, "REPLICATION LINEARIZABLE .*replicas=1");
+            assertFinds(address, "REPLICATION LINEARIZABLE .*grants pause.*replicas=1");
         }
     }
 

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 /** Servers of MariaDB that replicate, all in one address. */
 @Tag("slow")
 final class MariaDbFailoverTest {
+    private static final String NO_PAUSE = "?maxGrantPause=0";
+
     private final ReplicatedServers servers = new ReplicatedServers();
 
     @AfterEach
@@ -38,7 +40,7 @@ final class MariaDbFailoverTest {
                         "--read-only",
                         "--skip-slave-start",
                         "--rpl-semi-sync-slave-enabled",
-                        "--rpl-semi-sync-master-timeout=600000",
+                        "--rpl-semi-sync-master-timeout=3600000",
                         "--rpl-semi-sync-master-wait-point=AFTER_SYNC"));
         promote(0, 1, 2);
         servers.createDatabase(0);
@@ -126,10 +128,10 @@ final class MariaDbFailoverTest {
             route.cut();
             hold.check();
         }
-        try (Locker holder = Locker.open(servers.address(1, 0), PATIENT);
+        try (Locker holder = Locker.open(servers.address(1, 0) + NO_PAUSE, PATIENT);
                 Hold hold = holder.lock("report").acquire()) {
-            assertExcludes(hold, servers.address(1));
-            assertExcludes(hold, servers.address(1, 0));
+            assertExcludes(hold, servers.address(1) + NO_PAUSE);
+            assertExcludes(hold, servers.address(1, 0) + NO_PAUSE);
         }
     }
 
@@ -186,7 +188,8 @@ final class MariaDbFailoverTest {
 
             servers.run(1, "change master to master_delay = 600", "start slave");
             assertExcludes(hold, both);
-            assertExcludes(hold, servers.address(1, 0));
+            // A move to the server that lags is a failover, and would pause grants.
+            assertExcludes(hold, servers.address(1, 0) + "?maxGrantPause=0");
         }
     }
 }

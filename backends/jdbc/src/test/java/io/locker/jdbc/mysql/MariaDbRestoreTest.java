@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
 import io.locker.spi.StoreBackend;
+import io.locker.spi.StoreSessions.NewSession;
 import io.locker.spi.Swap;
 import io.locker.spi.Swap.Taken;
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
+import io.locker.testkit.WakeRecorder;
 import io.locker.testsupport.server.MariaDbLaunchConfig;
 import io.locker.testsupport.server.Programs;
 import io.locker.testsupport.server.TestServer;
@@ -150,6 +152,20 @@ final class MariaDbRestoreTest {
             }
         });
 
+        assertThat(takeOnce(schema.address())).isPositive();
+    }
+
+    @Test
+    void aFirstSessionLeavesTheServersRecordToTheRestore() {
+        takeOnce(schema.address());
+        // A table's age has whole seconds.
+        schema.run("do sleep(1.1)", "rename table locker_inbox to dumped", "create table locker_inbox like dumped");
+
+        try (StoreBackend store = schema.openWithQuietPeriod(LONG)) {
+            store.sessions().open(new NewSession("first", LONG, "holder"), new WakeRecorder());
+        }
+
+        schema.run("insert into locker_inbox select * from dumped", "drop table dumped");
         assertThat(takeOnce(schema.address())).isPositive();
     }
 

@@ -49,7 +49,7 @@ final class MariaDbSetupsTest {
             MysqlTestSchema second = first.copyOn(replica);
             String both = second.address()
                     .replace(replica.port() + "/", replica.port() + ",127.0.0.1:" + primary.port() + "/");
-            try (Locker locker = Locker.open(both, PATIENT);
+            try (Locker locker = Locker.open(both + "?maxGrantPause=1s", PATIENT);
                     Hold replicated = locker.lock("replicated").acquire()) {
                 Await.until(Await.EVENTUALLY, "the replica has the grant", () -> has(second, "lock replicated"));
                 assertGrantsNothing(second);

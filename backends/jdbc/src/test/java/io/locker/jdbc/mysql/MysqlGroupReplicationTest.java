@@ -75,6 +75,12 @@ final class MysqlGroupReplicationTest {
         return servers.run(member, "select @@read_only").equals(List.of("0"));
     }
 
+    private static void assertNoPause(String address) {
+        try (Locker client = Locker.open(address, MysqlTestSchema.PATIENT)) {
+            assertThat(client.lock("free").tryAcquire()).isPresent();
+        }
+    }
+
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void locksSurviveASwitchOverAKillAndAStrayMember() throws Exception {
@@ -93,10 +99,12 @@ final class MysqlGroupReplicationTest {
 
             String successor = servers.run(1, "select @@server_uuid").get(0);
             servers.run(0, "select group_replication_set_as_primary('" + successor + "')");
+            assertNoPause(all);
             load.awaitProgress();
 
             servers.get(1).kill();
             Await.until(ELECTION, "the group has a new primary", () -> isWritable(0) || isWritable(2));
+            assertNoPause(all);
             load.awaitProgress();
 
             servers.get(1).restart();

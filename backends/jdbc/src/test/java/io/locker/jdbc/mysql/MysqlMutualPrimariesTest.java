@@ -16,6 +16,9 @@ import org.junit.jupiter.api.Test;
 /** Two writable servers of MySQL whose logs have different names, for a user who may not list their channels. */
 @Tag("slow")
 final class MysqlMutualPrimariesTest {
+    /** A move to the second server is a failover, and would pause grants. */
+    private static final String NO_PAUSE = "?maxGrantPause=0";
+
     @Test
     void aUserOfFewRightsTellsALagFromASeparation() throws InterruptedException {
         try (ReplicatedServers servers = new ReplicatedServers()) {
@@ -38,19 +41,19 @@ final class MysqlMutualPrimariesTest {
                 servers.run(i, "stop replica", "change replication source to source_delay=600", "start replica");
             }
 
-            try (Locker west = Locker.open(servers.address(1), PATIENT);
+            try (Locker west = Locker.open(servers.address(1) + NO_PAUSE, PATIENT);
                     Hold western = west.lock("west").acquire()) {
                 try (Locker east = Locker.open(servers.address(0), PATIENT);
                         Hold eastern = east.lock("east").acquire()) {
                     assertExcludes(eastern, servers.address(0, 1));
-                    assertExcludes(western, servers.address(1, 0));
+                    assertExcludes(western, servers.address(1, 0) + NO_PAUSE);
 
                     servers.run(0, "stop replica");
                     servers.run(1, "stop replica", "reset replica all");
                     assertRefused(servers.address(0, 1));
                 }
                 assertRefused(servers.address(0, 1));
-                assertExcludes(western, servers.address(1, 0));
+                assertExcludes(western, servers.address(1, 0) + NO_PAUSE);
             }
         }
     }

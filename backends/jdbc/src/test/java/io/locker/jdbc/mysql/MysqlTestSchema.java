@@ -171,7 +171,7 @@ final class MysqlTestSchema implements StoreSubject {
                 ? List.of()
                 : run(
                         "select concat('lock ', name) from locker_lock where name <> ''",
-                        "select concat('inbox ', name) from locker_inbox",
+                        "select concat('inbox ', name) from locker_inbox where name <> ''",
                         "select concat('session ', id) from locker_session");
     }
 

@@ -7,6 +7,7 @@ import io.locker.Locker;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
 import io.locker.jdbc.connection.SwapRequest;
+import io.locker.jdbc.failover.ServerConditions;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.Swap;
@@ -38,7 +39,7 @@ final class PostgresBatchTest {
             new PostgresErrors("test"),
             LONG);
     private final PostgresRecordStore store =
-            new PostgresRecordStore(calls, testSchema.schema(), true, new PostgresWakeKey());
+            new PostgresRecordStore(calls, testSchema.schema(), true, new PostgresWakeKey(), ServerConditions.NONE);
 
     @AfterEach
     void close() {

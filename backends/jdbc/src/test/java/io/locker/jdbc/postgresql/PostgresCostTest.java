@@ -131,6 +131,10 @@ final class PostgresCostTest {
                                 .hasSize(2)))
                         .isOne();
                 assertThat(roundTripsOf(() -> store.names("", "", 10))).isOne();
+                // A client's first session also reads the server's record, and the first of all writes and rereads it.
+                NewSession first = new NewSession("first", LONG, "holder");
+                assertThat(roundTripsOf(() -> store.sessions().open(first, new WakeRecorder())))
+                        .isEqualTo(4);
                 NewSession session = new NewSession("one", LONG, "holder");
                 assertThat(roundTripsOf(() -> store.sessions().open(session, new WakeRecorder())))
                         .isOne();

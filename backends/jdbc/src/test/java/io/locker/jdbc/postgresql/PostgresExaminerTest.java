@@ -150,7 +150,7 @@ final class PostgresExaminerTest extends HealthContract {
             String asApp = schema.address("listen=false").replace("postgres@", "app@");
             awaitStandbys(schema, List.of("async"));
             assertThat(examine(asApp).findings())
-                    .anyMatch(finding -> finding.matches("REPLICATION LINEARIZABLE .*standbys=1.*"));
+                    .anyMatch(finding -> finding.matches("REPLICATION LINEARIZABLE .*grants pause.*standbys=1.*"));
             assertThat(examine(standby.url()).checks(Status.FINDING)).contains(Check.CONNECTION);
 
             set(schema, "synchronous_standby_names", "*");

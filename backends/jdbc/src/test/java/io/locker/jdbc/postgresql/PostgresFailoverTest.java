@@ -38,6 +38,9 @@ import org.junit.jupiter.api.Test;
 final class PostgresFailoverTest {
     private static final LockName NAME = new LockName("failover/42");
 
+    /** For tests of tokens, which must rise also where grants do not pause. */
+    private static final String NO_PAUSE = "maxGrantPause=0";
+
     /** A server whose commits are on the disk. */
     private static final PostgresLaunchConfig DURABLE = PostgresLaunchConfig.PLAIN.with("fsync=on");
 
@@ -204,7 +207,7 @@ final class PostgresFailoverTest {
                     primary.kill();
                     standby.restart();
                     PostgresTestSchema.at(standby.url()).run("select pg_promote()");
-                    try (Locker right = Locker.open(testSchema.addressThrough(standby));
+                    try (Locker right = Locker.open(testSchema.addressThrough(standby, NO_PAUSE));
                             Hold next = right.lock("failover/42").acquire()) {
                         assertThat(next.token()).isGreaterThan(forgotten.token());
                         assertThat(resource.access(next.token(), "right", Kind.WRITE))
@@ -257,7 +260,7 @@ final class PostgresFailoverTest {
                         Hold first = left.lock("failover/42").acquire()) {
                     awaitTables(testSchema, standby);
                     PostgresTestSchema.at(standby.url()).run("select pg_promote()");
-                    try (Locker right = Locker.open(testSchema.addressThrough(standby));
+                    try (Locker right = Locker.open(testSchema.addressThrough(standby, NO_PAUSE));
                             Hold second = right.lock("other").acquire()) {
                         for (int i = 0; i < 20; i++) {
                             left.lock("many").acquire().release();
@@ -358,7 +361,7 @@ final class PostgresFailoverTest {
 
                 restore(dump, second);
 
-                long next = takeSome(testSchema.addressThrough(second));
+                long next = takeSome(testSchema.addressThrough(second, NO_PAUSE));
                 assertThat(next).isGreaterThan(given);
                 assertThat(epochOf(next)).isEqualTo(epochOf(given) + 1);
                 PostgresLoad.tell("restored: " + "epochs " + epochOf(given) + " and " + epochOf(next));
@@ -375,18 +378,18 @@ final class PostgresFailoverTest {
                 long begun = takeSome(testSchema.address());
                 first.kill();
                 PostgresTestSchema.at(promoted.url()).run("select pg_promote()");
-                long onTimelineTwo = takeSome(testSchema.addressThrough(promoted));
+                long onTimelineTwo = takeSome(testSchema.addressThrough(promoted, NO_PAUSE));
 
                 restore(dump(promoted), last);
 
-                long onTimelineOne = takeSome(testSchema.addressThrough(last));
+                long onTimelineOne = takeSome(testSchema.addressThrough(last, NO_PAUSE));
                 assertThat(List.of(epochOf(onTimelineTwo), epochOf(onTimelineOne)))
                         .containsExactly(epochOf(begun) + 1, epochOf(begun) + 2);
-                long again = takeSome(testSchema.addressThrough(last));
+                long again = takeSome(testSchema.addressThrough(last, NO_PAUSE));
                 assertThat(epochOf(again)).isEqualTo(epochOf(begun) + 2);
                 last.kill();
                 last.restart();
-                assertThat(takeSome(testSchema.addressThrough(last))).isGreaterThan(again);
+                assertThat(takeSome(testSchema.addressThrough(last, NO_PAUSE))).isGreaterThan(again);
                 PostgresLoad.tell("restored: " + begun + " then " + onTimelineTwo + " then " + onTimelineOne);
             }
         }

@@ -53,7 +53,7 @@ final class PostgresOutageContractTest extends PostgresOutageBase {
         String address = primary.url()
                 .replace(":" + primary.port() + "/", ":" + primary.port() + ",127.0.0.1:" + standby.port() + "/");
         return Optional.of(new OutageCluster(
-                address,
+                address + "?maxGrantPause=0",
                 () -> {
                     String written = PostgresTestSchema.on(primary)
                             .queryColumn("select pg_current_wal_lsn()")

@@ -177,7 +177,7 @@ final class PostgresTestSchema implements AutoCloseable {
             return List.of();
         }
         return queryColumn("select 'lock ' || name from SCHEMA.locker_lock union all"
-                + " select 'inbox ' || name || ' ' || request from SCHEMA.locker_inbox union all"
+                + " select 'inbox ' || name || ' ' || request from SCHEMA.locker_inbox where name <> '' union all"
                 + " select 'session ' || id || ' ' || holder from SCHEMA.locker_session");
     }
 

@@ -24,7 +24,7 @@ final class MysqlServerChecksTest {
             return query.equals("show replicas") ? replicas : List.of();
         };
         Checkup checkup = new Checkup(Clock.systemUTC());
-        new MysqlServerChecks(queries, checkup).examine("locker", true);
+        new MysqlServerChecks(queries, "", checkup).examine("locker", true);
         return checkup.results().stream()
                 .filter(result -> result.check() == Check.REPLICATION)
                 .toList();

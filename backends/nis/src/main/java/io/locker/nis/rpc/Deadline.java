@@ -49,7 +49,7 @@ public record Deadline(TimeSource time, long atNanos) {
     static void closeQuietly(Closeable socket) {
         try {
             socket.close();
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             // The socket is never used again.
         }
     }

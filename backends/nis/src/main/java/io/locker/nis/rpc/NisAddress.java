@@ -33,7 +33,7 @@ public record NisAddress(
                     "A NIS address must name one server and a domain, as in nis://host/domain. address=" + uri);
         }
         HostPort rpcbind =
-                uri.hosts(form.group(1), RPCBIND_PORT, "nis://host/domain").get(0);
+                uri.hosts(form.group(1), RPCBIND_PORT, "nis://host/domain").getFirst();
         Map<RpcProgram, HostPort> fixed = new HashMap<>();
         for (RpcProgram program : List.of(YpConstants.YPSERV, YpConstants.YPPASSWDD)) {
             String parameter = program.name() + "Port";

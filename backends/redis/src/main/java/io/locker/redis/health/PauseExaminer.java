@@ -1,12 +1,12 @@
 package io.locker.redis.health;
 
-import io.locker.api.DurationText;
+import io.locker.internal.store.PauseReport;
 import io.locker.redis.topology.RedisServerInfo;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
-import io.locker.spi.Guarantee;
 import io.locker.spi.LockRecord;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,25 +28,13 @@ record PauseExaminer(RedisServerInfo server, @Nullable Duration limit, Checkup c
     /** Reports the pause that the record of any lock shows. */
     void examine(LockRecord record) {
         if (record.isPaused()) {
-            Duration remaining = Duration.ofSeconds((record.pausedUntil() - record.now() + 999_999) / 1_000_000);
-            checkup.finding(
-                    Check.ACQUIRE,
-                    "Redis grants no lock for now, because a failover or a restart may have made it forget holds that"
-                            + " are still valid. remaining=" + DurationText.of(remaining),
-                    Guarantee.PROGRESS,
-                    "Wait until the pause ends. To accept the risk of two holders, add maxGrantPause=0 to the"
-                            + " address.");
+            PauseReport.reportRunning(
+                    checkup, "Redis", Duration.of(record.pausedUntil() - record.now(), ChronoUnit.MICROS));
         }
     }
 
     /** Returns a sentence on what follows from a lost grant, with a space before it. */
     String consequence() {
-        if (!server.tellsIdentity()) {
-            return " A lock can then have two holders.";
-        }
-        return limit == null
-                ? " Its holder then loses the lock, and all grants pause for a lease."
-                : " A lock can then have two holders, if the pause is shorter than a lease. maxGrantPause="
-                        + DurationText.of(limit);
+        return server.tellsIdentity() ? PauseReport.consequence(limit) : PauseReport.WITHOUT_PAUSE;
     }
 }

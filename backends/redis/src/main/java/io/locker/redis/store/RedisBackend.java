@@ -49,6 +49,9 @@ public final class RedisBackend implements StoreBackend, BatchingStore {
     /** More than the document of a lock with the maximum number of claims and waiters. */
     private static final int MAX_DOCUMENT = 64 << 20;
 
+    /** The record of any lock shows a pause. */
+    private static final LockName ANY_LOCK = new LockName("locker");
+
     private static final Duration CONFIRM_WITHIN = Duration.ofSeconds(1);
 
     private final RedisConnector network;
@@ -73,9 +76,9 @@ public final class RedisBackend implements StoreBackend, BatchingStore {
         connections = new RedisConnections(finder, keys, timeout, time);
         link = connections.requests();
         RedisGrantPause pause =
-                new RedisGrantPause(keys, location.settings().maxGrantPause(), connections.wakeUps()::reportGap);
+                new RedisGrantPause(keys, location.settings().maxGrantPause(), connections.wakeUps()::reportDataLoss);
         store = new RedisRecordStore(link, keys, pause, confirmed);
-        sessions = new RedisSessionStore(connections, keys, pause, timeout, confirmed);
+        sessions = new RedisSessionStore(connections, keys, pause, timeout, location.settings());
         sentinels = new SentinelWatch(finder, location.nodes(), time);
         capabilities = new Capabilities(connectOrClose(confirmed), POLL_INTERVAL, MAX_DOCUMENT);
         if (location.primary() != null) {
@@ -131,14 +134,29 @@ public final class RedisBackend implements StoreBackend, BatchingStore {
         return can;
     }
 
+    /**
+     * Waits until a server that has just started may grant locks, and returns this backend, or else closes it. The
+     * first session would wait too, but that time would count against its lease.
+     */
+    public RedisBackend whenReady() {
+        try {
+            sessions.awaitNewServer();
+            return this;
+        } catch (RuntimeException e) {
+            closeConnections();
+            throw e;
+        }
+    }
+
     /** Returns the server that the backend found when it opened. */
     public RedisServerInfo firstServer() {
         return Objects.requireNonNull(firstServer);
     }
 
-    /** Refuses a prefix without a revision, which the first write of any lock leaves behind. */
+    /** Refuses a prefix without the revision that any write leaves behind, unless a pause shows that it was lost. */
     public void requireUsedBefore(BackendUri address) {
-        if (link.ask(new RedisRequest("EXISTS").add(keys.revision())).isNumber(0)) {
+        if (link.ask(new RedisRequest("EXISTS").add(keys.revision())).isNumber(0)
+                && !store.read(ANY_LOCK).isPaused()) {
             throw NotSetUp.error("address=" + address + " prefix=" + prefix);
         }
     }
@@ -178,6 +196,11 @@ public final class RedisBackend implements StoreBackend, BatchingStore {
     @Override
     public Capabilities capabilities() {
         return capabilities;
+    }
+
+    @Override
+    public boolean wasReached() {
+        return true;
     }
 
     @Override

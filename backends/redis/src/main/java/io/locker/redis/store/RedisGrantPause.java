@@ -23,11 +23,12 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>The server has changed if the store's record names another process, or the same one before a promotion. It has
  *       also changed if a client knew another process, and the record shows no change. A new client that finds no
- *       record sees a new server. A cluster that moves the slot causes no pause, if the user may list its nodes.
+ *       record sees a new server, and opens no session until that has been up for 3 s: a holder that it has forgotten
+ *       needs the time to reconnect. A cluster that moves the slot causes no pause, if the user may list its nodes.
  *   <li>The pause counts from the start of a restarted server. Redis does not tell when it was promoted, so then it
- *       counts from the first script call.
+ *       counts from the first script call. So it does if a client heard from the former server after the start.
  *   <li>It lasts for the longest lease in the record, or that the client knows. Only a client that knew a longer lease
- *       on the former server raises that length later, and nothing moves the beginning.
+ *       on the former server raises that length later.
  *   <li>A client's limit shortens the pause only for the grants that this client writes.
  * </ol>
  *
@@ -86,7 +87,7 @@ final class RedisGrantPause {
      * Creates the state of a client that knows no server yet.
      *
      * @param limit the longest pause that the client accepts; null for any
-     * @param onChange makes the client read its locks again, so that a forgotten holder learns of its loss
+     * @param onChange makes the client look for the holds and the releases that the server has forgotten
      */
     RedisGrantPause(RedisKeys keys, @Nullable Duration limit, Runnable onChange) {
         this.keys = keys;

@@ -1,6 +1,8 @@
 package io.locker.redis.store;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.concurrent.Uninterruptibly;
+import io.locker.redis.address.RedisAddress;
 import io.locker.redis.address.RedisKeys;
 import io.locker.redis.resp.RedisReply;
 import io.locker.redis.resp.RedisRequest;
@@ -9,6 +11,7 @@ import io.locker.redis.store.RedisGrantPause.Use;
 import io.locker.redis.topology.RedisPrimaryConnection;
 import io.locker.redis.topology.RedisPrimaryConnection.Repeatability;
 import io.locker.spi.StoreSessions;
+import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,21 +33,37 @@ final class RedisSessionStore implements StoreSessions {
     private final RedisKeys keys;
     private final RedisGrantPause pause;
     private final RedisWakeUps wakes;
+    private final NewServerWait newServer;
+
+    /** A client that has had a session tells an emptied server from a new one by itself. */
+    private volatile boolean knowsServer;
 
     /** Redis publishes before its replicas confirm, so a client that waits for them must read its grants. */
     private final boolean confirmed;
 
-    /** Sessions of this client, and how long they live after a heartbeat, in milliseconds. */
-    private final Map<String, Long> own = new ConcurrentHashMap<>();
+    /** The sessions of this client. */
+    private final Map<String, Times> own = new ConcurrentHashMap<>();
+
+    /** How long a session lives after a heartbeat, and the lease that it counts as for a pause, in milliseconds. */
+    private record Times(long timeToLive, long grantPause) {
+        /**
+         * Heartbeats that are rarer than the counted lease let its field expire. Such a session is not counted there,
+         * because its close would subtract another session.
+         */
+        boolean isCounted() {
+            return grantPause == timeToLive;
+        }
+    }
 
     RedisSessionStore(
             RedisConnections connections,
             RedisKeys keys,
             RedisGrantPause pause,
             Duration requestTimeout,
-            boolean confirmed) {
+            RedisAddress.Settings settings) {
         this.pause = pause;
-        this.confirmed = confirmed;
+        confirmed = settings.replicas() > 0;
+        newServer = new NewServerWait(keys, settings.maxGrantPause());
         link = connections.requests();
         heartbeats = connections.heartbeats();
         wakes = connections.wakeUps();
@@ -77,14 +96,44 @@ final class RedisSessionStore implements StoreSessions {
             // By the first heartbeat, the server may have reached maxclients.
             heartbeats.ask(new RedisRequest("PING"));
         }
-        // This request is repeatable, so it also detects a connection that the server has closed.
-        useLease(timeToLive, Use.OPENED);
+        Times times = new Times(timeToLive, session.grantPause().toMillis());
+        beginUsingLease(times);
         RedisReply said = link.run(
                 Repeatability.ONCE, (found, deadline) -> RedisLuaScript.OPEN.run(found.wire(), key, life, deadline));
         if (said.isNumber(0)) {
             throw new IllegalArgumentException("A session id must not be reused. session=" + session.id());
         }
-        own.put(session.id(), timeToLive);
+        own.put(session.id(), times);
+    }
+
+    /** Waits while the server {@linkplain NewServerWait may be one that has just lost its data}. */
+    void awaitNewServer() {
+        Uninterruptibly.pause(
+                TimeSource.system(),
+                link.run(Repeatability.REPEATABLE, newServer::remaining).toNanos());
+    }
+
+    /** The request is repeatable, so it also detects a connection that the server has closed. */
+    private void beginUsingLease(Times times) {
+        Use use = times.isCounted() ? Use.OPENED : Use.RENEWED;
+        Duration wait = link.run(Repeatability.REPEATABLE, (found, deadline) -> {
+            Duration remaining = knowsServer ? Duration.ZERO : newServer.remaining(found, deadline);
+            if (remaining.isZero()) {
+                pause.useLease(found, times.grantPause, use, deadline);
+            }
+            return remaining;
+        });
+        if (wait.compareTo(requestTimeout) >= 0) {
+            throw new BackendUnavailableException(
+                    "Redis has just started without Locker's data, and grants no lock until earlier holders have had"
+                            + " time to reconnect; retry. remaining=" + wait.toMillis() + "ms",
+                    null);
+        }
+        if (wait.isPositive()) {
+            Uninterruptibly.pause(TimeSource.system(), wait.toNanos());
+            useLease(times.grantPause, use);
+        }
+        knowsServer = true;
     }
 
     private void useLease(long timeToLive, Use use) {
@@ -101,11 +150,11 @@ final class RedisSessionStore implements StoreSessions {
 
     @Override
     public boolean beat(String session, Duration timeout) {
-        Long timeToLive = own.get(session);
-        if (timeToLive == null) {
-            timeToLive = timeToLive(session);
+        Times times = own.get(session);
+        if (times == null) {
+            times = timesOf(session);
         }
-        boolean alive = timeToLive != null && extend(session, timeToLive, timeout);
+        boolean alive = times != null && extend(session, times, timeout);
         link.keepAlive();
         heartbeats.keepAlive();
         if (!alive) {
@@ -117,21 +166,22 @@ final class RedisSessionStore implements StoreSessions {
 
     /** Renews all sessions of this client between their heartbeats. The next heartbeat reports any that is dead. */
     void renewAll() {
-        own.forEach((session, timeToLive) -> extend(session, timeToLive, requestTimeout));
+        own.forEach((session, times) -> extend(session, times, requestTimeout));
     }
 
-    private boolean extend(String session, long timeToLive, Duration timeout) {
+    private boolean extend(String session, Times times, Duration timeout) {
         List<byte[]> key = List.of(keys.session(session));
         long deadline = heartbeats.deadlineAfter(timeout);
         Heartbeat beat = heartbeats.run(Repeatability.REPEATABLE, timeout, (found, due) -> {
-            List<byte[]> life = List.of(number(timeToLive), pause.key(), pause.argument());
+            List<byte[]> life =
+                    List.of(number(times.timeToLive), pause.key(), number(times.grantPause), pause.argument());
             RedisReply said = RedisLuaScript.BEAT.run(found.wire(), key, life, due);
             return new Heartbeat(said.at(0).isNumber(1), pause.readHeartbeat(found, said));
         });
         if (!beat.hasSeenRecord()) {
             // While a cluster moves the slot, the record may be on another node than the session.
             heartbeats.run(Repeatability.REPEATABLE, heartbeats.timeUntil(deadline), (found, due) -> {
-                pause.useLease(found, beat.isAlive() ? timeToLive : 0, Use.RENEWED, due);
+                pause.useLease(found, beat.isAlive() ? times.grantPause : 0, Use.RENEWED, due);
                 return true;
             });
         }
@@ -144,20 +194,24 @@ final class RedisSessionStore implements StoreSessions {
         return Utf8.bytes(Long.toString(number));
     }
 
-    /** Returns the lease of a session that another client opened; null if the session is dead. */
-    private @Nullable Long timeToLive(String session) {
+    /** Returns the times of a session that another client opened; null if the session is dead. */
+    private @Nullable Times timesOf(String session) {
         RedisReply said = link.ask(new RedisRequest("GET").add(keys.session(session)));
-        return said.isNothing() ? null : Long.valueOf(said.text().split(" ", 2)[0]);
+        if (said.isNothing()) {
+            return null;
+        }
+        long timeToLive = Long.parseLong(said.text().split(" ", 2)[0]);
+        return new Times(timeToLive, timeToLive);
     }
 
     @Override
     public void close(String session) {
-        Long timeToLive = own.remove(session);
+        Times times = own.remove(session);
         wakes.forget(session);
         boolean wasAlive =
                 link.ask(new RedisRequest("DEL").add(keys.session(session))).isNumber(1);
         // If the session is missing, this may be the client's only request to a server that has forgotten it.
-        useLease(wasAlive && timeToLive != null ? timeToLive : 0, Use.CLOSED);
+        useLease(wasAlive && times != null && times.isCounted() ? times.grantPause : 0, Use.CLOSED);
     }
 
     @Override

@@ -155,6 +155,11 @@ final class RedisWakeUps implements AutoCloseable {
         subscribers.values().forEach(subscriber -> WakeUpSubscriber.call(subscriber.listener::gap));
     }
 
+    /** Tells each session that the server may have lost writes. */
+    void reportDataLoss() {
+        subscribers.values().forEach(subscriber -> WakeUpSubscriber.call(subscriber.listener::dataLost));
+    }
+
     /** Stops the delivery to a session. */
     void forget(String session) {
         RedisSubscription connected;

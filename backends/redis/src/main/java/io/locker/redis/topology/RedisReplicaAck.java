@@ -9,7 +9,6 @@ import io.locker.redis.resp.RedisRequest;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +21,7 @@ public final class RedisReplicaAck {
     private final RedisConnection wire;
     private final TimeSource time;
     private final Confirmation confirmation;
-    private final ReentrantLock mutex = new ReentrantLock();
+    private final Object mutex = new Object();
 
     @GuardedBy("mutex")
     private CompletableFuture<Long> underWay = CompletableFuture.completedFuture(0L);
@@ -44,14 +43,11 @@ public final class RedisReplicaAck {
         CompletableFuture<Long> before;
         CompletableFuture<Long> mine;
         boolean asks;
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             before = underWay;
             asks = gathering == null;
             mine = gathering == null ? new CompletableFuture<>() : gathering;
             gathering = mine;
-        } finally {
-            mutex.unlock();
         }
         if (asks) {
             time.await(deadline, before);
@@ -64,12 +60,9 @@ public final class RedisReplicaAck {
     }
 
     private void ask(CompletableFuture<Long> mine, long deadline) {
-        mutex.lock();
-        try {
+        synchronized (mutex) {
             underWay = mine;
             gathering = null;
-        } finally {
-            mutex.unlock();
         }
         try {
             RedisRequest request =

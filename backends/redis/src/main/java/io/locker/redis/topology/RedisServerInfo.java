@@ -2,6 +2,7 @@ package io.locker.redis.topology;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.spi.HostPort;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +12,8 @@ public record RedisServerInfo(HostPort node, Map<String, String> facts) {
     /** The first major version with sharded pub/sub channels. */
     private static final int SHARDED_CHANNELS = 7;
 
-    static RedisServerInfo of(HostPort node, String info) {
+    /** Reads the text of INFO. */
+    public static RedisServerInfo of(HostPort node, String info) {
         Map<String, String> facts = new HashMap<>();
         info.lines().forEach(line -> {
             int colon = line.indexOf(':');
@@ -38,6 +40,19 @@ public record RedisServerInfo(HostPort node, Map<String, String> facts) {
     /** Returns whether a client can tell this process from a successor. Some services give all the run ID 0. */
     public boolean tellsIdentity() {
         return fact("run_id").chars().anyMatch(digit -> digit != '0');
+    }
+
+    /** Returns how long after this reply the server has surely been up for a time; zero if it hides its uptime. */
+    public Duration timeUntilUpFor(Duration uptime) {
+        String seconds = fact("uptime_in_seconds");
+        String clock = fact("server_time_usec");
+        if (!seconds.matches("[0-9]{1,18}")) {
+            return Duration.ZERO;
+        }
+        // Redis subtracts whole seconds, so it may have started at the very end of the first one.
+        long micros = clock.matches("[0-9]{1,18}") ? Long.parseLong(clock) % 1_000_000 : 0;
+        Duration left = uptime.minusSeconds(Long.parseLong(seconds) - 1).minusNanos(micros * 1_000);
+        return left.isNegative() ? Duration.ZERO : left;
     }
 
     /** Without INFO there is no run ID, and only the address can be compared. */

@@ -6,6 +6,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockLostException;
 import io.locker.jdbc.postgresql.PostgresOptions;
 import io.smallrye.common.annotation.NonBlocking;
+import jakarta.persistence.CacheRetrieveMode;
 import jakarta.persistence.EntityManager;
 import jakarta.transaction.Transactional;
 import jakarta.ws.rs.GET;
@@ -44,7 +45,7 @@ public class Routes {
     @GET
     @Path("stock/{name}")
     public int quantity(String name) {
-        return entities.find(Item.class, name).quantity;
+        return entities.find(Item.class, name, CacheRetrieveMode.BYPASS).quantity;
     }
 
     @POST

@@ -53,7 +53,7 @@ final class ApplicationDatabase {
     static Supplier<StoreBackend> opener(
             ConfigurableListableBeanFactory beans, LockerProperties properties, Duration requestTimeout) {
         Map<String, String> given =
-                properties.backendOptions("connections", "listen", "lookAgain", StoreKind.PARAMETER);
+                properties.backendOptions("connections", "listen", "lookAgain", "maxGrantPause", StoreKind.PARAMETER);
         boolean selectsPortable = StoreKind.selectsPortable("locker.options.store", given.remove(StoreKind.PARAMETER));
         String connections = given.remove("connections");
         if (connections != null && !connections.matches("[1-9][0-9]?|100")) {
@@ -115,7 +115,7 @@ final class ApplicationDatabase {
         }
         Duration lookAgain = Objects.requireNonNullElse(
                 given.lookAgain(), MysqlOptions.defaults().lookAgain());
-        return new MysqlOptions(given.schema(), lookAgain, connections);
+        return new MysqlOptions(given.schema(), lookAgain, connections, given.maxGrantPause());
     }
 
     private static JdbcOptions portableOptions(Map<String, String> given, String prefix, int connections) {
@@ -133,10 +133,12 @@ final class ApplicationDatabase {
                     options.withListening(Boolean.TRUE.equals(
                             DefaultConversionService.getSharedInstance().convert(option.getValue(), Boolean.class)));
                 case "lookAgain" -> options.withLookAgain(DurationStyle.detectAndParse(option.getValue()));
+                case "maxGrantPause" -> options.withMaxGrantPause(DurationStyle.detectAndParse(option.getValue()));
                 default ->
                     throw new IllegalStateException(
-                            "With a data source, locker.options accepts connections, store, listen and look-again;"
-                                    + " configure the driver under spring.datasource. found=" + option.getKey());
+                            "With a data source, locker.options accepts connections, store, listen, look-again and"
+                                    + " max-grant-pause; configure the driver under spring.datasource. found="
+                                    + option.getKey());
             };
         }
         return options;

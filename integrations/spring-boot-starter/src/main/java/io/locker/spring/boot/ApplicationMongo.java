@@ -1,14 +1,12 @@
 package io.locker.spring.boot;
 
 import com.mongodb.client.MongoClient;
-import com.mongodb.client.MongoDatabase;
 import io.locker.mongodb.MongoOptions;
 import io.locker.spi.StoreBackend;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.data.mongodb.MongoDatabaseFactory;
@@ -26,10 +24,6 @@ final class ApplicationMongo {
         if (!ClassUtils.isPresent("com.mongodb.client.MongoClient", beans.getBeanClassLoader())) {
             throw new IllegalStateException("locker.use=mongo needs MongoDB's synchronous driver; add"
                     + " spring-boot-starter-data-mongodb or org.mongodb:mongodb-driver-sync.");
-        }
-        if (!ClassUtils.hasMethod(MongoDatabase.class, "withTimeout", long.class, TimeUnit.class)) {
-            throw new IllegalStateException("locker.use=mongo needs MongoDB's driver 5.4 or later; upgrade to Spring"
-                    + " Boot 3.5, or keep the locks in another backend.");
         }
         Map<String, String> given = properties.backendOptions(DATABASE);
         if (!Set.of(DATABASE).containsAll(given.keySet())) {

@@ -4,6 +4,7 @@ import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.spring.Locked;
 import io.locker.spring.listener.ListenerPostProcessor;
+import io.locker.spring.wiring.LockedPostProcessor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -13,7 +14,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.MethodParameter;
-import org.springframework.core.env.Environment;
 import org.springframework.web.bind.support.WebDataBinderFactory;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
@@ -57,9 +57,13 @@ final class HoldParameters {
     static final class Listeners {
         @Bean
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-        static ListenerPostProcessor lockerListenerPostProcessor(
-                ConfigurableListableBeanFactory beans, Environment environment) {
-            return new ListenerPostProcessor(beans, environment);
+        static ListenerPostProcessor lockerListenerPostProcessor(ConfigurableListableBeanFactory beans) {
+            return new ListenerPostProcessor(
+                    beans,
+                    (method, beanClass) ->
+                            beans.getBeansOfType(LockedPostProcessor.class, false, false).values().stream()
+                                    .findFirst()
+                                    .map(advice -> advice.lockedMethod(method, beanClass)));
         }
 
         Listeners() {}

@@ -13,7 +13,6 @@ import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisClientConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /** Reads the settings of a {@link JedisConnectionFactory}. Loaded only if the application has Jedis. */
@@ -23,8 +22,7 @@ final class JedisFactoryReader {
     static RedisFactorySettings read(ListableBeanFactory beans) {
         JedisConnectionFactory factory = beans.getBean(JedisConnectionFactory.class);
         JedisClientConfiguration client = factory.getClientConfiguration();
-        if (ClassUtils.hasMethod(JedisClientConfiguration.class, "getCustomizer")
-                && client.getCustomizer().isPresent()) {
+        if (client.getCustomizer().isPresent()) {
             // It may replace the login, the database or the use of TLS.
             throw new IllegalStateException("locker.use=redis cannot see what a JedisClientConfigBuilderCustomizer"
                     + " changes; set locker.at instead.");

@@ -51,6 +51,8 @@ final class LazyStore implements StoreBackend, BatchingStore {
     private final boolean hasGlobalRevisions;
     private final StoreSessions sessions = new Sessions();
 
+    private volatile boolean wasReached;
+
     @GuardedBy("this")
     private CompletableFuture<StoreBackend> attempt;
 
@@ -67,6 +69,7 @@ final class LazyStore implements StoreBackend, BatchingStore {
         this.options = options;
         this.contextStopped = contextStopped;
         capabilities = first == null ? ASSUMED : first.capabilities();
+        wasReached = first != null;
         hasGlobalRevisions = first != null && first.hasGlobalRevisions();
         attempt = first == null ? notOpen() : CompletableFuture.completedFuture(first);
     }
@@ -94,6 +97,11 @@ final class LazyStore implements StoreBackend, BatchingStore {
     @Override
     public Capabilities capabilities() {
         return ifOpen().map(StoreBackend::capabilities).orElse(capabilities);
+    }
+
+    @Override
+    public boolean wasReached() {
+        return wasReached;
     }
 
     @Override
@@ -160,7 +168,7 @@ final class LazyStore implements StoreBackend, BatchingStore {
 
     @Override
     public void close() {
-        CompletableFuture<?> unused = markClosed().thenAccept(StoreBackend::close);
+        CompletableFuture<?> _ = markClosed().thenAccept(StoreBackend::close);
     }
 
     private Optional<StoreBackend> ifOpen() {
@@ -172,7 +180,7 @@ final class LazyStore implements StoreBackend, BatchingStore {
     @Override
     public void suspend() {
         if (contextStopped.getAsBoolean()) {
-            CompletableFuture<?> unused = lastAttempt(true).thenAccept(StoreBackend::close);
+            CompletableFuture<?> _ = lastAttempt(true).thenAccept(StoreBackend::close);
         } else {
             ifOpen().ifPresent(StoreBackend::suspend);
         }
@@ -219,6 +227,7 @@ final class LazyStore implements StoreBackend, BatchingStore {
                     "This database must be reachable when the application starts; remove locker.fail-fast=false.",
                     null);
         }
+        wasReached = true;
         return store;
     }
 

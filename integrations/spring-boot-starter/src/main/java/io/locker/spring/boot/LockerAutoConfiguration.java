@@ -103,6 +103,12 @@ public final class LockerAutoConfiguration {
     }
 
     @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static H2Files lockerH2Files(ConfigurableListableBeanFactory beans, Environment environment) {
+        return new H2Files(beans, environment);
+    }
+
+    @Bean
     CurrentHolds lockerCurrentHolds() {
         return new CurrentHolds();
     }

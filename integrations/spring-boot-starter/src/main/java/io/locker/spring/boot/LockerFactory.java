@@ -2,6 +2,7 @@ package io.locker.spring.boot;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
+import io.locker.api.BackendUnavailableException;
 import io.locker.internal.failure.RetryPolicy;
 import io.locker.internal.framework.BackendChoice;
 import io.locker.internal.framework.PropertyLookup;
@@ -73,6 +74,14 @@ record LockerFactory(
         } catch (NoClassDefFoundError missing) {
             throw driverMissing(missing);
         } catch (RuntimeException e) {
+            if (e instanceof BackendUnavailableException down
+                    && down.mayPass()
+                    && properties.failFast()
+                    && (use != null || lazyProviderOf(BackendUri.parse(at)).isPresent())) {
+                throw new BackendUnavailableException(
+                        down.getMessage() + " hint=To start while the backend is down, set locker.fail-fast=false.",
+                        down);
+            }
             throw e.getCause() instanceof NoClassDefFoundError missing
                             && !MixedVersionsFailureAnalyzer.isMissingFromLocker(missing)
                     ? driverMissing(missing)

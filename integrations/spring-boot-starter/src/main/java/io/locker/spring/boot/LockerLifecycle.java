@@ -6,7 +6,6 @@ import java.lang.System.Logger.Level;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.util.ClassUtils;
 
 /**
  * Suspends the {@link Locker} beans when the context stops. It ends no hold and refuses no call, because the
@@ -17,10 +16,6 @@ import org.springframework.util.ClassUtils;
  */
 final class LockerLifecycle implements SmartLifecycle {
     private static final Logger LOG = System.getLogger(LockerLifecycle.class.getName());
-
-    /** False before Spring Boot 3.4, where a client therefore stays connected. */
-    private static final boolean TELLS_CLOSE_FROM_STOP =
-            ClassUtils.hasMethod(ConfigurableApplicationContext.class, "isClosed");
 
     private final ConfigurableApplicationContext context;
     private volatile boolean running;
@@ -44,7 +39,7 @@ final class LockerLifecycle implements SmartLifecycle {
     @Override
     public void stop() {
         running = false;
-        if (!TELLS_CLOSE_FROM_STOP || context.isClosed()) {
+        if (context.isClosed()) {
             return; // Destroy methods may still take locks, and Spring closes the client after them.
         }
         stopped = true;

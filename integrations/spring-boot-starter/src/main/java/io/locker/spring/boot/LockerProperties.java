@@ -29,7 +29,9 @@ record LockerProperties(
         @DefaultValue("true") boolean failFast,
         @DefaultValue("true") boolean afterMigrations,
         @Nullable String holder,
+        @Nullable String application,
         @DefaultValue("false") boolean keepLocks,
+        @DefaultValue("true") boolean endFrozenTransactions,
         @DefaultValue("locker/health") String healthLock) {
 
     static final List<String> NAMES = List.of(
@@ -47,7 +49,9 @@ record LockerProperties(
             "locker.fail-fast",
             "locker.after-migrations",
             "locker.holder",
+            "locker.application",
             "locker.keep-locks",
+            "locker.end-frozen-transactions",
             "locker.health-lock");
 
     /** A connection that the application has anyway. */
@@ -76,10 +80,10 @@ record LockerProperties(
         return named;
     }
 
-    LockerOptions clientOptions(@Nullable String application) {
+    LockerOptions clientOptions(@Nullable String springName) {
         LockerOptions defaults = LockerOptions.defaults();
-        String process = StringUtils.hasText(application)
-                ? StringUtils.truncate(application + " on " + defaults.holder(), 180)
+        String process = StringUtils.hasText(springName)
+                ? StringUtils.truncate(springName + " on " + defaults.holder(), 180)
                 : defaults.holder();
         return (lease == null ? defaults : defaults.withLease(lease))
                 .withRequestTimeout(Objects.requireNonNullElse(requestTimeout, defaults.requestTimeout()))

@@ -19,7 +19,6 @@ import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.lang.Nullable;
-import org.springframework.util.ClassUtils;
 
 /**
  * The actuator endpoint {@code locks}, which shows the holders and waiters of all processes, and their jobs. Names are
@@ -67,10 +66,6 @@ public final class LocksEndpoint {
     /** Breaks a lock by force, and returns its previous state. */
     @DeleteOperation
     public Map<String, Object> breakLock(String name, String reason) {
-        if (!ClassUtils.hasMethod(Endpoint.class, "defaultAccess")) {
-            String message = "Breaking a lock needs Spring Boot 3.4 or later, which can restrict this operation.";
-            throw new InvalidEndpointRequestException(message, message);
-        }
         try {
             return describe(locker.lock(name).breakHolds(reason));
         } catch (IllegalArgumentException e) {

@@ -80,7 +80,8 @@ final class R2dbcAddress {
         if (properties.namespace() != null) {
             parameters.put(isPostgres() ? "schema" : "prefix", properties.namespace());
         }
-        parameters.putAll(properties.backendOptions("connections", "listen", "lookAgain", StoreKind.PARAMETER));
+        parameters.putAll(
+                properties.backendOptions("connections", "listen", "lookAgain", "maxGrantPause", StoreKind.PARAMETER));
         String query = parameters.entrySet().stream()
                 .map(each -> encode(each.getKey()) + "=" + encode(each.getValue()))
                 .collect(Collectors.joining("&"));

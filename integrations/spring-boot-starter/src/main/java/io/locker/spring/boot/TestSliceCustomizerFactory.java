@@ -76,13 +76,7 @@ final class TestSliceCustomizerFactory implements ContextCustomizerFactory {
         if (ClassUtils.isPresent(
                 "org.springframework.web.reactive.config.WebFluxConfigurer", context.getClassLoader())) {
             context.registerBean(HoldParameters.WebFluxResolver.class);
-            context.registerBean(UnwrittenResponses.Filter.class, filter -> {
-                if (ClassUtils.isPresent(WebFluxLockingConfiguration.FALLBACK, context.getClassLoader())) {
-                    filter.setFallback(true);
-                } else {
-                    filter.setAutowireCandidate(false);
-                }
-            });
+            context.registerBean(UnwrittenResponses.Filter.class, filter -> filter.setFallback(true));
         }
     }
 

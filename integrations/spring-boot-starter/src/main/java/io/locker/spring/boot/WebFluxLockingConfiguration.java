@@ -2,7 +2,6 @@ package io.locker.spring.boot;
 
 import io.locker.spring.reactive.UnwrittenResponses;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
@@ -11,20 +10,10 @@ import org.springframework.context.annotation.Fallback;
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(name = "org.springframework.web.reactive.function.server.ServerResponse")
 final class WebFluxLockingConfiguration {
-    static final String FALLBACK = "org.springframework.context.annotation.Fallback";
-
     /** An application that injects its only filter by type must still get that one. */
     @Bean
     @Fallback
-    @ConditionalOnClass(name = FALLBACK)
     UnwrittenResponses.Filter lockerWebFilter() {
-        return new UnwrittenResponses.Filter();
-    }
-
-    /** The same before Spring Boot 3.4. WebFlux also finds a filter that is not for injection. */
-    @Bean(name = "lockerWebFilter", autowireCandidate = false)
-    @ConditionalOnMissingClass(FALLBACK)
-    UnwrittenResponses.Filter lockerHiddenWebFilter() {
         return new UnwrittenResponses.Filter();
     }
 }

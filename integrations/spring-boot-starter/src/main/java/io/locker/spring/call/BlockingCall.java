@@ -3,8 +3,10 @@ package io.locker.spring.call;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.api.LockTimeoutException;
-import io.locker.internal.holding.InterruptOnLoss;
-import io.locker.internal.holding.LossCheck;
+import io.locker.internal.framework.OwnTransaction;
+import io.locker.internal.work.LossWatch;
+import io.locker.internal.work.WorkRunner;
+import io.locker.internal.work.WorkRunner.Verdict;
 import io.locker.spring.Locked;
 import io.locker.spring.hold.Body;
 import io.locker.spring.hold.ReentrantHold;
@@ -12,6 +14,7 @@ import io.locker.spring.method.LockedMethod;
 import io.locker.spring.method.MethodSecurity;
 import io.locker.spring.method.ReturnKind;
 import io.locker.spring.transaction.CallersTransaction;
+import io.locker.spring.transaction.CommitObserver;
 import io.locker.spring.transaction.TransactionGuard;
 import io.locker.spring.transaction.TransactionHoldBinder;
 import java.util.Optional;
@@ -31,26 +34,35 @@ import org.springframework.util.ReflectionUtils;
 public final class BlockingCall {
     private static final String ATTRIBUTE = BlockingCall.class.getName();
 
-    static final Recorder UNRECORDED = (hold, body) -> body.run();
+    private static final Recorder UNRECORDED = (hold, transaction, body) -> body.run();
 
     private final LockedMethod method;
     private final ProxyMethodInvocation call;
     private final CallHolds locks;
     private final Recorder recorder;
+    private final OwnTransaction transaction;
 
     /** Whether the method's transaction began before its locks were granted. */
     private boolean olderTransaction;
 
     private boolean started;
 
+    /** Whether the method's transaction calls no synchronization, and is about to commit. */
+    private boolean commitsUnseen;
+
     /** Surrounds a call that has acquired its lock, rather than re-entered it. */
     public interface Recorder {
         @Nullable
-        Object runUnder(Hold hold, Body body) throws Throwable;
+        Object runUnder(Hold hold, OwnTransaction transaction, Body body) throws Throwable;
     }
 
-    public BlockingCall(LockedMethod method, ProxyMethodInvocation call, CallHolds locks, Recorder recorder) {
-        this.method = method;
+    BlockingCall(ProxyMethodInvocation call, CallHolds locks) {
+        this(call, locks, UNRECORDED, new OwnTransaction());
+    }
+
+    public BlockingCall(ProxyMethodInvocation call, CallHolds locks, Recorder recorder, OwnTransaction transaction) {
+        method = locks.method();
+        this.transaction = transaction;
         this.call = call;
         this.locks = locks;
         this.recorder = recorder;
@@ -63,25 +75,59 @@ public final class BlockingCall {
     /** The advice just outside the method's {@code @Transactional}, which may have to wait for a connection. */
     static @Nullable Object beforeTransaction(MethodInvocation inner) throws Throwable {
         BlockingCall outer = of(inner);
-        if (outer == null || outer.started) {
-            return inner.proceed();
+        return outer == null ? inner.proceed() : outer.runTransaction(inner);
+    }
+
+    private @Nullable Object runTransaction(MethodInvocation inner) throws Throwable {
+        transaction.workFollows();
+        commitsUnseen = false;
+        if (!started) {
+            locks.startConnecting();
         }
-        outer.locks.startConnecting();
         try {
-            return inner.proceed();
+            Object result = inner.proceed();
+            if (commitsUnseen) {
+                transaction.afterCommit(locks.holds(), method.annotation().guard());
+            }
+            return result;
         } finally {
-            outer.locks.stopConnecting();
+            locks.stopConnecting();
         }
     }
 
     /** The advice just inside the method's {@code @Transactional}. */
     static @Nullable Object afterTransactionBegan(MethodInvocation inner) throws Throwable {
         BlockingCall outer = of(inner);
-        if (outer != null) {
-            outer.locks.stopConnecting();
-            outer.locks.enterAgainIfReleased();
+        return outer == null ? inner.proceed() : outer.observeTransaction(inner);
+    }
+
+    private @Nullable Object observeTransaction(MethodInvocation inner) throws Throwable {
+        locks.stopConnecting();
+        locks.enterAgainIfReleased();
+        // Without an annotation, the advice may be that of the bean's other methods.
+        if (!method.isTransactional() && (olderTransaction || !CallersTransaction.isActive())) {
+            return inner.proceed();
         }
-        return inner.proceed();
+        CommitObserver.register(transaction, locks.holds(), method.annotation().guard());
+        Object result;
+        try {
+            result = inner.proceed();
+        } catch (Throwable failure) {
+            checkIfCommitIsUnseen(null, failure); // Spring commits after a checked exception, such as an interrupt
+            throw failure;
+        }
+        checkIfCommitIsUnseen(result, null);
+        return result;
+    }
+
+    private void checkIfCommitIsUnseen(@Nullable Object result, @Nullable Throwable failure) {
+        if (TransactionHoldBinder.commitsUnseen()) {
+            Verdict.atEndOfWork(locks.holds()).throwIfLost(result, failure);
+            commitsUnseen = CommitObserver.isNew();
+        }
+        if (commitsUnseen) {
+            transaction.beforeCommit(locks.holds());
+        }
     }
 
     /** The innermost advice: it runs inside the transaction that the method's own annotation has begun. */
@@ -116,9 +162,10 @@ public final class BlockingCall {
         }
         ReturnKind.checkValue(result);
         method.lazyResults().check(result);
-        return TransactionHoldBinder.commitsUnseen()
-                ? outcome(LossCheck.atEndOfWork(locks.holds()), result, null)
-                : result;
+        if (TransactionHoldBinder.commitsUnseen()) {
+            Verdict.atEndOfWork(locks.holds()).throwIfLost(result, null);
+        }
+        return result;
     }
 
     private @Nullable Object proceedWithCurrentEntities(MethodInvocation inner) throws Throwable {
@@ -127,9 +174,8 @@ public final class BlockingCall {
     }
 
     private @Nullable Object proceed(MethodInvocation inner) throws Throwable {
-        return method.interruptsOnLoss()
-                ? InterruptOnLoss.<@Nullable Object, Throwable>run(locks.holds(), inner::proceed)
-                : inner.proceed();
+        return WorkRunner.<@Nullable Object, Throwable>run(
+                locks.holds(), method.annotation().interruptOnLoss(), inner::proceed);
     }
 
     /** As {@link #run()}, with the failures of the lock in the future. */
@@ -176,7 +222,7 @@ public final class BlockingCall {
     private @Nullable Object runLocked() throws Throwable {
         Object result = null;
         Throwable failure = null;
-        LossCheck check;
+        Verdict check;
         try {
             if (!method.suspendsTransaction()) {
                 olderTransaction = CallersTransaction.isActive();
@@ -184,13 +230,15 @@ public final class BlockingCall {
             }
             call.setUserAttribute(ATTRIBUTE, this);
             result = locks.acquiredAny()
-                    ? recorder.runUnder(locks.holds().get(0), () -> method.proceed(call, locks.holds()))
+                    ? recorder.runUnder(
+                            locks.holds().getFirst(), transaction, () -> method.proceed(call, locks.holds()))
                     : method.proceed(call, locks.holds());
             if (result instanceof CompletionStage<?> work
                     && !work.toCompletableFuture().isDone()) {
                 return holdUntilDone(work.toCompletableFuture());
             }
             if (result instanceof Future<?> work && !work.isDone() && method.returnKind() == ReturnKind.FUTURE) {
+                transaction.workFollows();
                 result = awaited(work);
             }
         } catch (Throwable e) {
@@ -200,15 +248,10 @@ public final class BlockingCall {
                 locks.dropMinimumHoldTimes();
             }
         } finally {
-            check = LossCheck.atEndOfWork(locks.holds());
+            check = Verdict.atEndOfWork(locks.holds());
             ReentrantHold.leave(locks.entered());
         }
-        return outcome(check, result, failure);
-    }
-
-    private static @Nullable Object outcome(LossCheck check, @Nullable Object result, @Nullable Throwable failure)
-            throws Throwable {
-        Optional<Throwable> thrown = check.failureOf(result, failure);
+        Optional<Throwable> thrown = transaction.failureOf(check, result, failure);
         if (thrown.isPresent()) {
             throw thrown.get();
         }
@@ -227,16 +270,19 @@ public final class BlockingCall {
     /** Cancelling the returned future releases nothing, because the work behind a future goes on. */
     private CompletableFuture<?> holdUntilDone(CompletableFuture<?> work) {
         CompletableFuture<@Nullable Object> outcome = new CompletableFuture<>();
+        transaction.workFollows();
         locks.entered().forEach(held -> held.keepFor(work));
         Executor stages = Stages.forCaller();
-        locks.holds().forEach(hold -> hold.lost().thenRunAsync(() -> work.cancel(true), stages));
+        LossWatch watch = LossWatch.start(locks.holds(), _ -> stages.execute(() -> work.cancel(true)));
         work.whenComplete((result, failure) -> {
-            LossCheck check = LossCheck.atEndOfWork(locks.holds());
+            watch.close();
+            Verdict check = Verdict.atEndOfWork(locks.holds());
             CompletableFuture<?> released = ReentrantHold.releaseAsync(locks.entered().stream()
                     .filter(held -> held.futureEnded(work))
                     .toList());
             released.whenCompleteAsync(
-                    (release, unanswered) -> check.failureOf(result, failure)
+                    (release, unanswered) -> transaction
+                            .failureOf(check, result, failure)
                             .ifPresentOrElse(outcome::completeExceptionally, () -> outcome.complete(result)),
                     stages);
         });

@@ -81,7 +81,7 @@ public final class CallHolds {
     /** Returns what is left of the call's wait time; null if it has none. */
     @Nullable
     Duration waitTimeLeft() {
-        return requests.isEmpty() ? null : requests.get(0).waitTimeLeft(start);
+        return requests.isEmpty() ? null : requests.getFirst().waitTimeLeft(start);
     }
 
     /** Returns the lock whose wait has failed, or null. */
@@ -248,7 +248,7 @@ public final class CallHolds {
             awaited = wait.name();
             if (occupiesConnection) {
                 poolDeadlocks.connectedThreadWaits(wait.name());
-                CompletableFuture<?> unused =
+                CompletableFuture<?> _ =
                         wait.ended().thenRun(() -> poolDeadlocks.connectedThreadStopsWaiting(wait.name()));
             }
         });

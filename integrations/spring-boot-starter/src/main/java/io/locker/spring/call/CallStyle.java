@@ -1,6 +1,5 @@
 package io.locker.spring.call;
 
-import io.locker.spring.method.LockedMethod;
 import io.locker.spring.transaction.TransactionGuard;
 import java.util.function.Function;
 import org.aopalliance.intercept.MethodInvocation;
@@ -32,12 +31,12 @@ public interface CallStyle {
     }
 
     /** Returns the style of a method whose work is over when it returns. */
-    static CallStyle blocking(LockedMethod method, Function<ProxyMethodInvocation, CallHolds> locks) {
-        return call -> new BlockingCall(method, call, locks.apply(call), BlockingCall.UNRECORDED).run();
+    static CallStyle blocking(Function<ProxyMethodInvocation, CallHolds> locks) {
+        return call -> new BlockingCall(call, locks.apply(call)).run();
     }
 
     /** Returns the style of a method whose work is over when its future completes. */
-    static CallStyle future(LockedMethod method, Function<ProxyMethodInvocation, CallHolds> locks) {
-        return call -> new BlockingCall(method, call, locks.apply(call), BlockingCall.UNRECORDED).runForFuture();
+    static CallStyle future(Function<ProxyMethodInvocation, CallHolds> locks) {
+        return call -> new BlockingCall(call, locks.apply(call)).runForFuture();
     }
 }

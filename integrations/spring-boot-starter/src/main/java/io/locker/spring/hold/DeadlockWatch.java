@@ -130,7 +130,7 @@ public final class DeadlockWatch {
                 DaemonThreads.start("locker-deadlock-watch", () -> watch(time));
             }
         });
-        CompletableFuture<?> unused = ended.thenRun(timer::cancel);
+        CompletableFuture<?> _ = ended.thenRun(timer::cancel);
     }
 
     private void watch(TimeSource time) {

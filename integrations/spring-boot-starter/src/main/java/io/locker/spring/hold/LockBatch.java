@@ -25,12 +25,12 @@ public record LockBatch(List<LockRequest> requests, AcquireOptions options) {
 
     /** Returns a batch that may use the whole wait time. */
     public static LockBatch of(List<LockRequest> requests) {
-        return new LockBatch(List.copyOf(requests), requests.get(0).options());
+        return new LockBatch(List.copyOf(requests), requests.getFirst().options());
     }
 
     /** Returns the first request, which differs from the others only in its name and template. */
     public LockRequest first() {
-        LockRequest first = requests.get(0);
+        LockRequest first = requests.getFirst();
         return new LockRequest(first.locker(), first.name(), first.locked(), options);
     }
 
@@ -66,13 +66,14 @@ public record LockBatch(List<LockRequest> requests, AcquireOptions options) {
                     .thenApply(MultiHold::holds);
         }
         CompletableFuture<Hold> sent = cancelledBy(unwanted, trace.call(first()::acquireAsync));
-        CompletableFuture<?> busy = sent instanceof PendingHold pending ? pending.waiting() : new CompletableFuture<>();
+        CompletableFuture<?> busy =
+                sent instanceof PendingHold<?> pending ? pending.waiting() : new CompletableFuture<>();
         waits.accept(new Wait(first().name(), List::of, busy, sent.handle((hold, failure) -> true)));
         return sent.thenApply(List::of);
     }
 
     private static <T> CompletableFuture<T> cancelledBy(CompletableFuture<?> unwanted, CompletableFuture<T> acquire) {
-        CompletableFuture<?> unused = unwanted.thenRun(() -> acquire.cancel(false));
+        CompletableFuture<?> _ = unwanted.thenRun(() -> acquire.cancel(false));
         return acquire;
     }
 

@@ -3,12 +3,11 @@ package io.locker.spring.hold;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
+import io.locker.internal.framework.HoldUsers;
 import io.locker.internal.framework.LockedRules;
-import io.locker.internal.holding.BatchableHold;
 import io.locker.internal.holding.RunningCalls;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -19,16 +18,13 @@ import java.util.function.Consumer;
  * returned. The last of them releases it. Futures alone do not let the thread in again.
  */
 public final class ReentrantHold {
-    private final Hold acquired;
+    private final HoldUsers users;
     private final Hold hold;
     private final int permits;
     private final RunningCalls.Call call;
     private final Consumer<ReentrantHold> whenThreadLeaves;
 
-    @GuardedBy("this")
-    private int entries = 1;
-
-    /** How many of the entries are transactions. */
+    /** How many of the users are transactions. */
     @GuardedBy("this")
     private int transactions;
 
@@ -44,7 +40,7 @@ public final class ReentrantHold {
     public ReentrantHold(Hold hold, int permits, RunningCalls.Call call, Consumer<ReentrantHold> whenThreadLeaves) {
         this.call = call;
         this.permits = permits;
-        acquired = hold instanceof MethodHold view ? view.delegate() : hold;
+        users = new HoldUsers(hold instanceof MethodHold view ? view.delegate() : hold, call);
         this.hold = new MethodHold(hold);
         this.whenThreadLeaves = whenThreadLeaves;
     }
@@ -67,7 +63,7 @@ public final class ReentrantHold {
 
     /** Counts a nested call; false if another thread has just ended the last transaction. */
     synchronized boolean enterAgain(LockMode mode, int wantedPermits) {
-        if (entries == 0) {
+        if (users.count() == 0) {
             return false;
         }
         if (wantedPermits > permits || (isSemaphore() && wantedPermits == 0)) {
@@ -75,10 +71,8 @@ public final class ReentrantHold {
                     "A nested call must use the same semaphore, with no more permits than the thread holds. name="
                             + hold.name() + " held=" + permits + " wanted=" + wantedPermits);
         }
-        if (!isSemaphore() && LockedRules.isWeaker(hold.mode(), mode)) {
-            throw new IllegalStateException(
-                    "The thread already holds the lock in a weaker mode, so waiting would deadlock. name=" + hold.name()
-                            + " held=" + hold.mode() + " wanted=" + mode);
+        if (!isSemaphore()) {
+            users.checkMode(mode);
         }
         if (isUsedByFuture()) {
             throw new IllegalStateException(
@@ -87,8 +81,7 @@ public final class ReentrantHold {
         }
         hold.check();
         ofSubscriptions = false;
-        entries++;
-        return true;
+        return users.enter();
     }
 
     private synchronized boolean isUsedByFuture() {
@@ -98,7 +91,7 @@ public final class ReentrantHold {
 
     /** Returns whether the thread is inside a blocking method that has this hold. */
     public synchronized boolean isInCall() {
-        return entries > transactions;
+        return users.count() > transactions;
     }
 
     /** Notes that a call uses the hold on its thread; says whether it is the first. */
@@ -125,12 +118,14 @@ public final class ReentrantHold {
         LockMode wanted = request.locked().mode();
         boolean isTooWeak =
                 request.permits() > permits || (!isSemaphore() && LockedRules.isWeaker(hold.mode(), wanted));
-        if (!isTooWeak || !ofSubscriptions || entries == 0 || isInCall()) {
+        if (!isTooWeak || !ofSubscriptions || users.count() == 0 || isInCall()) {
             return false;
         }
-        transactions = 0;
-        entries = 1;
-        return countDown();
+        boolean isUnused = false;
+        while (transactions > 0) {
+            isUnused = countDownTransaction();
+        }
+        return isUnused;
     }
 
     /** Throws if the hold is lost, unless it has given way. */
@@ -142,7 +137,7 @@ public final class ReentrantHold {
 
     /** As {@link #keepFor}, but only if transactions keep the hold, and nothing uses it. */
     public synchronized boolean lendTo(CompletableFuture<?> future) {
-        return entries > 0 && !isInCall() && !isUsedByFuture() && futures.add(future);
+        return users.count() > 0 && !isInCall() && !isUsedByFuture() && futures.add(future);
     }
 
     /** Completes when the futures that use the hold now have ended. */
@@ -153,10 +148,9 @@ public final class ReentrantHold {
 
     /** Counts a transaction; false if the thread has left the hold. */
     public synchronized boolean keepForTransaction() {
-        if (entries == 0) {
+        if (!users.enter()) {
             return false;
         }
-        entries++;
         transactions++;
         return true;
     }
@@ -169,7 +163,7 @@ public final class ReentrantHold {
     @SuppressWarnings("CollectionUndefinedEquality") // identity is meant
     public synchronized boolean futureEnded(CompletableFuture<?> future) {
         futures.remove(future);
-        return entries == 0 && futures.isEmpty();
+        return users.count() == 0 && futures.isEmpty();
     }
 
     /** Ends a call, and releases the holds of which it was the last user. */
@@ -191,33 +185,21 @@ public final class ReentrantHold {
     }
 
     private static void release(List<ReentrantHold> unused) {
-        try {
-            BatchableHold.closeAll(inOrderOfNames(unused));
-        } finally {
-            unused.forEach(held -> held.call.close());
-        }
+        HoldUsers.release(unused.stream().map(held -> held.users).toList());
     }
 
     /** Releases holds whose last future has ended. */
     public static CompletableFuture<?> releaseAsync(List<ReentrantHold> unused) {
-        return BatchableHold.releaseAllAsync(inOrderOfNames(unused))
-                .whenComplete((release, failure) -> unused.forEach(held -> held.call.close()));
-    }
-
-    private static List<Hold> inOrderOfNames(List<ReentrantHold> holds) {
-        return holds.stream()
-                .map(held -> held.acquired)
-                .sorted(Comparator.comparing(Hold::name))
-                .toList();
+        return HoldUsers.releaseAsync(unused.stream().map(held -> held.users).toList());
     }
 
     private synchronized boolean countDown() {
-        if (--entries == 0) {
+        if (users.leave()) {
             if (!futures.isEmpty()) {
                 call.detach();
             }
             whenThreadLeaves.accept(this);
         }
-        return entries == 0 && futures.isEmpty();
+        return users.count() == 0 && futures.isEmpty();
     }
 }

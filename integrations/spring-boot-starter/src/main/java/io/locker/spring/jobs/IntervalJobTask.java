@@ -80,7 +80,7 @@ final class IntervalJobTask extends JobTask {
     /** Spring's router of tasks shows the clock of their scheduler only to a trigger; this one never fires. */
     private Clock schedulersClock() {
         AtomicReference<Clock> clock = new AtomicReference<>(scheduler.getClock());
-        ScheduledFuture<?> unused = scheduler.schedule(this, context -> {
+        ScheduledFuture<?> _ = scheduler.schedule(this, context -> {
             clock.set(context.getClock());
             return null;
         });

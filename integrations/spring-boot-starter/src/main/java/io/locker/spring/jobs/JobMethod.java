@@ -5,6 +5,7 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.internal.framework.LockedRules;
+import io.locker.internal.framework.OwnTransaction;
 import io.locker.jobs.LockJob;
 import io.locker.jobs.scheduling.JobHost;
 import io.locker.jobs.scheduling.RunOffer;
@@ -164,8 +165,7 @@ public final class JobMethod {
                 LockJob.of(beans.getBean(Locker.class).job(jobName.value())).withOptions(options),
                 timetable,
                 new JobHost(
-                        Optional.ofNullable(beans.resolveEmbeddedValue("${spring.application.name:}"))
-                                .filter(application -> !application.startsWith("${")),
+                        OwnedJobs.applicationName(beans),
                         poolSetting(),
                         context.threads().runningCalls()));
         return new BeanJob(this, jobName, timetable, SingletonSupplier.of(scheduled)::obtain);
@@ -186,9 +186,9 @@ public final class JobMethod {
 
     /** Runs a call of the scheduler if it is due. The body finds the hold among those of its thread. */
     @Nullable
-    Object runIf(Optional<RunOffer> offer, ThreadHolds holds, Body body) throws Throwable {
+    Object runIf(Optional<RunOffer> offer, ThreadHolds holds, OwnTransaction transaction, Body body) throws Throwable {
         AtomicReference<@Nullable Object> result = new AtomicReference<>();
-        boolean ran = offer.isPresent() && offer.get().run(hold -> result.set(holds.lend(hold, body)));
+        boolean ran = offer.isPresent() && offer.get().run(transaction, hold -> result.set(holds.lend(hold, body)));
         return ran ? result.get() : skippedResult();
     }
 
@@ -200,9 +200,9 @@ public final class JobMethod {
 
     /** Runs and records a direct call, which has acquired the lock. */
     @Nullable
-    Object runUnder(Hold hold, Body body) throws Throwable {
+    Object runUnder(Hold hold, OwnTransaction transaction, Body body) throws Throwable {
         AtomicReference<@Nullable Object> result = new AtomicReference<>();
-        jobNamed(hold.name()).scheduled().runUnder(hold, same -> result.set(body.run()));
+        jobNamed(hold.name()).scheduled().runUnder(hold, transaction, same -> result.set(body.run()));
         return result.get();
     }
 }

@@ -1,5 +1,6 @@
 package io.locker.spring.jobs;
 
+import io.locker.internal.framework.OwnTransaction;
 import io.locker.spring.call.BlockingCall;
 import io.locker.spring.call.CallContext;
 import io.locker.spring.call.CallHolds;
@@ -16,9 +17,10 @@ public record JobStyle(LockedMethod method, JobMethod job, ScheduledJobs jobs, C
     @Override
     public @Nullable Object call(ProxyMethodInvocation call) throws Throwable {
         BeanJob called = job.jobOf(call.getThis());
-        return jobs.call(called, context.threads(), () -> {
+        OwnTransaction transaction = new OwnTransaction();
+        return jobs.call(called, context.threads(), transaction, () -> {
             CallHolds locks = context.holdsOf(method, List.of(job.lockOf(called)));
-            return new BlockingCall(method, call, locks, job::runUnder).run();
+            return new BlockingCall(call, locks, job::runUnder, transaction).run();
         });
     }
 }

@@ -50,7 +50,7 @@ public abstract class JobTask implements SchedulingAwareRunnable, JobScheduler {
     @Override
     public final void schedule(RunOffer offer, Duration delay) {
         try {
-            ScheduledFuture<?> unused = scheduler.schedule(
+            ScheduledFuture<?> _ = scheduler.schedule(
                     new CallOutOfTurn(offer), job.timetable().now().plus(delay));
         } catch (RejectedExecutionException shuttingDown) {
             // The run is left to the other instances.

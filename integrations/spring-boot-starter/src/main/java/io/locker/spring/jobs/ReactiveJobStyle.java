@@ -3,6 +3,7 @@ package io.locker.spring.jobs;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
+import io.locker.internal.framework.OwnTransaction;
 import io.locker.jobs.scheduling.RunOffer;
 import io.locker.jobs.scheduling.ScheduledRun;
 import io.locker.spring.call.CallContext;
@@ -50,11 +51,11 @@ public final class ReactiveJobStyle extends ReactiveStyle {
     }
 
     private Flux<Object> runDirectly(BeanJob called, ProxyMethodInvocation call) {
-        return recorded(call, job.lockOf(called), hold -> {
+        return recorded(call, job.lockOf(called), (hold, transaction) -> {
             if (!recorded.add(keyOf(hold))) {
                 return failure -> {};
             }
-            return called.scheduled().beginUnder(hold).andThen(failure -> recorded.remove(keyOf(hold)));
+            return called.scheduled().beginUnder(hold, transaction).andThen(failure -> recorded.remove(keyOf(hold)));
         });
     }
 
@@ -76,14 +77,14 @@ public final class ReactiveJobStyle extends ReactiveStyle {
      * Spring cancels the scheduler's as soon as the shutdown begins, whereas a run may finish.
      */
     private CompletableFuture<Object> start(ScheduledRun run, ProxyMethodInvocation call, ContextView subscriber) {
-        CompletableFuture<Boolean> idle = new CompletableFuture<>();
+        CompletableFuture<OwnTransaction> idle = new CompletableFuture<>();
         CompletableFuture<Optional<Throwable>> outcome = new CompletableFuture<>();
         CompletableFuture<Object> ended = new CompletableFuture<>();
-        CompletableFuture<?> unused = outcome.thenAcceptBothAsync(
-                idle, (failure, done) -> end(run, failure.orElse(null), ended), Stages.forCaller());
+        var _ = outcome.thenAcceptBothAsync(
+                idle, (failure, transaction) -> end(run, failure.orElse(null), transaction, ended), Stages.forCaller());
         recorded.add(keyOf(run.hold()));
         run.detach();
-        runUnder(run.hold(), call, () -> idle.complete(true))
+        runUnder(run.hold(), call, idle::complete)
                 .contextWrite(subscriber)
                 .subscribe(
                         ignored -> {},
@@ -92,10 +93,14 @@ public final class ReactiveJobStyle extends ReactiveStyle {
         return ended;
     }
 
-    private void end(ScheduledRun run, @Nullable Throwable failure, CompletableFuture<Object> ended) {
+    private void end(
+            ScheduledRun run,
+            @Nullable Throwable failure,
+            OwnTransaction transaction,
+            CompletableFuture<Object> ended) {
         recorded.remove(keyOf(run.hold()));
         try {
-            run.end(failure);
+            run.end(failure, transaction);
         } catch (RuntimeException lost) {
             ended.completeExceptionally(lost);
             return;

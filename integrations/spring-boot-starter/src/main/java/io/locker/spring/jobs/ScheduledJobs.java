@@ -2,6 +2,7 @@ package io.locker.spring.jobs;
 
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
+import io.locker.internal.framework.OwnTransaction;
 import io.locker.jobs.scheduling.RunOffer;
 import io.locker.spring.Locked;
 import io.locker.spring.LockedJob;
@@ -94,6 +95,9 @@ public final class ScheduledJobs {
     /** A configurer without a bean definition runs after all others, so it sees the scheduler that they have chosen. */
     public void start(ConfigurableListableBeanFactory beans) {
         forEach(ScheduledJobs::requireSupport);
+        OwnedJobs owned = new OwnedJobs(beans, jobs.values());
+        listeners.add(owned::claim);
+        beans.registerSingleton(ObjectUtils.identityToString(owned), owned);
         SchedulingConfigurer configurer = registrar -> {
             registrars.add(registrar);
             decorateSchedulers();
@@ -149,13 +153,14 @@ public final class ScheduledJobs {
     }
 
     /** Runs a call of a job's method. Once the job has started, a nested call or a retry counts as a direct one. */
-    public @Nullable Object call(BeanJob job, ThreadHolds holds, Body body) throws Throwable {
+    public @Nullable Object call(BeanJob job, ThreadHolds holds, OwnTransaction transaction, Body body)
+            throws Throwable {
         Firing firing = firings.get();
         if (firing == null || !job.method().isCalledBy(firing.taskName)) {
             warnIfDisabled(job);
             return body.run();
         }
-        return job.method().runIf(firing.offer.apply(job), holds, () -> {
+        return job.method().runIf(firing.offer.apply(job), holds, transaction, () -> {
             firings.remove();
             return body.run();
         });

@@ -1,15 +1,9 @@
 package io.locker.spring.jpa;
 
-import java.util.stream.IntStream;
-import org.hibernate.metamodel.mapping.PluralAttributeMapping;
-import org.hibernate.persister.entity.EntityPersister;
-
 /** The cases in which Locker cannot prove that a call loses an update, nor that it does not. */
 enum Doubt {
     COLLECTION("A @Locked method can reach a collection that was fetched before the lock, and may be out of date."
             + " Take the lock before loading, or query the elements inside the method."),
-    CACHE("A @Locked method uses an entity with a second-level cache. If each instance has a cache of its own, updates"
-            + " can be lost. Do not cache the entity or its collections, or share the cache."),
     OUTDATED("A @Locked method uses an entity that differs from its row. Locker does not refresh entities, so take the"
             + " lock before loading."),
     VERSION("A @Locked method uses a @Version entity that another transaction has changed, so writing it fails as it"
@@ -31,18 +25,5 @@ enum Doubt {
 
     void warn(EntityRules rules, String fields) {
         rules.warn(text, fields);
-    }
-
-    static void warnIfCached(EntityPersister type, EntityRules rules) {
-        if (type.isMutable() && (type.canReadFromCache() || hasCachedCollection(type))) {
-            CACHE.warn(rules, "entity=" + type.getEntityName());
-        }
-    }
-
-    private static boolean hasCachedCollection(EntityPersister type) {
-        return type.hasCollections()
-                && IntStream.range(0, type.getNumberOfAttributeMappings())
-                        .anyMatch(at -> type.getAttributeMapping(at) instanceof PluralAttributeMapping plural
-                                && plural.getCollectionDescriptor().hasCache());
     }
 }

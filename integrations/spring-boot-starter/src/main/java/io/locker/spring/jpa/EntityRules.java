@@ -1,7 +1,6 @@
 package io.locker.spring.jpa;
 
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -15,8 +14,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
  */
 public final class EntityRules {
     private final BiConsumer<String, String> warnings;
-    private final ConfigurableListableBeanFactory beans;
-    private final AtomicBoolean called = new AtomicBoolean();
 
     /**
      * One call of the method.
@@ -35,9 +32,8 @@ public final class EntityRules {
     }
 
     /** Takes a consumer of the text and fields of each warning. */
-    public EntityRules(BiConsumer<String, String> warnings, ConfigurableListableBeanFactory beans) {
+    public EntityRules(BiConsumer<String, String> warnings) {
         this.warnings = warnings;
-        this.beans = beans;
     }
 
     /** Starts to note which entities their own sessions write, because callers do that before a locked call. */
@@ -57,9 +53,6 @@ public final class EntityRules {
         }
         if (!PersistenceContexts.HAS_HIBERNATE) {
             return work.run();
-        }
-        if (!called.getAndSet(true)) {
-            SessionListener.registerWithCachingFactories(beans);
         }
         return SessionListener.watch(this, call, arguments, work);
     }

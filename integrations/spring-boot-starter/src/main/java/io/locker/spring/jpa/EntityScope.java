@@ -29,9 +29,7 @@ final class EntityScope {
         this.call = call;
         finder = new EntityFinder(session);
         writeCheck = new WriteCheck(finder, rules, call, used);
-        if (call.boundUnderLock()) {
-            finder.all().forEach(entity -> Doubt.warnIfCached(entity.persister(), rules));
-        } else if (!call.reentered()) {
+        if (!call.boundUnderLock() && !call.reentered()) {
             var types = session.getFactory().getMappingMetamodel();
             finder.within(arguments, other -> {
                 if (types.findEntityDescriptor(other.getClass()) != null) {
@@ -73,7 +71,6 @@ final class EntityScope {
     private void compare(List<LoadedEntity> received) {
         List<LoadedEntity> suspects = new ArrayList<>();
         for (LoadedEntity entity : finder.reachableFrom(received, used, this::warnIfOlderCollection)) {
-            Doubt.warnIfCached(entity.persister(), rules);
             if (call.older().contains(entity.instance()) && entity.mayDifferFromRow() && !entity.isDeleted()) {
                 suspects.add(entity);
             }

@@ -20,7 +20,7 @@ import org.springframework.util.ClassUtils;
 public final class PersistenceContexts {
     private static final boolean HAS_JPA = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
             && isPresent("jakarta.persistence.EntityManager");
-    static final boolean HAS_HIBERNATE = HAS_JPA && isPresent("org.hibernate.Session");
+    public static final boolean HAS_HIBERNATE = HAS_JPA && isPresent("org.hibernate.Session");
 
     private PersistenceContexts() {}
 

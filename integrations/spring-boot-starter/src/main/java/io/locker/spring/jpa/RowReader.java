@@ -205,31 +205,18 @@ final class RowReader {
 
     private StatelessSession open(Connection connection) {
         SessionFactory factory = session.getFactory();
-        StatelessSessionBuilder builder =
-                withTenant(factory.withStatelessOptions().connection(connection));
+        StatelessSessionBuilder builder = factory.withStatelessOptions()
+                .connection(connection)
+                .tenantIdentifier(session.getTenantIdentifierValue());
         if (purpose == Purpose.LOCKING_CHECK) {
             // Hibernate's lock modes apply only to queries that select entities.
             StatementInspector inspector = session.getJdbcSessionContext().getStatementInspector();
             StatementInspector locking = sql -> Optional.ofNullable(inspector == null ? null : inspector.inspect(sql))
                             .orElse(sql)
                     + " for update";
-            try {
-                builder = builder.statementInspector(locking);
-            } catch (NoSuchMethodError e) {
-                // An exception would only become a warning, and let an update be lost.
-                throw new LinkageError("This check of an entity needs Spring Boot 3.3 or later.", e);
-            }
+            builder = builder.statementInspector(locking);
         }
         return builder.openStatelessSession();
-    }
-
-    @SuppressWarnings({"deprecation", "removal"}) // Spring Boot 3.2.0 has a Hibernate whose tenants are strings
-    private StatelessSessionBuilder withTenant(StatelessSessionBuilder builder) {
-        try {
-            return builder.tenantIdentifier(session.getTenantIdentifierValue());
-        } catch (NoSuchMethodError e) {
-            return builder.tenantIdentifier(session.getTenantIdentifier());
-        }
     }
 
     <T> T withSavepoint(ReturningWork<T> queries) {

@@ -16,7 +16,6 @@ import org.hibernate.event.service.spi.EventListenerRegistry;
 import org.hibernate.event.spi.EventType;
 import org.hibernate.event.spi.LoadEvent;
 import org.hibernate.event.spi.LoadEventListener;
-import org.hibernate.event.spi.PostLoadEvent;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.dao.OptimisticLockingFailureException;
@@ -30,17 +29,15 @@ final class SessionListener {
     @GuardedBy("SessionListener.class")
     private static final Set<EventListenerRegistry> REGISTRIES = Collections.newSetFromMap(new WeakHashMap<>());
 
-    /** The innermost call of each thread. */
-    private static final ThreadLocal<@Nullable Watched> CALLS = new ThreadLocal<>();
+    /** The scopes of the innermost call, and those of the calls around it. */
+    private static final ScopedValue<Watched> CALLS = ScopedValue.newInstance();
 
-    /** A call, with its own scopes and those of the calls around it. */
-    private record Watched(EntityRules rules, List<EntityScope> scopes) {}
+    private record Watched(List<EntityScope> scopes) {}
 
     private SessionListener() {}
 
     static @Nullable Object watch(EntityRules rules, EntityRules.Call call, Object[] arguments, EntityRules.Work work)
             throws Throwable {
-        Watched outer = CALLS.get();
         List<EntityScope> own = new ArrayList<>();
         List<Runnable> unwrap = new ArrayList<>();
         try {
@@ -52,11 +49,12 @@ final class SessionListener {
                     own.add(scope);
                 }
             });
-            CALLS.set(new Watched(rules, Stream.concat(scopes(), own.stream()).toList()));
-            scopes().forEach(scope -> scope.use(arguments));
-            return runAndCheck(work, own);
+            Watched watched = new Watched(Stream.concat(scopes(), own.stream()).toList());
+            return ScopedValue.where(CALLS, watched).<@Nullable Object, Throwable>call(() -> {
+                scopes().forEach(scope -> scope.use(arguments));
+                return runAndCheck(work, own);
+            });
         } finally {
-            CALLS.set(outer);
             unwrap.forEach(Runnable::run);
         }
     }
@@ -79,20 +77,11 @@ final class SessionListener {
     }
 
     private static Stream<EntityScope> scopes() {
-        return Stream.ofNullable(CALLS.get()).flatMap(call -> call.scopes.stream());
+        return CALLS.isBound() ? CALLS.get().scopes().stream() : Stream.empty();
     }
 
     static void tell(SessionImplementor session, Consumer<EntityScope> event) {
         scopes().filter(scope -> scope.watches(session)).forEach(event);
-    }
-
-    /** A cache also serves the sessions that a method opens itself. */
-    static void registerWithCachingFactories(ConfigurableListableBeanFactory beans) {
-        forEachFactory(beans, factory -> {
-            if (factory.getSessionFactoryOptions().isSecondLevelCacheEnabled()) {
-                register(factory);
-            }
-        });
     }
 
     static void trackWrites(ConfigurableListableBeanFactory beans) {
@@ -121,7 +110,6 @@ final class SessionListener {
             registry.getEventListenerGroup(EventType.AUTO_FLUSH)
                     .prependListener(event -> tell(event.getSession(), check));
             registry.getEventListenerGroup(EventType.LOAD).appendListener(SessionListener::onLoad);
-            registry.getEventListenerGroup(EventType.POST_LOAD).appendListener(SessionListener::onPostLoad);
             registry.getEventListenerGroup(EventType.INIT_COLLECTION)
                     .appendListener(event -> tell(event.getSession(), scope -> scope.use(event.getCollection())));
             registry.getEventListenerGroup(EventType.PRE_UPDATE).appendListener(event -> {
@@ -141,13 +129,6 @@ final class SessionListener {
                     event.setResult(null);
                 }
             });
-        }
-    }
-
-    private static void onPostLoad(PostLoadEvent event) {
-        Watched call = CALLS.get();
-        if (call != null) {
-            Doubt.warnIfCached(event.getPersister(), call.rules);
         }
     }
 }

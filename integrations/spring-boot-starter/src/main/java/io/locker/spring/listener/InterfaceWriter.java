@@ -127,16 +127,17 @@ record InterfaceWriter(Class<?> beanClass, Method original, List<MethodParameter
     }
 
     private static void write(AnnotationVisitor out, @Nullable String name, Object value) {
-        if (value instanceof Object[] elements) {
-            AnnotationVisitor array = out.visitArray(name);
-            Stream.of(elements).forEach(element -> write(array, null, element));
-            array.visitEnd();
-        } else if (value instanceof Annotation nested) {
-            copy(nested, descriptor -> out.visitAnnotation(name, descriptor));
-        } else if (value instanceof Enum<?> constant) {
-            out.visitEnum(name, constant.getDeclaringClass().descriptorString(), constant.name());
-        } else {
-            out.visit(name, value instanceof Class<?> type ? org.springframework.asm.Type.getType(type) : value);
+        switch (value) {
+            case Object[] elements -> {
+                AnnotationVisitor array = out.visitArray(name);
+                Stream.of(elements).forEach(element -> write(array, null, element));
+                array.visitEnd();
+            }
+            case Annotation nested -> copy(nested, descriptor -> out.visitAnnotation(name, descriptor));
+            case Enum<?> constant ->
+                out.visitEnum(name, constant.getDeclaringClass().descriptorString(), constant.name());
+            case Class<?> type -> out.visit(name, org.springframework.asm.Type.getType(type));
+            default -> out.visit(name, value);
         }
     }
 }

@@ -20,7 +20,6 @@ import io.locker.spring.transaction.TransactionGuard;
 import io.locker.spring.transaction.TransactionHoldBinder;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,7 +34,10 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.core.env.Environment;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
@@ -49,6 +51,7 @@ public final class LockedMethod {
     private final List<NameTemplate> names;
     private final boolean suspendsTransaction;
     private final AcquireOptions options;
+    private final WaitTime waitTime;
     private final @Nullable Method fallback;
     private final SnapshotRule snapshotRule;
     private final EntityRules entityRules;
@@ -56,7 +59,6 @@ public final class LockedMethod {
     private final boolean transactional;
     private final CallOrigin origin;
     private final boolean suspending;
-    private final boolean interruptsOnLoss;
     private final LazyResults lazyResults;
     private final @Nullable String jobName;
 
@@ -74,26 +76,28 @@ public final class LockedMethod {
         String qualifiedName = ClassUtils.getQualifiedMethodName(method, beanClass);
         warnings = new MethodWarnings(qualifiedName);
         snapshotRule = new SnapshotRule(locked, qualifiedName, this::warn);
-        entityRules = new EntityRules(warnings::warn, beans);
+        entityRules = new EntityRules(warnings::warn);
         try {
             require(
                     (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0,
                     "A proxy cannot intercept a private, static or final method.");
             returnKind = ReturnKind.of(method, beanClass);
             suspending = ReturnKind.isSuspending(method);
-            interruptsOnLoss = locked.interruptOnLoss() && (!hasCoroutines() || ExplicitInterrupt.isOn(method));
             ResolvableType declared = ResolvableType.forMethodReturnType(method, beanClass);
             lazyResults = new LazyResults(
                     suspending || returnKind == ReturnKind.VALUE ? declared : declared.getGeneric(), warnings);
             checkAttributes();
+            waitTime = new WaitTime(locked, origin, environment);
             options = readTimes(locked, environment)
+                    .waitOutPause(locked.onBusy() == OnBusy.SKIP && isScheduled(method) && !isJob(method))
                     .purpose(StringUtils.truncate(beanClass.getSimpleName() + "." + method.getName()));
             jobName = isJob(method) ? environment.resolveRequiredPlaceholders(locked.value()) : null;
             // The expressions in the name of a job refer to its bean, and not to arguments.
             names = jobName != null && jobName.contains("#{")
                     ? List.of()
                     : LockedRules.templates(locked.value(), locked.all()).stream()
-                            .map(text -> new NameTemplate(environment.resolveRequiredPlaceholders(text), method, beans))
+                            .map(environment::resolveRequiredPlaceholders)
+                            .map(text -> new NameTemplate(text, method, locked.all().length > 0, beans))
                             .toList();
             // Rejects a template that is too long now, rather than at the first call.
             names.forEach(name -> AcquireOptions.defaults().nameTemplate(name.text()));
@@ -103,6 +107,10 @@ public final class LockedMethod {
         } catch (RuntimeException e) {
             throw refusal(method, String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private static boolean isScheduled(Method method) {
+        return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(Scheduled.class);
     }
 
     private static boolean isJob(Method method) {
@@ -154,17 +162,9 @@ public final class LockedMethod {
     }
 
     private static AcquireOptions readTimes(Locked locked, Environment environment) {
-        AcquireOptions read = locked.onBusy() == OnBusy.THROW
-                ? Durations.resolve("locker.wait-time", "${locker.wait-time:}", environment)
-                        .map(AcquireOptions::within)
-                        .orElse(AcquireOptions.defaults())
-                : AcquireOptions.within(Duration.ZERO);
-        read = Durations.resolve("waitTime", locked.waitTime(), environment)
-                .map(read::waitAtMost)
-                .orElse(read);
-        read = Durations.resolve("lease", locked.lease(), environment)
-                .map(read::lease)
-                .orElse(read);
+        AcquireOptions read = Durations.resolve("lease", locked.lease(), environment)
+                .map(AcquireOptions.defaults()::lease)
+                .orElse(AcquireOptions.defaults());
         return LockedRules.withHoldTimes(
                 read,
                 Durations.resolve("maxHold", locked.maxHold(), environment),
@@ -206,7 +206,7 @@ public final class LockedMethod {
 
     /** Returns the options of a {@link LockedJob}, with the template of its name. */
     public AcquireOptions jobOptions() {
-        return options.nameTemplate(Objects.requireNonNull(jobName));
+        return waitTime.applyTo(options).nameTemplate(Objects.requireNonNull(jobName));
     }
 
     public Locked annotation() {
@@ -217,13 +217,12 @@ public final class LockedMethod {
         return suspendsTransaction;
     }
 
-    public CallOrigin origin() {
-        return origin;
+    public WaitTime waitTime() {
+        return waitTime;
     }
 
-    /** Returns whether the loss of a hold interrupts the thread that runs the method or its coroutine. */
-    public boolean interruptsOnLoss() {
-        return interruptsOnLoss;
+    public CallOrigin origin() {
+        return origin;
     }
 
     /** Returns whether the method is a suspending function of Kotlin. */
@@ -283,10 +282,10 @@ public final class LockedMethod {
     /** Returns the locks of one call, sorted by name so that two calls cannot deadlock. */
     public List<LockRequest> requestsFor(@Nullable Object[] arguments, Locker locker) {
         Map<LockName, LockRequest> requests = new TreeMap<>();
+        AcquireOptions timed = waitTime.applyTo(options);
         for (NameTemplate template : names) {
-            for (LockName name : template.expand(arguments, locked.all().length > 0)) {
-                requests.putIfAbsent(
-                        name, new LockRequest(locker, name, locked, options.nameTemplate(template.text())));
+            for (LockName name : template.expand(arguments)) {
+                requests.putIfAbsent(name, new LockRequest(locker, name, locked, timed.nameTemplate(template.text())));
             }
         }
         return List.copyOf(requests.values());

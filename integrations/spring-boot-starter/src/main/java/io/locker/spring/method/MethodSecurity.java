@@ -68,7 +68,7 @@ public final class MethodSecurity {
             if (remaining.isEmpty()) {
                 throw busy;
             }
-            return remaining.get(0).invoke(new Checks(call, remaining.subList(1, remaining.size()), busy));
+            return remaining.getFirst().invoke(new Checks(call, remaining.subList(1, remaining.size()), busy));
         }
 
         @Override

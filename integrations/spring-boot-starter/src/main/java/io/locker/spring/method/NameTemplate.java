@@ -42,16 +42,15 @@ final class NameTemplate {
 
     private final ElementProperties properties = new ElementProperties();
     private final BeanFactory beans;
-    private final Method method;
+    private final NameComposer composer;
     private final Expression template;
     private final List<Expression> parts;
     private final Map<String, Integer> positions = new LinkedHashMap<>();
     private final Set<Integer> usedPositions = new TreeSet<>();
 
     /** Refuses a text that cannot give a name, or that would give the same for all arguments by mistake. */
-    NameTemplate(String text, Method method, BeanFactory beans) {
+    NameTemplate(String text, Method method, boolean perElement, BeanFactory beans) {
         this.beans = beans;
-        this.method = method;
         if (text.isBlank()) {
             throw new IllegalArgumentException("The lock name must not be blank.");
         }
@@ -66,9 +65,12 @@ final class NameTemplate {
         }
         template = new SpelExpressionParser().parseExpression(text, ParserContext.TEMPLATE_EXPRESSION);
         parts = template instanceof CompositeStringExpression many ? List.of(many.getExpressions()) : List.of(template);
+        composer = new NameComposer(text(), method, perElement, ADVICE_ON_NULL);
+        PrintedTypes types = new PrintedTypes(method, positions);
         for (Expression part : parts) {
             if (part instanceof SpelExpression expression) {
                 checkReferences(expression.getAST(), true);
+                types.of(expression.getAST()).forEach(composer::checkType);
             } else {
                 checkLiteral(part.getExpressionString());
             }
@@ -126,16 +128,16 @@ final class NameTemplate {
     }
 
     /** Returns the names for one call: exactly one, unless iterables and arrays yield a name for each element. */
-    List<LockName> expand(@Nullable Object[] arguments, boolean perElement) {
+    List<LockName> expand(@Nullable Object[] arguments) {
         StandardEvaluationContext context = new StandardEvaluationContext();
         context.setBeanResolver(new BeanFactoryResolver(beans));
         positions.forEach((name, at) -> context.setVariable(name, arguments[at]));
         List<@Nullable Object> values = new ArrayList<>();
         for (Expression part : parts) {
-            context.setPropertyAccessors(properties.accessors(
-                    perElement && PATH.matcher(part.getExpressionString()).matches()));
+            context.setPropertyAccessors(properties.accessors(composer.perElement()
+                    && PATH.matcher(part.getExpressionString()).matches()));
             values.add(part.getValue(context));
         }
-        return new NameComposer(text(), method, perElement, ADVICE_ON_NULL).namesOf(values);
+        return composer.namesOf(values);
     }
 }

@@ -27,7 +27,6 @@ import org.springframework.http.converter.GenericHttpMessageConverter;
 import org.springframework.http.converter.HttpMessageConverter;
 import org.springframework.http.converter.SmartHttpMessageConverter;
 import org.springframework.ui.Model;
-import org.springframework.util.ClassUtils;
 import org.springframework.web.bind.annotation.CookieValue;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -63,10 +62,6 @@ record BoundParameter(MethodParameter parameter, @Nullable HandlerMethodArgument
             Model.class,
             Hold.class,
             FencingToken.class);
-
-    /** False before Spring Boot 3.4. */
-    private static final boolean HAS_SMART_CONVERTERS = ClassUtils.isPresent(
-            "org.springframework.http.converter.SmartHttpMessageConverter", BoundParameter.class.getClassLoader());
 
     /** How a parameter uses the body. A container gives out a form either parsed or raw, so the first use decides. */
     enum BodyUse {
@@ -165,7 +160,7 @@ record BoundParameter(MethodParameter parameter, @Nullable HandlerMethodArgument
         if (converter instanceof GenericHttpMessageConverter<?> generic) {
             return generic.canRead(type.getType(), parameter.getContainingClass(), contentType);
         }
-        return (HAS_SMART_CONVERTERS && converter instanceof SmartHttpMessageConverter<?> smart)
+        return converter instanceof SmartHttpMessageConverter<?> smart
                 ? smart.canRead(type, contentType)
                 : converter.canRead(type.toClass(), contentType);
     }

@@ -70,16 +70,19 @@ public final class EarlyHolds {
         Offer early = OFFERED.get();
         if (early != null && early.method().equals(wanted.method())) {
             OFFERED.remove();
-            if (early instanceof Locks locks) {
-                if (locks.holds.names().equals(wanted.names())) {
+            switch (early) {
+                case Locks locks
+                when locks.holds.names().equals(wanted.names()) -> {
                     return locks.holds;
                 }
-                locks.onNameChange.run();
-                locks.holds.abandon();
-                throw nameChanged(locks.holds.names(), wanted, null);
-            }
-            if (early instanceof NoName none && !none.followsBinding.getAsBoolean()) {
-                throw nameChanged(List.of(), wanted, none.why);
+                case Locks(CallHolds holds, Runnable onNameChange) -> {
+                    onNameChange.run();
+                    holds.abandon();
+                    throw nameChanged(holds.names(), wanted, null);
+                }
+                case NoName none
+                when !none.followsBinding.getAsBoolean() -> throw nameChanged(List.of(), wanted, none.why);
+                case NoName _ -> {}
             }
         }
         handler.warnOfLateLock();

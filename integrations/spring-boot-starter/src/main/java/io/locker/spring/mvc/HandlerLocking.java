@@ -1,5 +1,6 @@
 package io.locker.spring.mvc;
 
+import io.locker.internal.framework.FreshReads;
 import io.locker.spring.call.CallContext;
 import io.locker.spring.call.CallHolds;
 import io.locker.spring.method.LockedMethod;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.MethodParameter;
@@ -24,12 +26,15 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 public final class HandlerLocking {
     private final CallContext calls;
     private final Function<HandlerMethod, HandlerSignature> signatures;
+    private final Supplier<FreshReads> cacheBypass;
     private final ReplayingResolver replaying = new ReplayingResolver();
     private final Map<BindingKey, HandlerBinding> bindings = new ConcurrentHashMap<>();
 
     private record BindingKey(HandlerAdapter adapter, Class<?> controller, Method method) {}
 
-    public HandlerLocking(CallContext calls, Function<HandlerMethod, HandlerSignature> signatures) {
+    public HandlerLocking(
+            CallContext calls, Function<HandlerMethod, HandlerSignature> signatures, Supplier<FreshReads> cacheBypass) {
+        this.cacheBypass = cacheBypass;
         this.calls = calls;
         this.signatures = signatures;
     }
@@ -59,6 +64,9 @@ public final class HandlerLocking {
             return EarlyHolds.releasingUntaken(
                     () -> binding.modelBeforeLock.isEmpty() ? handling.lockFirst(mvc) : handling.prepareFirst(mvc));
         } finally {
+            if (handling.freshReads != null) {
+                handling.freshReads.close();
+            }
             if (handling.request instanceof PrefetchedRequest received) {
                 received.discard();
             }
@@ -72,6 +80,7 @@ public final class HandlerLocking {
         private final HttpServletResponse response;
         private final Map<MethodParameter, EarlyArgument> resolved = new HashMap<>();
         private HttpServletRequest request;
+        private @Nullable FreshReads freshReads;
 
         Handling(
                 HandlerBinding binding,
@@ -143,6 +152,7 @@ public final class HandlerLocking {
             request = binding.body.receiveForm(request, mayWrapRequest);
             locks.enterBeforeBinding(binding.needsConnection);
             EarlyHolds.offer(locks, binding::noteNameChange);
+            freshReads = cacheBypass.get();
         }
     }
 }

@@ -13,11 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.http.server.ServletServerHttpRequest;
-import org.springframework.util.ClassUtils;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 import org.springframework.web.context.request.async.AsyncWebRequest;
-import org.springframework.web.context.request.async.WebAsyncManager;
 import org.springframework.web.context.request.async.WebAsyncUtils;
 
 /**
@@ -27,10 +25,6 @@ import org.springframework.web.context.request.async.WebAsyncUtils;
 final class PrefetchedRequest extends HttpServletRequestWrapper {
     /** New attributes would not share the request's scoped beans, or be inherited, so the existing ones are changed. */
     private static final PrivateField CURRENT_REQUEST = new PrivateField(ServletRequestAttributes.class, "request");
-
-    /** False in the first releases of Spring Boot 3.2. */
-    private static final boolean SHOWS_ASYNC_REQUEST =
-            ClassUtils.hasMethod(WebAsyncManager.class, "getAsyncWebRequest");
 
     private final ReceivedBody body;
     private @Nullable BufferedReader reader;
@@ -85,7 +79,7 @@ final class PrefetchedRequest extends HttpServletRequestWrapper {
     void lendTo(ServletRequestAttributes attributes) {
         HttpServletRequest own = attributes.getRequest();
         CURRENT_REQUEST.set(attributes, this);
-        CompletableFuture<?> unused = body.replayed.thenRun(() -> {
+        CompletableFuture<?> _ = body.replayed.thenRun(() -> {
             if (reader == null) { // the container, which has given out its stream, would refuse a reader
                 CURRENT_REQUEST.set(attributes, own);
             }
@@ -94,8 +88,7 @@ final class PrefetchedRequest extends HttpServletRequestWrapper {
 
     /** Frees what the body occupies, as soon as no asynchronous handler can read it any more. */
     void discard() {
-        AsyncWebRequest async =
-                SHOWS_ASYNC_REQUEST ? WebAsyncUtils.getAsyncManager(this).getAsyncWebRequest() : null;
+        AsyncWebRequest async = WebAsyncUtils.getAsyncManager(this).getAsyncWebRequest();
         if (!isAsyncStarted()) {
             body.discard();
         } else if (async != null && async.isAsyncStarted()) {

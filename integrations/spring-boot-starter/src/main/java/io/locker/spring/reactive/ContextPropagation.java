@@ -9,7 +9,7 @@ import reactor.core.publisher.Mono;
 /** Tells whether Reactor restores thread-local values from the subscriber's context. */
 final class ContextPropagation {
     /**
-     * False in the first releases of Spring Boot 3.2, whose Reactor shows the setting only by its choice of operator.
+     * False in the first releases of Spring Boot 3.5, whose Reactor shows the setting only by its choice of operator.
      */
     private static final boolean CAN_ASK = ClassUtils.hasMethod(Hooks.class, "isAutomaticContextPropagationEnabled");
 

@@ -1,6 +1,5 @@
 package io.locker.spring.reactive;
 
-import io.locker.internal.holding.InterruptScope;
 import io.locker.spring.method.LockedMethod;
 import io.locker.spring.reflect.PrivateField;
 import java.util.Objects;
@@ -21,10 +20,8 @@ import kotlinx.coroutines.flow.Flow;
 import kotlinx.coroutines.flow.FlowKt;
 import kotlinx.coroutines.reactor.MonoKt;
 import org.jspecify.annotations.Nullable;
-import reactor.core.Disposable;
 import reactor.core.Scannable;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
 /**
@@ -35,35 +32,20 @@ final class Coroutines extends AbstractCoroutineContextElement implements Thread
     private static final CoroutineContext.Key<Coroutines> KEY = new CoroutineContext.Key<>() {};
 
     private final HoldScope scope;
-    private final boolean interruptsOnLoss;
     private final Set<Job> counted = ConcurrentHashMap.newKeySet();
-    private final Set<InterruptScope> threads = ConcurrentHashMap.newKeySet();
 
-    /** What must be undone when a coroutine leaves its thread. */
-    record Resumed(@Nullable HoldScope earlier, InterruptScope thread) {}
+    /** What the thread had before a coroutine resumed on it. */
+    record Resumed(@Nullable HoldScope earlier) {}
 
-    private Coroutines(HoldScope scope, boolean interruptsOnLoss) {
+    private Coroutines(HoldScope scope) {
         super(KEY);
         this.scope = scope;
-        this.interruptsOnLoss = interruptsOnLoss;
-    }
-
-    private static Coroutines of(LockedMethod method, HoldScope scope) {
-        Coroutines coroutines = new Coroutines(scope, method.interruptsOnLoss());
-        if (coroutines.interruptsOnLoss) {
-            Disposable watch = Mono.firstWithSignal(
-                            scope.holds().map(ScopedHold::lost).toList())
-                    .doOnTerminate(() -> coroutines.threads.forEach(InterruptScope::interrupt))
-                    .subscribe();
-            CompletableFuture<?> unused = scope.idle().thenRun(watch::dispose);
-        }
-        return coroutines;
     }
 
     /** Changes the arguments of a suspending function, so that all coroutines that inherit its context are counted. */
-    static void countIn(@Nullable Object[] arguments, LockedMethod method, HoldScope scope) {
+    static void countIn(@Nullable Object[] arguments, HoldScope scope) {
         Continuation<Object> caller = callerIn(arguments);
-        arguments[arguments.length - 1] = new Caller(caller, caller.getContext().plus(of(method, scope)));
+        arguments[arguments.length - 1] = new Caller(caller, caller.getContext().plus(new Coroutines(scope)));
     }
 
     @SuppressWarnings("unchecked") // it gets only what the function returns
@@ -107,8 +89,8 @@ final class Coroutines extends AbstractCoroutineContextElement implements Thread
     }
 
     /** Returns a flow that counts the coroutines that run it. */
-    static @Nullable Object counted(LockedMethod method, @Nullable Object flow, HoldScope scope) {
-        return flow instanceof Flow<?> work ? FlowKt.flowOn(work, of(method, scope)) : flow;
+    static @Nullable Object counted(@Nullable Object flow, HoldScope scope) {
+        return flow instanceof Flow<?> work ? FlowKt.flowOn(work, new Coroutines(scope)) : flow;
     }
 
     /** Counts the coroutine that collects a flow for a {@code Flux}. It is the subscription, or its parent. */
@@ -119,7 +101,7 @@ final class Coroutines extends AbstractCoroutineContextElement implements Thread
                     ? wrapper.scanUnsafe(Scannable.Attr.PARENT)
                     : subscription;
             if (scope != null && collector instanceof Job job) {
-                new Coroutines(scope, false).count(job);
+                new Coroutines(scope).count(job);
             }
         }));
     }
@@ -132,19 +114,14 @@ final class Coroutines extends AbstractCoroutineContextElement implements Thread
         if (job instanceof Continuation<?>) {
             count(job);
         }
-        Resumed resumed = new Resumed(RunningTasks.OF_COROUTINE.get(), new InterruptScope());
+        Resumed resumed = new Resumed(RunningTasks.OF_COROUTINE.get());
         RunningTasks.OF_COROUTINE.set(scope);
-        if (interruptsOnLoss) {
-            threads.add(resumed.thread());
-        }
         return resumed;
     }
 
     @Override
     public void restoreThreadContext(CoroutineContext context, Resumed resumed) {
         RunningTasks.OF_COROUTINE.set(resumed.earlier());
-        threads.remove(resumed.thread());
-        resumed.thread().close();
     }
 
     private void count(Job job) {

@@ -2,6 +2,7 @@ package io.locker.spring.reactive;
 
 import io.locker.api.Hold;
 import io.locker.api.LockName;
+import io.locker.internal.framework.OwnTransaction;
 import io.locker.spring.hold.LockRequest;
 import io.locker.spring.hold.Turns;
 import java.time.Duration;
@@ -33,6 +34,7 @@ final class HoldScope {
 
     private final @Nullable HoldScope enclosing;
     private final @Nullable HoldScope transaction;
+    private final OwnTransaction ownTransaction = new OwnTransaction();
     private final AtomicInteger users = new AtomicInteger(1);
     private final Queue<ScopedHold> holds = new ConcurrentLinkedQueue<>();
     private final Map<LockName, Queue<ScopedHold>> byName = new ConcurrentHashMap<>();
@@ -105,6 +107,11 @@ final class HoldScope {
         return transaction;
     }
 
+    /** Returns the transaction that the scope's method begins for itself. */
+    OwnTransaction ownTransaction() {
+        return ownTransaction;
+    }
+
     /** Adds a user, unless the scope has ended. */
     boolean join() {
         return users.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
@@ -118,7 +125,7 @@ final class HoldScope {
         OPEN.decrementAndGet();
         idle.complete(true);
         // The client retries a release that has no answer.
-        CompletableFuture<?> unused = ReactiveThreads.offEventLoop(() -> CompletableFuture.allOf(
+        CompletableFuture<?> _ = ReactiveThreads.offEventLoop(() -> CompletableFuture.allOf(
                         releases.stream().map(Release::start).toArray(CompletableFuture<?>[]::new)))
                 .whenComplete((done, unanswered) -> released.complete(true));
         return released;
@@ -126,7 +133,7 @@ final class HoldScope {
 
     /** As {@link #leave()}, for a user that does not wait. */
     void leaveAtOnce() {
-        CompletableFuture<?> unused = leave();
+        CompletableFuture<?> _ = leave();
     }
 
     /** Adds a coroutine as a user until it ends, unless the scope has ended. */
@@ -134,7 +141,7 @@ final class HoldScope {
     void joinUntil(CompletableFuture<?> coroutine) {
         if (join()) {
             coroutines.add(coroutine);
-            CompletableFuture<?> unused = coroutine.thenRun(() -> {
+            CompletableFuture<?> _ = coroutine.thenRun(() -> {
                 coroutines.remove(coroutine);
                 leaveAtOnce();
             });

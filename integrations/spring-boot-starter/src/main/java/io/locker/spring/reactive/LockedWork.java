@@ -1,7 +1,9 @@
 package io.locker.spring.reactive;
 
 import io.locker.api.Hold;
-import io.locker.internal.holding.LossCheck;
+import io.locker.api.Loss;
+import io.locker.internal.work.LossWatch;
+import io.locker.internal.work.WorkRunner.Verdict;
 import io.locker.spring.method.LockedMethod;
 import io.locker.spring.transaction.CallersTransaction;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.MonoSink;
 
 /** One piece of reactive work that is a user of a scope, from its creation until it ends or is cancelled. */
 final class LockedWork {
@@ -33,17 +36,23 @@ final class LockedWork {
         this.stages = stages;
     }
 
-    /** Runs the work under the scope's holds, until one of them is lost. */
+    /** Runs the work under the scope's holds, until one of them is lost before the method's commit has begun. */
     Flux<Object> watch(Flux<Object> work) {
         Flux<Object> checked = Flux.defer(() -> {
             scope.plainHolds().forEach(Hold::check);
             begun = true;
             return work;
         });
-        return RunningTasks.track(scope, inScope(checked))
-                .takeUntilOther(Flux.fromStream(scope::holds)
-                        .flatMap(hold -> hold.lost().thenReturn(true), Integer.MAX_VALUE)
-                        .concatWith(Flux.never())); // a call may have no locks at all
+        return RunningTasks.track(scope, inScope(checked)).takeUntilOther(Mono.create(this::signalLoss));
+    }
+
+    private void signalLoss(MonoSink<Loss> sink) {
+        LossWatch watch = LossWatch.start(scope.plainHolds(), loss -> {
+            if (!scope.ownTransaction().hasBegunToCommit()) {
+                stages.execute(() -> sink.success(loss));
+            }
+        });
+        sink.onDispose(watch::close);
     }
 
     /** Lets the calls and transactions of some work find the scope. */
@@ -63,7 +72,11 @@ final class LockedWork {
             }
             LockedWork user = new LockedWork(method, scope, ReactiveThreads.stages());
             return user.watch(work)
-                    .concatWith(Mono.fromRunnable(() -> scope.plainHolds().forEach(Hold::check)))
+                    .concatWith(Mono.fromRunnable(() -> {
+                        if (!scope.ownTransaction().hasBegunToCommit()) {
+                            scope.plainHolds().forEach(Hold::check);
+                        }
+                    }))
                     .doOnTerminate(user::leave)
                     .doFinally(signal -> user.leave());
         });
@@ -98,6 +111,7 @@ final class LockedWork {
     /** Runs the body of a response, which the method's own transaction does not cover. */
     Flux<Object> write(Flux<Object> body) {
         isResponse = true;
+        scope.ownTransaction().workFollows();
         return endingWith(watch(body));
     }
 
@@ -125,7 +139,7 @@ final class LockedWork {
             leave();
             return Mono.error(failure); // on this thread, whose user and tenant a fallback may need
         }
-        LossCheck check = LossCheck.atEndOfWork(scope.plainHolds());
+        Verdict check = Verdict.atEndOfWork(scope.plainHolds());
         RunningTasks.leaveOnThisThread(scope);
         if (CallersTransaction.isSupported() && check.failureOf(null, failure).isPresent()) {
             ReactiveTransactions.cancelled(scope); // a loss or a timeout cancels the work
@@ -136,7 +150,9 @@ final class LockedWork {
                         () -> scope.idle().copy().completeOnTimeout(false, grace, TimeUnit.MILLISECONDS))
                 .thenCompose(inTime -> inTime ? scope.released() : CompletableFuture.completedFuture(false));
         return ReactiveThreads.await(ended, stages)
-                .then(Mono.defer(
-                        () -> check.failureOf(null, failure).map(Mono::error).orElse(Mono.empty())));
+                .then(Mono.defer(() -> scope.ownTransaction()
+                        .failureOf(check, null, failure)
+                        .map(Mono::error)
+                        .orElse(Mono.empty())));
     }
 }

@@ -108,7 +108,7 @@ final class ReactiveCall {
                         ? scope.transaction()
                         : null;
         boolean isKept = transaction != null && !locks.acquired().isEmpty();
-        CompletableFuture<?> unused =
+        CompletableFuture<?> _ =
                 (transaction != null && isKept ? transaction : scope).released().thenRun(running::close);
         if (ofThread != null && !method.suspendsTransaction()) {
             ofThread.keep(method, starting);

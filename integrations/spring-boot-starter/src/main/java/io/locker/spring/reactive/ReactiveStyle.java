@@ -2,6 +2,7 @@ package io.locker.spring.reactive;
 
 import io.locker.api.Hold;
 import io.locker.api.LockTimeoutException;
+import io.locker.internal.framework.OwnTransaction;
 import io.locker.spring.call.CallContext;
 import io.locker.spring.call.CallStyle;
 import io.locker.spring.hold.Body;
@@ -10,6 +11,7 @@ import io.locker.spring.method.LockedMethod;
 import io.locker.spring.method.MethodSecurity;
 import io.locker.spring.method.ReturnKind;
 import io.locker.spring.transaction.CallersTransaction;
+import io.locker.spring.transaction.CommitObserver;
 import io.locker.spring.transaction.R2dbcGuard;
 import io.locker.spring.transaction.TransactionGuard;
 import java.util.List;
@@ -17,8 +19,8 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
@@ -26,6 +28,9 @@ import reactor.core.publisher.Flux;
 
 /** The style of a method whose work starts with each subscription: a Mono, a Flux, a Flow or a suspending function. */
 public class ReactiveStyle implements CallStyle {
+    /** Is bound while a blocking transaction manager runs the scope's method. A reactive one runs it later. */
+    private static final ScopedValue<HoldScope> BEGINNING = ScopedValue.newInstance();
+
     private final LockedMethod method;
     private final CallContext context;
 
@@ -51,13 +56,15 @@ public class ReactiveStyle implements CallStyle {
      * @param recorder records the start, and returns what records the end before the release; both may block
      */
     protected Flux<Object> recorded(
-            ProxyMethodInvocation call, LockRequest lock, Function<Hold, Consumer<@Nullable Throwable>> recorder) {
+            ProxyMethodInvocation call,
+            LockRequest lock,
+            BiFunction<Hold, OwnTransaction, Consumer<@Nullable Throwable>> recorder) {
         Executor stages = ReactiveThreads.stages();
         return ReactiveCall.Assembly.of(method, call, List.of(lock), context.threads())
                 .locked(scope -> {
                     AtomicReference<@Nullable Throwable> failure = new AtomicReference<>(new CancellationException());
                     CompletableFuture<Consumer<@Nullable Throwable>> begun = CompletableFuture.supplyAsync(
-                            () -> recorder.apply(scope.plainHolds().get(0)), stages);
+                            () -> recorder.apply(scope.plainHolds().getFirst(), scope.ownTransaction()), stages);
                     scope.atEnd(() -> begun.thenAcceptAsync(end -> end.accept(failure.get()), stages));
                     return ReactiveThreads.await(begun, stages)
                             .thenMany(proceed(call, scope))
@@ -73,12 +80,12 @@ public class ReactiveStyle implements CallStyle {
      *
      * @param unused runs when the work, its threads and its transactions have ended, which can be after a cancellation
      */
-    protected Flux<Object> runUnder(Hold hold, ProxyMethodInvocation call, Runnable unused) {
+    protected Flux<Object> runUnder(Hold hold, ProxyMethodInvocation call, Consumer<OwnTransaction> unused) {
         Executor stages = ReactiveThreads.stages();
         return Flux.deferContextual(subscriber -> {
             HoldScope scope = new HoldScope(HoldScope.in(subscriber), null);
-            scope.add(ScopedHold.of(hold, 0, stages));
-            scope.atEnd(() -> CompletableFuture.runAsync(unused, stages));
+            scope.add(ScopedHold.of(hold, 0));
+            scope.atEnd(() -> CompletableFuture.runAsync(() -> unused.accept(scope.ownTransaction()), stages));
             LockedWork work = new LockedWork(method, scope, stages);
             return work.endingWith(work.watch(proceed(call, scope)));
         });
@@ -114,7 +121,9 @@ public class ReactiveStyle implements CallStyle {
             return inner.proceed();
         }
         HoldScope scope = ((ScopedInvocation) inner).scope();
-        Flux<Object> transaction = Publishers.toFlux(inner.proceed());
+        Flux<Object> transaction = ReactiveCommitObserver.around(
+                Publishers.toFlux(ScopedValue.where(BEGINNING, scope).call(inner::proceed)));
+        scope.ownTransaction().workFollows();
         // The caller's transaction does not begin here, and its rollback must follow that of this method.
         return toResult(LockedWork.asUserOf(
                 scope,
@@ -134,12 +143,18 @@ public class ReactiveStyle implements CallStyle {
         HoldScope scope = call.scope();
         // A blocking transaction manager covers only the call itself, which therefore must not be deferred.
         boolean onThread = CallersTransaction.isActive();
+        boolean guarded = method.annotation().guard();
+        if (onThread && !method.isSuspending() && BEGINNING.isBound() && scope.equals(BEGINNING.get())) {
+            CommitObserver.register(scope.ownTransaction(), scope.plainHolds(), guarded);
+        }
         Flux<Object> work = onThread ? Publishers.toFlux(call.proceed()) : Publishers.deferred(call::resume);
         return toResult(TransactionStart.inside(Flux.deferContextual(subscriber -> {
             if (onThread && !CallersTransaction.isActive() && !ReactiveTransactions.isManaged(subscriber)) {
                 warnOfEndedTransaction();
             }
             boolean ofCaller = !subscriber.hasKey(TransactionStart.class);
+            scope.ownTransaction().workFollows();
+            ReactiveCommitObserver.register(scope, guarded, subscriber);
             ReactiveTransactions.joinInner(scope, subscriber);
             if (ofCaller && method.suspendsTransaction()) {
                 ReactiveTransactions.joinSuspending(scope, subscriber);
@@ -170,8 +185,11 @@ public class ReactiveStyle implements CallStyle {
             CallersTransaction.clearCaches();
         }
         Body body = () -> {
-            Object result = RunningTasks.run(scope, call::resume);
-            return method.returnKind() == ReturnKind.FLOW ? Coroutines.counted(method, result, scope) : result;
+            Object result = RunningTasks.run(scope, () -> {
+                scope.plainHolds().forEach(Hold::check);
+                return call.resume();
+            });
+            return method.returnKind() == ReturnKind.FLOW ? Coroutines.counted(result, scope) : result;
         };
         boolean guarded = method.annotation().guard();
         Flux<Object> work = guarded ? Publishers.deferred(body) : Publishers.toFlux(body.run());

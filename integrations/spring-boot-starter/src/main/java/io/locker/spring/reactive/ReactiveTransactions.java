@@ -25,7 +25,7 @@ final class ReactiveTransactions {
 
     private ReactiveTransactions() {}
 
-    private static @Nullable TransactionContext activeIn(ContextView context) {
+    static @Nullable TransactionContext activeIn(ContextView context) {
         TransactionContext transaction = context.getOrDefault(TransactionContext.class, null);
         return transaction != null && transaction.isActualTransactionActive() ? transaction : null;
     }

@@ -6,7 +6,6 @@ import io.locker.spring.transaction.CallersTransaction;
 import io.locker.spring.transaction.ThreadTransaction;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.reactivestreams.Publisher;
 import reactor.core.Scannable;
@@ -39,7 +38,7 @@ final class ReactorHooks {
         if (USERS.add(context)) {
             Hooks.onLastOperator(KEY, publisher -> inThreadTransaction(inspect(publisher)));
             Schedulers.onScheduleHook(KEY, RunningTasks::onSchedule);
-            CompletableFuture<?> unused = context.closed().thenRun(() -> removeFor(context));
+            var _ = context.closed().thenRun(() -> removeFor(context));
         }
     }
 

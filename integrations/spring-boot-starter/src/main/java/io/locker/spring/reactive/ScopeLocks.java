@@ -173,7 +173,7 @@ final class ScopeLocks {
             thread.checkSnapshot();
             return lacks(request, thread::offer);
         }
-        ScopedHold kept = ScopedHold.of(held.hold(), held.permits(), stages);
+        ScopedHold kept = ScopedHold.of(held.hold(), held.permits());
         if (!thread.mayShare(held) || !kept.covers(request)) {
             turn.end();
             return lacks(request, hold -> {});
@@ -250,7 +250,7 @@ final class ScopeLocks {
         acquired.addAll(holds);
         for (int i = 0; i < locks.size(); i++) {
             LockRequest request = locks.get(i).request();
-            ScopedHold hold = ScopedHold.of(holds.get(i), request.permits(), stages);
+            ScopedHold hold = ScopedHold.of(holds.get(i), request.permits());
             locks.get(i).onGrant().accept(hold);
             obtained.add(hold);
             scope.add(hold.narrowedTo(request));
@@ -270,14 +270,14 @@ final class ScopeLocks {
         boolean mayDeadlock =
                 !first || scope.withEnclosing().count() > 1 || batch.requests().size() > 1;
         Consumer<Wait> waits = wait -> {
-            CompletableFuture<?> unused = wait.busy().thenRun(() -> busy.complete(true));
+            CompletableFuture<?> _ = wait.busy().thenRun(() -> busy.complete(true));
             if (mayDeadlock) {
                 DeadlockWatch.watch(batch, wait, () -> otherLocks(wait.name()), granted::completeExceptionally);
             }
         };
         CompletableFuture<List<Hold>> claim = ReactiveThreads.offEventLoop(
                 () -> (first ? batch : batch.waitingSince(start)).acquireAsync(waits, unwanted, this::inTrace));
-        CompletableFuture<?> unused = claim.handle(
+        CompletableFuture<?> _ = claim.handle(
                 (holds, failure) -> failure == null ? granted.complete(holds) : granted.completeExceptionally(failure));
         taken.addFirst(() -> {
             unwanted.complete(true);

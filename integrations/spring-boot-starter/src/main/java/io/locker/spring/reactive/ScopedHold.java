@@ -4,28 +4,21 @@ import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import io.locker.spring.hold.LockRequest;
 import io.locker.spring.hold.MethodHold;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import reactor.core.publisher.Mono;
-import reactor.core.publisher.Sinks;
 
 /**
  * A hold as far as one {@link HoldScope} may use it.
  *
  * @param mode the mode that the scope has asked for, which can be weaker than the hold's
  * @param permits the permits that the scope has asked for; zero for a lock
- * @param lost completes at the loss, on a thread that may block
  */
-record ScopedHold(Hold hold, LockMode mode, int permits, Mono<Void> lost) {
+record ScopedHold(Hold hold, LockMode mode, int permits) {
 
-    static ScopedHold of(Hold hold, int permits, Executor stages) {
-        Sinks.Empty<Void> lost = Sinks.empty();
-        CompletableFuture<?> unused = hold.lost().thenRunAsync(lost::tryEmitEmpty, stages);
-        return new ScopedHold(new MethodHold(hold), hold.mode(), permits, lost.asMono());
+    static ScopedHold of(Hold hold, int permits) {
+        return new ScopedHold(new MethodHold(hold), hold.mode(), permits);
     }
 
     ScopedHold narrowedTo(LockRequest request) {
-        return new ScopedHold(hold, request.locked().mode(), request.permits(), lost);
+        return new ScopedHold(hold, request.locked().mode(), request.permits());
     }
 
     /**

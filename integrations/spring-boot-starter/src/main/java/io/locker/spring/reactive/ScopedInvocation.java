@@ -35,7 +35,7 @@ final class ScopedInvocation extends ReflectiveMethodInvocation {
         this.scope = scope;
         locked.passHolds(getArguments(), scope.plainHolds());
         if (locked.isSuspending()) {
-            Coroutines.countIn(getArguments(), locked, scope);
+            Coroutines.countIn(getArguments(), scope);
         }
     }
 

@@ -61,7 +61,7 @@ final class TransactionStart implements CoreSubscriber<Object>, Subscription {
     @Override
     public void cancel() {
         cancelled = true;
-        CompletableFuture<?> unused = begun.thenRun(() -> upstream.join().cancel());
+        CompletableFuture<?> _ = begun.thenRun(() -> upstream.join().cancel());
     }
 
     @Override

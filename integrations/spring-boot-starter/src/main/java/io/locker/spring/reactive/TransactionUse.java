@@ -83,7 +83,7 @@ final class TransactionUse implements TransactionSynchronization {
         long ended = steps.ended().get();
         boolean stopped = steps.begun().get() == ended && (endIsDue || transaction.getSynchronizations() == null);
         if (stopped && ended == stoppedAt) {
-            CompletableFuture<?> unused = end();
+            CompletableFuture<?> _ = end();
         } else if (isUser()) {
             LATER.execute(() -> watch(steps, stopped ? ended : -1));
         }

@@ -74,7 +74,7 @@ final class R2dbcStatements implements Statements {
             running.cancel(false);
         }
         if (!cancelled && !undo.isEmpty()) {
-            CompletableFuture<?> unused = send(undo, new Object[0], Result::getRowsUpdated);
+            CompletableFuture<?> _ = send(undo, new Object[0], Result::getRowsUpdated);
         }
         cancelled = true;
     }

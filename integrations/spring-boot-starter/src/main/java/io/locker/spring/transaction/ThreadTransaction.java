@@ -34,7 +34,7 @@ public final class ThreadTransaction {
         Thread thread = Thread.currentThread();
         TransactionHoldBinder.Keeper keeper = TransactionHoldBinder.keeper();
         if (keeper != null && TURNS.putIfAbsent(thread, new ConcurrentHashMap<>()) == null) {
-            CompletableFuture<?> unused = keeper.ended().thenRun(() -> TURNS.remove(thread));
+            CompletableFuture<?> _ = keeper.ended().thenRun(() -> TURNS.remove(thread));
         }
         return of(thread, keeper);
     }

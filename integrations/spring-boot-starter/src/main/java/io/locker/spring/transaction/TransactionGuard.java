@@ -14,6 +14,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.core.env.Environment;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.OptimisticLockingFailureException;
@@ -41,8 +42,15 @@ public final class TransactionGuard {
 
     public TransactionGuard(ListableBeanFactory beans) {
         this.beans = beans;
-        guard = new AnnotationGuard(SingletonSupplier.of(
-                () -> beans.getBeanProvider(JdbcGuard.class).getIfUnique(JdbcGuard::new))::obtain);
+        guard = new AnnotationGuard(SingletonSupplier.of(() -> guardOf(beans))::obtain);
+    }
+
+    private static JdbcGuard guardOf(ListableBeanFactory beans) {
+        JdbcGuard guard = beans.getBeanProvider(JdbcGuard.class).getIfUnique(JdbcGuard::new);
+        Environment properties = beans.getBeanProvider(Environment.class).getIfUnique();
+        return properties == null || properties.getProperty("locker.end-frozen-transactions", Boolean.class, true)
+                ? guard
+                : guard.withEndingFrozenTransactions(false);
     }
 
     AnnotationGuard shared() {

@@ -5,11 +5,16 @@ import io.locker.api.Leadership;
 import io.locker.election.LeaderMethods;
 import io.locker.internal.framework.LeaderRules;
 import io.locker.spring.WhileLeader;
+import io.locker.spring.call.Stages;
 import io.locker.spring.method.Durations;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -22,6 +27,9 @@ import org.springframework.util.ReflectionUtils;
 public final class Leaders implements SmartInitializingSingleton, SmartLifecycle, SmartApplicationListener {
     /** Only a context that a {@code SpringApplication} has started has this bean, and is told that it is ready. */
     private static final String BOOT_ARGUMENTS = "springApplicationArguments";
+
+    /** How long the runners may keep the application from joining before Locker says so. */
+    private static final long SILENT_SECONDS = 5;
 
     private final ConfigurableApplicationContext context;
     private final LockedPostProcessor processor;
@@ -69,18 +77,40 @@ public final class Leaders implements SmartInitializingSingleton, SmartLifecycle
 
     @Override
     public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
-        return type == ApplicationReadyEvent.class || type == ContextRefreshedEvent.class;
+        return type == ApplicationReadyEvent.class
+                || type == ApplicationStartedEvent.class
+                || type == ContextRefreshedEvent.class;
     }
 
     /** The events of child contexts arrive here too. */
     @Override
     public void onApplicationEvent(ApplicationEvent event) {
+        if (methods == null || ready) {
+            return;
+        }
+        if (event instanceof ApplicationStartedEvent started) {
+            if (context.equals(started.getApplicationContext())) {
+                CompletableFuture.delayedExecutor(SILENT_SECONDS, TimeUnit.SECONDS, Stages.forCaller())
+                        .execute(this::warnIfNotReady);
+            }
+            return;
+        }
         boolean isOwnLastEvent = event instanceof ApplicationReadyEvent boot
                 ? context.equals(boot.getApplicationContext())
                 : context.equals(event.getSource()) && !context.containsLocalBean(BOOT_ARGUMENTS);
         if (isOwnLastEvent) {
             ready = true;
+            KeepAlive.until(processor.calls().closed());
             joinIfReady();
+        }
+    }
+
+    private void warnIfNotReady() {
+        if (!ready && running) {
+            LogFactory.getLog("io.locker")
+                    .warn("The @WhileLeader methods do not run yet, because the application joins their elections only"
+                            + " after its runners have returned. Remove a runner that only keeps the application"
+                            + " alive, which these methods do too, and give endless work a thread of its own.");
         }
     }
 

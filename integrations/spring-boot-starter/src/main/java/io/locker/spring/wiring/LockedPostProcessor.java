@@ -2,6 +2,7 @@ package io.locker.spring.wiring;
 
 import io.locker.Locker;
 import io.locker.api.DistributedJob;
+import io.locker.internal.framework.FreshReads;
 import io.locker.spring.CurrentHolds;
 import io.locker.spring.Locked;
 import io.locker.spring.LockedJob;
@@ -15,6 +16,7 @@ import io.locker.spring.jobs.ScheduledJobs;
 import io.locker.spring.jpa.EntityRules;
 import io.locker.spring.method.LockedMethod;
 import io.locker.spring.method.MethodSecurity;
+import io.locker.spring.method.ThisCallCheck;
 import io.locker.spring.method.UnproxiedCalls;
 import io.locker.spring.mvc.EarlyHolds;
 import io.locker.spring.mvc.HandlerSignature;
@@ -94,6 +96,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     private final transient Map<MethodClassKey, AdvisedMethod> methods = new ConcurrentHashMap<>();
     private final transient Map<MethodClassKey, AdvisedMethod> implementations = new ConcurrentHashMap<>();
     private final transient ScheduledJobs jobs = new ScheduledJobs();
+    private final transient ThisCallCheck thisCalls = new ThisCallCheck();
     private final transient Map<String, Object> earlyProxies = new ConcurrentHashMap<>();
     private final transient Advisor locking = advisorOf(call -> invoke(call, false));
     private final transient Advisor beforeTransaction =
@@ -104,6 +107,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     private final transient Advisor joining;
     private final transient TransactionGuard guard;
     private final transient GuardTableCreator guardTables;
+    private final transient SecondLevelCaches caches;
     private final transient ConfigurableListableBeanFactory beans;
     private final transient GracefulShutdown shutdown;
     private final transient Environment environment;
@@ -137,9 +141,12 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         }
         guard = new TransactionGuard(beans);
         guardTables = new GuardTableCreator(beans, guard);
+        caches = new SecondLevelCaches(beans);
         joining = advisorOf(call -> {
             MethodSecurity.notePermitted(call);
-            return parsed(call).style().beforeMethod(call, guard);
+            try (FreshReads _ = caches.bypass()) {
+                return parsed(call).style().beforeMethod(call, guard);
+            }
         });
         advisor = locking;
         setBeforeExistingAdvisors(true);
@@ -237,6 +244,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
                             method, beanClass, advised.locked().returnKind().isReactive());
                 }
             });
+            thisCalls.check(beanClass, result.getClass());
             Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(result), bean);
             jobMethods.forEach(method -> jobs.add(method.addBean(target, result.getClass()), beanName));
             shutdown.addBean(Objects.requireNonNullElse(beanName, ""));
@@ -281,6 +289,17 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         proxy.addAdvisor(afterRetry, lockingPerAttempt);
     }
 
+    /**
+     * Returns a locked method of a bean, as its advice has parsed it.
+     *
+     * @param method a method with {@link Locked}
+     * @param beanClass the class of the bean, and not of its proxy
+     * @return the parsed method
+     */
+    public LockedMethod lockedMethod(Method method, Class<?> beanClass) {
+        return parsed(method, beanClass).locked();
+    }
+
     /** Returns one instance for a method, whichever of its declarations was called. */
     AdvisedMethod parsed(Method called, Class<?> beanClass) {
         return methods.computeIfAbsent(new MethodClassKey(called, beanClass), key -> {
@@ -311,8 +330,8 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
             Function<ProxyMethodInvocation, CallHolds> locks =
                     call -> EarlyHolds.takeOr(calls.holdsFor(method, call.getArguments()), handler);
             CallStyle style = switch (method.returnKind()) {
-                case VALUE -> CallStyle.blocking(method, locks);
-                case FUTURE -> CallStyle.future(method, locks);
+                case VALUE -> CallStyle.blocking(locks);
+                case FUTURE -> CallStyle.future(locks);
                 case MONO, FLUX, FLOW -> new ReactiveStyle(method, calls);
             };
             return new AdvisedMethod(method, style, handler, null);
@@ -346,6 +365,10 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         for (String lockerName : beans.getBeanNamesForType(Locker.class, false, false)) {
             beans.registerDependentBean(lockerName, beanName);
         }
+    }
+
+    SecondLevelCaches caches() {
+        return caches;
     }
 
     CallContext calls() {

@@ -48,7 +48,7 @@ public final class LockingHandlerAdapter implements HandlerAdapter, Ordered, Sma
     public LockingHandlerAdapter(LockedPostProcessor advice, ApplicationContext context) {
         this.advice = advice;
         ownContext = context;
-        locking = new HandlerLocking(advice.calls(), this::signatureOf);
+        locking = new HandlerLocking(advice.calls(), this::signatureOf, advice.caches()::bypass);
     }
 
     @Override

@@ -15,11 +15,8 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** What the starter says if the properties do not lead to one usable connection. */
 class BackendChoiceTest {
-    private static final String BOOT_4_HEALTH = "org.springframework.boot.health";
-
-    private final ApplicationContextRunner runner = new ApplicationContextRunner()
-            .withClassLoader(new FilteredClassLoader(BOOT_4_HEALTH))
-            .withConfiguration(AutoConfigurations.of(LockerAutoConfiguration.class));
+    private final ApplicationContextRunner runner =
+            new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(LockerAutoConfiguration.class));
 
     @Test
     void anotherRedisClientIsToldToSetAnAddress() {
@@ -34,7 +31,7 @@ class BackendChoiceTest {
 
     @Test
     void withoutSpringDataRedisTheMessageNamesItsStarter() {
-        runner.withClassLoader(new FilteredClassLoader(BOOT_4_HEALTH, "org.springframework.data.redis"))
+        runner.withClassLoader(new FilteredClassLoader("org.springframework.data.redis"))
                 .withPropertyValues("locker.use=redis")
                 .run(context ->
                         assertThat(context).getFailure().hasMessageContaining("add spring-boot-starter-data-redis"));

@@ -8,15 +8,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BootVersionCheckTest {
     @ParameterizedTest
-    @ValueSource(strings = {"2.7.18", "3.0.0", "3.1.0-RC1"})
+    @ValueSource(strings = {"2.7.18", "3.0.0", "3.1.0-RC1", "3.4.13"})
     void anOldVersionIsRefusedWithTheOneNeeded(String version) {
         assertThatIllegalStateException()
                 .isThrownBy(() -> BootVersionCheck.require(version))
-                .withMessageContainingAll("3.2 or later", "found=" + version);
+                .withMessageContainingAll("3.5 or later", "found=" + version);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.2.12", "3.3.0-RC1", "3.4.0", "3.10.1", "4.0.0-M1", "12.0.0"})
+    @ValueSource(strings = {"3.5.0", "3.10.1", "4.0.0-M1", "12.0.0"})
     void aLaterVersionIsAccepted(String version) {
         assertThatNoException().isThrownBy(() -> BootVersionCheck.require(version));
     }

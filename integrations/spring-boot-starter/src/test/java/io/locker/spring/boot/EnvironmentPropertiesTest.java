@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
-import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -39,7 +38,6 @@ class EnvironmentPropertiesTest {
 
     private static ApplicationContextRunner application(Map<String, Object> file, Map<String, Object> variables) {
         return new ApplicationContextRunner()
-                .withClassLoader(new FilteredClassLoader("org.springframework.boot.health"))
                 .withInitializer(context -> fill(context.getEnvironment(), file, variables))
                 .withConfiguration(AutoConfigurations.of(LockerAutoConfiguration.class));
     }

@@ -8,7 +8,6 @@ import io.locker.spring.Locked;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.test.web.reactive.server.WebTestClient;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -33,7 +32,6 @@ class HoldParametersTest {
     @Test
     void aWebFluxControllerGetsItsHoldAndToken() {
         new ApplicationContextRunner()
-                .withClassLoader(new FilteredClassLoader("org.springframework.boot.health"))
                 .withPropertyValues("locker.at=memory:", "locker.lease=5m", "locker.request-timeout=5m")
                 .withUserConfiguration(Web.class, Orders.class)
                 .withConfiguration(AutoConfigurations.of(LockerAutoConfiguration.class))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
 import io.locker.api.Hold;
+import io.locker.spring.BootClass;
 import io.locker.testsupport.server.RedisLaunchConfig;
 import io.locker.testsupport.server.TestCertificate;
 import io.locker.testsupport.server.TestServer;
@@ -17,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -34,10 +34,10 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 @Tag("ci")
 class JedisApplicationTest {
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
-            .withClassLoader(new FilteredClassLoader("org.springframework.boot.health", "io.lettuce", "io.netty"))
+            .withClassLoader(new FilteredClassLoader("io.lettuce", "io.netty"))
             .withPropertyValues("locker.lease=1h", "locker.request-timeout=5m", "spring.data.redis.timeout=5m")
             .withConfiguration(AutoConfigurations.of(
-                    SslAutoConfiguration.class, RedisAutoConfiguration.class, LockerAutoConfiguration.class));
+                    SslAutoConfiguration.class, BootClass.REDIS.type(), LockerAutoConfiguration.class));
 
     @Test
     void locksAreInTheApplicationsDatabase() {

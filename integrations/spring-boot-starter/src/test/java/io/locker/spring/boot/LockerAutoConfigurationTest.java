@@ -11,7 +11,9 @@ import io.locker.api.ClaimObserver;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockObserver;
+import io.locker.spring.BootClass;
 import io.locker.spring.LockedJob;
+import io.locker.spring.ReportedHealth;
 import io.locker.test.TestLocker;
 import io.locker.test.TestLockerConfiguration;
 import io.locker.testkit.Await;
@@ -40,12 +42,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
-import org.springframework.boot.actuate.health.HealthIndicator;
-import org.springframework.boot.actuate.health.Status;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
-import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
@@ -57,7 +55,6 @@ import org.springframework.scheduling.annotation.Scheduled;
 @Tag("ci")
 class LockerAutoConfigurationTest {
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
-            .withClassLoader(new FilteredClassLoader("org.springframework.boot.health"))
             .withPropertyValues("locker.lease=1h", "locker.request-timeout=5m")
             .withConfiguration(AutoConfigurations.of(LockerAutoConfiguration.class));
 
@@ -124,7 +121,7 @@ class LockerAutoConfigurationTest {
     @Test
     void usesTheApplicationsRedis() {
         try (TestServer redis = TestServers.own(RedisLaunchConfig.PLAIN)) {
-            runner.withConfiguration(AutoConfigurations.of(RedisAutoConfiguration.class))
+            runner.withConfiguration(AutoConfigurations.of(BootClass.REDIS.type()))
                     .withPropertyValues(
                             "locker.use=redis", "locker.namespace=shop", "spring.data.redis.url=" + redis.url() + "/3")
                     .run(context -> assertSharesLocks(context.getBean(Locker.class), redis.url() + "/3?prefix=shop"));
@@ -187,10 +184,9 @@ class LockerAutoConfigurationTest {
     @Test
     void theHealthFollowsTheBackend() {
         runner.withUserConfiguration(TestLockerConfiguration.class).run(context -> {
-            HealthIndicator indicator = context.getBean(HealthIndicator.class);
-            assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
+            assertThat(ReportedHealth.of(context).status()).isEqualTo("UP");
             context.getBean(TestLocker.class).refuseRequests();
-            assertThat(indicator.health().getStatus()).isEqualTo(Status.DOWN);
+            assertThat(ReportedHealth.of(context).status()).isEqualTo("DOWN");
         });
     }
 
@@ -238,8 +234,7 @@ class LockerAutoConfigurationTest {
                             .tag("state", "failed")
                             .gauge();
                     Await.until("the gauge shows the failure", () -> failed.value() == 1);
-                    assertThat(context.getBean(HealthIndicator.class).health().getStatus())
-                            .isEqualTo(Status.UP);
+                    assertThat(ReportedHealth.of(context).status()).isEqualTo("UP");
                 });
     }
 

@@ -10,9 +10,11 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.api.LockTimeoutException;
 import io.locker.jdbc.postgresql.PostgresBackendProvider;
+import io.locker.spring.BootClass;
 import io.locker.spring.CurrentHolds;
 import io.locker.spring.Locked;
 import io.locker.spring.OnBusy;
+import io.locker.spring.ReportedHealth;
 import io.locker.test.TestLocker;
 import io.locker.test.TestLockerConfiguration;
 import io.locker.testkit.Await;
@@ -23,6 +25,7 @@ import io.locker.testsupport.server.TestServer;
 import io.locker.testsupport.server.TestServers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -34,19 +37,13 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.annotation.ReflectiveRuntimeHintsRegistrar;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
-import org.springframework.boot.actuate.health.HealthIndicator;
-import org.springframework.boot.actuate.health.Status;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.autoconfigure.data.redis.LettuceClientConfigurationBuilderCustomizer;
-import org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration;
-import org.springframework.boot.autoconfigure.flyway.FlywayAutoConfiguration;
-import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
-import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
 import org.springframework.data.redis.connection.RedisConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration.LettuceClientConfigurationBuilder;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.RedisCredentialsProviderFactory;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -54,7 +51,6 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 @Tag("ci")
 class LockerPropertiesTest {
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
-            .withClassLoader(new FilteredClassLoader("org.springframework.boot.health"))
             .withPropertyValues("locker.request-timeout=5m")
             .withUserConfiguration(Job.class)
             .withConfiguration(
@@ -77,7 +73,7 @@ class LockerPropertiesTest {
     }
 
     private ApplicationContextRunner on(TestServer redis) {
-        return runner.withConfiguration(AutoConfigurations.of(RedisAutoConfiguration.class))
+        return runner.withConfiguration(AutoConfigurations.of(BootClass.REDIS.type()))
                 .withPropertyValues(
                         "locker.use=redis",
                         "spring.data.redis.host=127.0.0.1",
@@ -148,10 +144,11 @@ class LockerPropertiesTest {
             }
         };
         try (TestServer redis = TestServers.own(RedisLaunchConfig.PLAIN.with("--requirepass", "secret"))) {
-            on(redis)
-                    .withBean(
-                            LettuceClientConfigurationBuilderCustomizer.class,
-                            () -> builder -> builder.redisCredentialsProviderFactory(credentials))
+            BootClass.LETTUCE_CUSTOMIZER
+                    .addTo(
+                            on(redis),
+                            builder -> ((LettuceClientConfigurationBuilder) builder)
+                                    .redisCredentialsProviderFactory(credentials))
                     .run(LockerPropertiesTest::assertLocks);
         }
     }
@@ -190,16 +187,22 @@ class LockerPropertiesTest {
     }
 
     @Test
+    void aStartThatFailsForAnUnreachableBackendNamesTheWayAroundIt() {
+        runner.withPropertyValues("locker.at=redis://127.0.0.1:" + TestServers.freePort(), "locker.startup-timeout=0s")
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("set locker.fail-fast=false"));
+    }
+
+    @Test
     void theApplicationStartsWhileTheBackendIsDown() {
         try (TestServer redis = TestServers.own(RedisLaunchConfig.PLAIN)) {
             redis.kill();
             on(redis).withPropertyValues("locker.fail-fast=false").run(context -> {
-                HealthIndicator health = context.getBean(HealthIndicator.class);
-                assertThat(health.health().getStatus()).isEqualTo(Status.DOWN);
+                assertThat(ReportedHealth.of(context).status()).isEqualTo("DOWN");
                 assertThatThrownBy(context.getBean(Job.class)::now).isInstanceOf(BackendUnavailableException.class);
                 redis.launch();
                 Await.until(
-                        "the backend is up", () -> health.health().getStatus().equals(Status.UP));
+                        "the backend is up",
+                        () -> ReportedHealth.of(context).status().equals("UP"));
                 assertLocks(context);
             });
         }
@@ -210,8 +213,7 @@ class LockerPropertiesTest {
         Files.writeString(
                 migrations.resolve("V1__locks.sql"), "create user app; create schema locks authorization app");
         try (TestServer postgres = TestServers.own(PostgresLaunchConfig.PLAIN)) {
-            runner.withConfiguration(
-                            AutoConfigurations.of(DataSourceAutoConfiguration.class, FlywayAutoConfiguration.class))
+            runner.withConfiguration(AutoConfigurations.of(BootClass.DATA_SOURCE.type(), BootClass.FLYWAY.type()))
                     .withPropertyValues(
                             "locker.use=data-source",
                             "locker.namespace=locks",
@@ -244,10 +246,12 @@ class LockerPropertiesTest {
                         .onMethod(org.springframework.r2dbc.connection.ConnectionHolder.class, "setConnection")
                         .invoke())
                 .matches(RuntimeHintsPredicates.reflection().onType(PostgresBackendProvider.class))
-                .matches(RuntimeHintsPredicates.reflection().onField(LettuceConnectionFactory.class, "configuration"))
                 .matches(RuntimeHintsPredicates.reflection().onType(com.mongodb.client.MongoDatabase.class))
                 .matches(RuntimeHintsPredicates.reflection()
                         .onMethod(Job.class, "later")
                         .invoke());
+        assertThat(Objects.requireNonNull(hints.reflection().getTypeHint(LettuceConnectionFactory.class))
+                        .fields())
+                .anyMatch(field -> field.getName().equals("configuration"));
     }
 }

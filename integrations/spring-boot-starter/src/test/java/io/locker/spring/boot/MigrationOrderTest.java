@@ -2,6 +2,7 @@ package io.locker.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.spring.BootClass;
 import io.locker.spring.Locked;
 import io.locker.spring.boot.LockerPropertiesTest.Job;
 import io.locker.testsupport.server.PostgresLaunchConfig;
@@ -14,12 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.autoconfigure.flyway.FlywayAutoConfiguration;
-import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
-import org.springframework.boot.autoconfigure.jdbc.DataSourceTransactionManagerAutoConfiguration;
-import org.springframework.boot.autoconfigure.liquibase.LiquibaseAutoConfiguration;
-import org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration;
-import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -37,13 +32,12 @@ class MigrationOrderTest {
 
     private static ApplicationContextRunner on(TestServer postgres, Class<?> migrations) {
         return new ApplicationContextRunner()
-                .withClassLoader(new FilteredClassLoader("org.springframework.boot.health"))
                 .withUserConfiguration(Job.class, Guarded.class)
                 .withConfiguration(AutoConfigurations.of(
                         LockerAutoConfiguration.class,
-                        DataSourceAutoConfiguration.class,
-                        DataSourceTransactionManagerAutoConfiguration.class,
-                        TransactionAutoConfiguration.class,
+                        BootClass.DATA_SOURCE.type(),
+                        BootClass.DATA_SOURCE_TRANSACTIONS.type(),
+                        BootClass.TRANSACTIONS.type(),
                         migrations))
                 .withPropertyValues(
                         "locker.use=data-source",
@@ -62,7 +56,7 @@ class MigrationOrderTest {
                 create schema locker authorization app;
                 """);
         try (TestServer postgres = TestServers.own(PostgresLaunchConfig.PLAIN)) {
-            on(postgres, LiquibaseAutoConfiguration.class)
+            on(postgres, BootClass.LIQUIBASE.type())
                     .withPropertyValues(
                             "spring.datasource.username=app",
                             "spring.liquibase.user=postgres",
@@ -79,7 +73,7 @@ class MigrationOrderTest {
     void flywayFindsItsSchemaEmptyAlthoughLockerSharesIt() throws Exception {
         Files.writeString(folder.resolve("V1__items.sql"), "create table item (name text)");
         try (TestServer postgres = TestServers.own(PostgresLaunchConfig.PLAIN)) {
-            on(postgres, FlywayAutoConfiguration.class)
+            on(postgres, BootClass.FLYWAY.type())
                     .withPropertyValues(
                             "locker.namespace=public",
                             "spring.datasource.username=postgres",

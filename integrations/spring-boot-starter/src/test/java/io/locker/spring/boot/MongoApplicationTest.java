@@ -8,6 +8,7 @@ import com.mongodb.client.MongoClients;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.Hold;
+import io.locker.spring.BootClass;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.MongoLaunchConfig;
 import io.locker.testsupport.server.TestServers;
@@ -17,8 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.autoconfigure.data.mongo.MongoDataAutoConfiguration;
-import org.springframework.boot.autoconfigure.mongo.MongoAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
@@ -28,11 +27,8 @@ import org.springframework.data.mongodb.core.SimpleMongoClientDatabaseFactory;
 /** An application with {@code locker.use=mongo}. */
 @Tag("ci")
 class MongoApplicationTest {
-    private static final String BOOT_4_HEALTH = "org.springframework.boot.health";
-
     private final String database = "d" + UUID.randomUUID();
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
-            .withClassLoader(new FilteredClassLoader(BOOT_4_HEALTH))
             .withConfiguration(AutoConfigurations.of(LockerAutoConfiguration.class))
             .withPropertyValues("locker.use=mongo", "locker.request-timeout=30s");
 
@@ -52,8 +48,8 @@ class MongoApplicationTest {
     @Test
     void locksLiveInTheDatabaseOfSpringData() {
         String address = url() + "/" + database;
-        runner.withConfiguration(AutoConfigurations.of(MongoAutoConfiguration.class, MongoDataAutoConfiguration.class))
-                .withPropertyValues("spring.data.mongodb.uri=" + address)
+        runner.withConfiguration(AutoConfigurations.of(BootClass.MONGO.type(), BootClass.MONGO_DATA.type()))
+                .withPropertyValues("spring.mongodb.uri=" + address, "spring.data.mongodb.uri=" + address)
                 .run(context -> {
                     assertLocksAreAt(context, address);
                     context.stop();
@@ -90,7 +86,7 @@ class MongoApplicationTest {
 
     @Test
     void withoutTheDriverTheMessageNamesIt() {
-        runner.withClassLoader(new FilteredClassLoader(BOOT_4_HEALTH, "com.mongodb"))
+        runner.withClassLoader(new FilteredClassLoader("com.mongodb"))
                 .run(context -> assertThat(context).getFailure().hasMessageContaining("mongodb-driver-sync"));
     }
 }

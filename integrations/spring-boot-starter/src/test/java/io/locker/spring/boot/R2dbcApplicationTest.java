@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.Hold;
+import io.locker.spring.BootClass;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.MariaDbLaunchConfig;
 import io.locker.testsupport.server.PostgresLaunchConfig;
@@ -27,9 +28,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.autoconfigure.r2dbc.ConnectionFactoryOptionsBuilderCustomizer;
-import org.springframework.boot.autoconfigure.r2dbc.R2dbcAutoConfiguration;
-import org.springframework.boot.autoconfigure.r2dbc.R2dbcConnectionDetails;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import reactor.core.publisher.Mono;
@@ -37,13 +35,11 @@ import reactor.core.publisher.Mono;
 /** An application with {@code locker.use=r2dbc}. */
 @Tag("ci")
 class R2dbcApplicationTest {
-    private static final String BOOT_4_HEALTH = "org.springframework.boot.health";
     private static final String PASSWORD = "a b+c@d/e?f&g#h%";
 
     private final String name = "r" + UUID.randomUUID().toString().substring(0, 8);
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
-            .withClassLoader(new FilteredClassLoader(BOOT_4_HEALTH))
-            .withConfiguration(AutoConfigurations.of(LockerAutoConfiguration.class, R2dbcAutoConfiguration.class))
+            .withConfiguration(AutoConfigurations.of(LockerAutoConfiguration.class, BootClass.R2DBC.type()))
             .withPropertyValues("locker.use=r2dbc", "locker.request-timeout=30s", "locker.namespace=" + name);
 
     /** Also checks that R2DBC itself accepts the settings. */
@@ -126,14 +122,16 @@ class R2dbcApplicationTest {
 
         assertLocksAreAt(
                 address + "?schema=" + name,
-                runner.withPropertyValues("spring.r2dbc.pool.initial-size=1")
-                        .withBean(R2dbcConnectionDetails.class, () -> () -> wrong)
-                        .withBean(
-                                ConnectionFactoryOptionsBuilderCustomizer.class,
-                                () -> options -> options.option(ConnectionFactoryOptions.DATABASE, "postgres")));
+                BootClass.R2DBC_CUSTOMIZER.addTo(
+                        BootClass.R2DBC_CONNECTION_DETAILS
+                                .addTo(runner, _ -> wrong)
+                                .withPropertyValues("spring.r2dbc.pool.initial-size=1"),
+                        options -> ((ConnectionFactoryOptions.Builder) options)
+                                .option(ConnectionFactoryOptions.DATABASE, "postgres")));
         assertLocksAreAt(
                 address + "?schema=" + name,
-                runner.withBean(R2dbcConnectionDetails.class, () -> () -> right)
+                BootClass.R2DBC_CONNECTION_DETAILS
+                        .addTo(runner, _ -> right)
                         .withBean(ConnectionFactory.class, () -> ConnectionFactories.get(right)));
     }
 
@@ -142,7 +140,7 @@ class R2dbcApplicationTest {
         String url = "r2dbc:postgresql://app@127.0.0.1:" + TestServers.freePort() + "/shop";
 
         runner.withPropertyValues("spring.r2dbc.url=" + url, "spring.r2dbc.pool.enabled=false")
-                .withClassLoader(new FilteredClassLoader(BOOT_4_HEALTH, "org.postgresql"))
+                .withClassLoader(new FilteredClassLoader("org.postgresql"))
                 .run(context ->
                         assertThat(context).getFailure().hasMessageContaining("artifact=org.postgresql:postgresql"));
         runner.withBean(ConnectionFactory.class, () -> ConnectionFactories.get(url))

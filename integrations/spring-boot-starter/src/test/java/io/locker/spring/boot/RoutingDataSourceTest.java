@@ -21,7 +21,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -35,7 +34,6 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 @Tag("ci")
 class RoutingDataSourceTest {
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
-            .withClassLoader(new FilteredClassLoader("org.springframework.boot.health"))
             .withPropertyValues("locker.use=data-source", "locker.lease=1h", "locker.request-timeout=5m")
             .withConfiguration(AutoConfigurations.of(LockerAutoConfiguration.class));
 

@@ -8,6 +8,7 @@ import io.locker.Locker;
 import io.locker.api.DistributedLock;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
+import io.locker.spring.BootClass;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.MariaDbLaunchConfig;
 import io.locker.testsupport.server.PostgresLaunchConfig;
@@ -22,8 +23,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration;
-import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -36,7 +35,6 @@ class StoppedContextTest {
     private static final Duration PROMPTLY = Duration.ofSeconds(25);
 
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
-            .withClassLoader(new FilteredClassLoader("org.springframework.boot.health"))
             .withPropertyValues("locker.lease=1h", "locker.request-timeout=5m")
             .withConfiguration(AutoConfigurations.of(LockerAutoConfiguration.class));
 
@@ -77,7 +75,7 @@ class StoppedContextTest {
 
             assertDisconnects(runner.withPropertyValues("locker.at=" + redis.url()), others);
             assertDisconnects(
-                    runner.withConfiguration(AutoConfigurations.of(RedisAutoConfiguration.class))
+                    runner.withConfiguration(AutoConfigurations.of(BootClass.REDIS.type()))
                             .withPropertyValues("locker.use=redis", "spring.data.redis.url=" + redis.url()),
                     others);
         }

@@ -73,7 +73,7 @@ final class ClusterIdDecision {
                 .toList();
         List<String> ids = idsOf(peers);
         if (ids.size() == 1 && !mayCountNamesake(own, peers)) {
-            return Optional.of(ids.get(0));
+            return Optional.of(ids.getFirst());
         }
         if (ids.isEmpty() && mayDraw(own, peers)) {
             // Only a restore names a group. The prefix lets running clients follow it.

@@ -56,7 +56,7 @@ public final class PeerStatusClient implements AutoCloseable {
         return ask(node, own.text())
                 .thenApply(lines -> Optional.of(lines)
                         .filter(all -> all.size() > 1)
-                        .flatMap(all -> PeerDiscoveryResponse.parse(all.get(0)))
+                        .flatMap(all -> PeerDiscoveryResponse.parse(all.getFirst()))
                         .orElseThrow(() -> new LogException("The node did not report its status. node=" + node, null))
                         .withClusterId(lines.get(1)));
     }

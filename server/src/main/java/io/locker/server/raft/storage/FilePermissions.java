@@ -99,7 +99,7 @@ final class FilePermissions {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "Other users may be able to read the data, because this process cannot restrict the permissions."
-                            + " first=" + open.get(0) + " count=" + open.size());
+                            + " first=" + open.getFirst() + " count=" + open.size());
         }
     }
 

@@ -4,7 +4,6 @@ import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
-import java.util.concurrent.locks.ReentrantLock;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;
@@ -25,7 +24,7 @@ public final class RocksSettings {
     /** The format of the table files. It is fixed, so that an update of RocksDB does not change what a node stores. */
     private static final int TABLE_FORMAT = 5;
 
-    private static final ReentrantLock MUTEX = new ReentrantLock();
+    private static final Object MUTEX = new Object();
 
     @GuardedBy("MUTEX")
     private static boolean applied;
@@ -40,15 +39,12 @@ public final class RocksSettings {
      * @param data a data directory, in case RocksDB cannot be loaded from the temporary directory
      */
     public static void apply(Path data) {
-        MUTEX.lock();
-        try {
+        synchronized (MUTEX) {
             if (!applied) {
                 RocksLibrary.load(data);
                 register();
                 applied = true;
             }
-        } finally {
-            MUTEX.unlock();
         }
     }
 

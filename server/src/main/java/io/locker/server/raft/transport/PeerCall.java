@@ -41,7 +41,7 @@ public record PeerCall(String clusterId, PeerId from, PeerId to, boolean fromLea
         List<ByteString> ids = request instanceof Message message
                 ? message.getUnknownFields().getField(CLUSTER_ID_FIELD).getLengthDelimitedList()
                 : List.of();
-        String id = ids.isEmpty() ? "" : ids.get(0).toStringUtf8();
+        String id = ids.isEmpty() ? "" : ids.getFirst().toStringUtf8();
         return switch (request) {
             case AppendEntriesRequest call ->
                 new PeerCall(id, member(call.getServerId()), member(call.getPeerId()), true);

@@ -34,7 +34,7 @@ final class RocksSettingsTest {
                 second.start();
                 Await.until(
                         "the second thread waits or is done",
-                        () -> second.getState() == Thread.State.WAITING || applying.isDone());
+                        () -> second.getState() == Thread.State.BLOCKED || applying.isDone());
                 assertThat(applying).as("the second call").isNotDone();
             }
             applying.get();

@@ -106,7 +106,7 @@ final class ReleasedClients {
         List<TestProcess> contenders = new ArrayList<>();
         try {
             for (Version version : versions) {
-                TestProcess contender = start(version, addressOf(version, address), turns);
+                TestProcess contender = start(version, address, turns);
                 contenders.add(contender);
                 Path ready = turns.resolve("ready-" + version.name());
                 Await.until(PATIENCE, "the contender is ready", () -> Files.exists(ready) || !contender.isAlive());
@@ -121,12 +121,6 @@ final class ReleasedClients {
         } finally {
             contenders.forEach(TestProcess::close);
         }
-    }
-
-    /** Follows the upgrade step for multi-locks, without which an old and a new one can deadlock on a lock table. */
-    private String addressOf(Version version, String address) {
-        boolean needsStep = version.equals(versions.get(0)) && address.matches("(locker|kafka|rabbitmq)s?:.*");
-        return needsStep ? address + (address.contains("?") ? "&" : "?") + "multiLocks=ordered" : address;
     }
 
     private static TestProcess start(Version version, String address, Path turns) throws IOException {

@@ -85,7 +85,7 @@ final class Dump {
             Capture.run(server.url() + "?prefix=" + prefix, out);
             RedisCommands<String, String> redis = client.connect().sync();
             List<String> lines = new ArrayList<>();
-            for (String key : new TreeSet<>(redis.keys("*"))) {
+            for (String key : new TreeSet<>(redis.keys("{" + prefix + "}:*"))) {
                 switch (redis.type(key)) {
                     case "string" -> lines.add(line("SET", key, redis.get(key)));
                     case "hash" ->

@@ -52,7 +52,10 @@ record Checkout(List<String> modules) {
 
     private static List<Path> dependencies(String module) throws IOException {
         String path = Files.readString(ROOT.resolve(module + "/target/released.classpath"));
-        return Stream.of(path.strip().split(File.pathSeparator)).map(Path::of).toList();
+        return Stream.of(path.strip().split(File.pathSeparator))
+                .filter(file -> file.endsWith(".jar"))
+                .map(Path::of)
+                .toList();
     }
 
     private static Path jar(String module) throws IOException {

@@ -69,7 +69,7 @@ final class Release {
         }
         // Today's jars supply only the classes that protoc generates: the compiler prefers the release's sources.
         String classPath = Checkout.join(Stream.concat(today.libraries().stream(), today.jars().stream()));
-        List<String> arguments = new ArrayList<>(List.of("-encoding", "UTF-8", "--release", "17", "-parameters", "-g"));
+        List<String> arguments = new ArrayList<>(List.of("-encoding", "UTF-8", "--release", "25", "-parameters", "-g"));
         arguments.addAll(List.of("-proc:none", "-nowarn", "-Xlint:none", "-Xprefer:source", "-XDsuppressNotes"));
         arguments.addAll(List.of("-cp", classPath, "-d", classes().toString()));
         arguments.addAll(List.of("-sourcepath", Checkout.join(sourceRoots.stream())));

@@ -237,6 +237,11 @@ final class SimulatedStore {
             this.name = name;
         }
 
+        @Override
+        public Optional<Hold> tryShare(LockName lock, String purpose) {
+            throw new UnsupportedOperationException("The simulated instances belong to one application.");
+        }
+
         /** Ends the process. Its grants last for one more lease. */
         void kill() {
             backlog.close();

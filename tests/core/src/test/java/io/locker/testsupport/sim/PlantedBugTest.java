@@ -53,6 +53,8 @@ final class PlantedBugTest {
             501,
             PlantedBug.UNKNOWN_TAKEN_FOR_FAILED,
             487,
+            PlantedBug.PAUSE_SKIPPED,
+            85,
             PlantedBug.ORPHAN_KEPT,
             688);
 
@@ -73,6 +75,7 @@ final class PlantedBugTest {
                 PlantedBugSearch.of(PlantedBug.WAKE_UP_BEFORE_COMMIT, STORE, NOTHING_APPEARS, EXCLUSION),
                 PlantedBugSearch.of(PlantedBug.LATE_WAKE_UP_BELIEVED, STORE, NOTHING_VANISHES, EXCLUSION),
                 PlantedBugSearch.of(PlantedBug.REVISIONS_START_AGAIN, STORE, TOKEN_ORDER),
+                PlantedBugSearch.of(PlantedBug.PAUSE_SKIPPED, STORE, EXCLUSION),
                 PlantedBugSearch.of(PlantedBug.READ_FORGETS_A_HOLD, STORE, NOTHING_VANISHES, EXCLUSION),
                 PlantedBugSearch.of(PlantedBug.GRANT_UNFLUSHED, STORE, EXCLUSION, TOKEN_ORDER, TICKETS),
                 PlantedBugSearch.of(PlantedBug.UNFLUSHED_RELEASE_FORGOTTEN, STORE, NOTHING_LEFT, LIVENESS),

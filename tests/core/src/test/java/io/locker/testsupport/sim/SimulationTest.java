@@ -50,7 +50,7 @@ final class SimulationTest {
          * What the first seeds amount to, on every Java. A change of the protocol, the machine or the worlds changes
          * it; take over what this test says then.
          */
-        private static final long HASH = 2791574493858181087L;
+        private static final long HASH = 6729623839740085752L;
 
         private static final SimulationBatch FIRST = new SimulationBatch(0, 200);
 

@@ -11,7 +11,6 @@ import io.locker.api.LockLostException;
 import io.locker.api.LockMode;
 import io.locker.api.LockTimeoutException;
 import io.locker.testkit.Await;
-import io.locker.testsupport.RecordedWarnings;
 import io.locker.testsupport.annotations.Bank.Account;
 import io.locker.testsupport.annotations.Bank.Payment;
 import io.locker.testsupport.server.PostgresLaunchConfig;
@@ -195,7 +194,9 @@ public abstract class AnnotationContract {
     @Test
     void theNextHolderDoesNotOverlapWithAHungTransaction() throws Exception {
         Instance sick = start();
-        Instance healthy = start();
+        Locker impatient = Locker.open("memory:" + schema, PATIENT.withRequestTimeout(Duration.ofSeconds(2)));
+        opened.push(impatient);
+        Instance healthy = start(impatient);
         CompletableFuture<Boolean> inside = new CompletableFuture<>();
         CompletableFuture<Boolean> answer = new CompletableFuture<>();
         Future<?> hung = threads.submit(() -> sick.bank().pay(1, () -> {
@@ -369,15 +370,12 @@ public abstract class AnnotationContract {
     }
 
     @Test
-    void aListInTheNameOfASingleLockIsWarnedOf() throws Exception {
+    void aListInTheNameOfASingleLockIsRefused() throws Exception {
         Bank bank = start().bank();
 
-        try (RecordedWarnings warnings = RecordedWarnings.containing("reserveList")) {
-            bank.reserveList(List.of(1, 2), () -> bank.holdOf("account/[1, 2]").check());
-            bank.reserveList(List.of(2), () -> {});
-
-            assertThat(warnings.all()).singleElement().asString().contains("attribute all");
-        }
+        assertThatThrownBy(() -> bank.reserveList(List.of(1, 2), AnnotationContract::never))
+                .hasMessageContainingAll("attribute all", "reserveList");
+        bank.reserveList(1, () -> bank.holdOf("account/1").check());
     }
 
     private static void never() {

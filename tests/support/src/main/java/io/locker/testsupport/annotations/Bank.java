@@ -30,8 +30,8 @@ public interface Bank {
     /** Has the lock {@code ledger} and one for each payment's account, all shared, and is skipped if one is busy. */
     void audit(List<Payment> payments, Runnable work);
 
-    /** Has the whole list in the name of a single lock. */
-    void reserveList(List<Integer> ids, Runnable work);
+    /** Has an argument in the name of a single lock, whose type does not show that it is a list. */
+    void reserveList(Object ids, Runnable work);
 
     /** Returns the thread's hold of a lock, as the framework's bean {@code CurrentHolds} does. */
     Hold holdOf(String name);

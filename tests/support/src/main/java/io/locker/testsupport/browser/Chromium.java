@@ -18,8 +18,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
-import org.openqa.selenium.ElementClickInterceptedException;
-import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
@@ -42,21 +40,6 @@ public final class Chromium implements AutoCloseable {
             "--disable-sync",
             "--no-first-run",
             "--no-proxy-server");
-
-    /** Notes whether the next click reaches a match of the selector, and hides it from the page if it does not. */
-    private static final String WATCH_CLICK = """
-            const selector = arguments[0];
-            window.pendingClick?.abort();
-            window.pendingClick = new AbortController();
-            addEventListener('click', event => {
-                if (event.target.closest(selector)) {
-                    window.pendingClick = null;
-                } else {
-                    event.preventDefault();
-                    event.stopImmediatePropagation();
-                }
-            }, { capture: true, once: true, signal: window.pendingClick.signal });
-            """;
 
     private final ChromeDriverService service;
     private final RemoteWebDriver driver;
@@ -196,23 +179,11 @@ public final class Chromium implements AutoCloseable {
         await(selector + " is " + List.of(texts), () -> texts(selector).equals(List.of(texts)));
     }
 
-    /**
-     * Waits for a visible match, and clicks it. The driver clicks at a position, from which an update of the page may
-     * have moved the match. Such a click has no effect, and is repeated.
-     */
+    /** Waits for a visible match that is not disabled, and clicks it once. */
     public void click(String selector) {
-        await("a click on " + selector, () -> {
-            try {
-                if (texts(selector).isEmpty()) {
-                    return false;
-                }
-                driver.executeScript(WATCH_CLICK, selector);
-                driver.findElement(By.cssSelector(selector)).click();
-                return Boolean.parseBoolean(evaluate("return !window.pendingClick"));
-            } catch (StaleElementReferenceException | ElementClickInterceptedException changedByAnUpdate) {
-                return false;
-            }
-        });
+        String enabled = ":is(" + selector + "):not(:disabled)";
+        awaitText(enabled, "");
+        driver.findElement(By.cssSelector(enabled)).click();
     }
 
     /** Waits for a visible match, focuses it and presses the keys. */

@@ -57,7 +57,7 @@ public final class LeaderScript {
 
     /** Is the bean's destroy method. */
     public void destroy() {
-        steps.add("destroyed");
+        steps.add(Thread.currentThread().isInterrupted() ? "destroyed on an interrupted thread" : "destroyed");
     }
 
     Leadership awaitCall(int number) {

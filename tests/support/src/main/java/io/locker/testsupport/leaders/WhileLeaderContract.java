@@ -2,6 +2,7 @@ package io.locker.testsupport.leaders;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -57,6 +59,14 @@ public abstract class WhileLeaderContract {
          * @param lead the lead for the guard
          */
         void guard(Leadership lead);
+
+        /**
+         * Runs work in a transactional method that is {@code @Locked("step")}.
+         *
+         * @param work the body of the method
+         * @throws Exception if the call fails
+         */
+        void step(Callable<?> work) throws Exception;
 
         /** Shuts down, and returns when the beans are destroyed. May be called twice. */
         void shutDown();
@@ -157,6 +167,51 @@ public abstract class WhileLeaderContract {
         assertThat(one.awaitEnd(1).failure()).isEmpty();
         assertThat(one.awaitCall(2).token()).isGreaterThan(first.token());
         assertThat(one.steps).containsExactly("started outbox", "called", "ended LOST", "started outbox", "called");
+    }
+
+    /** Deposes a leader inside a locked step, which reacts to the interrupt as given. The lead must end afterwards. */
+    private void deposeDuringStep(Callable<?> reaction) {
+        CompletableFuture<Instance> self = new CompletableFuture<>();
+        CompletableFuture<Boolean> inStep = new CompletableFuture<>();
+        LeaderScript one = new LeaderScript(lead -> {
+            if (!inStep.isDone()) {
+                Throwable _ = catchThrowable(() -> self.join().step(() -> {
+                    inStep.complete(true);
+                    Throwable _ = catchThrowable(() -> FOR_EVER.lead(lead));
+                    return reaction.call();
+                }));
+            }
+            FOR_EVER.lead(lead);
+        });
+        self.complete(start("one", one));
+        Await.until("the step runs", inStep::isDone);
+
+        clients.get(1).lock("outbox").breakHolds("a test");
+
+        assertThat(one.awaitEnd(1).end().reason()).isEqualTo(Reason.LOST);
+    }
+
+    @Test
+    void aLockedStepDoesNotUseUpTheInterruptOfTheLead() {
+        deposeDuringStep(() -> "ignores the interrupt");
+    }
+
+    @Test
+    void norDoesAStepThatLosesItsOwnLockToo() {
+        deposeDuringStep(() -> {
+            clients.get(1).lock("step").breakHolds("a test");
+            throw new InterruptedException();
+        });
+    }
+
+    @Test
+    void aLeaderThatStopsTheApplicationIsNotInterrupted() {
+        CompletableFuture<Instance> self = new CompletableFuture<>();
+        LeaderScript one = new LeaderScript(_ -> self.join().shutDown());
+        self.complete(start("one", one));
+
+        Await.until("the bean is destroyed", () -> one.steps.size() > 2);
+        assertThat(one.steps).startsWith("started outbox", "called", "destroyed");
     }
 
     @Test

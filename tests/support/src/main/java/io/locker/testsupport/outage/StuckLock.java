@@ -18,7 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
@@ -105,17 +106,25 @@ public final class StuckLock {
         return calls;
     }
 
-    static List<Future<Boolean>> startTogether(List<Callable<Boolean>> calls) {
-        CyclicBarrier together = new CyclicBarrier(calls.size());
+    /**
+     * A barrier would let each thread wake the next one, which takes seconds on a busy machine. Callers that arrive so
+     * slowly share no request.
+     */
+    static List<Future<Boolean>> startTogether(List<Callable<Boolean>> calls) throws InterruptedException {
+        CountDownLatch ready = new CountDownLatch(calls.size());
+        CompletableFuture<Boolean> start = new CompletableFuture<>();
         List<Future<Boolean>> results = new ArrayList<>();
         for (Callable<Boolean> call : calls) {
             FutureTask<Boolean> task = new FutureTask<>(() -> {
-                together.await();
+                ready.countDown();
+                start.join();
                 return call.call();
             });
             DaemonThreads.start("caller", task);
             results.add(task);
         }
+        ready.await();
+        start.complete(true);
         Await.letPass(START);
         return results;
     }

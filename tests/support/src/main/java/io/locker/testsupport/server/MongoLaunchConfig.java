@@ -114,7 +114,8 @@ public record MongoLaunchConfig(Topology topology, List<String> flags) implement
             command.addAll(List.of(REPLICA_SET + replicaSet(), "--oplogSize=200"));
         }
         flags.stream().filter(flag -> !flag.startsWith(REPLICA_SET)).forEach(command::add);
-        return command;
+        // Beside four busy processes of its session, the server takes nine times as long for a batch of writes.
+        return Programs.inOwnSession(command);
     }
 
     private String replicaSet() {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /**
@@ -86,6 +87,15 @@ public final class Programs {
         Set<String> named =
                 Set.copyOf(Arrays.asList(environment.getOrDefault(variable, "").split("[, ]+", -1)));
         return named.contains(kind) || (named.contains("all") && !kind.equals(OWN));
+    }
+
+    /**
+     * Returns a command that runs in a session of its own, where the system has {@code setsid}. The terminal's signals
+     * do not reach it, and Linux's autogroups give it a share of the processors for itself.
+     */
+    static List<String> inOwnSession(List<String> command) {
+        return Stream.concat(onPath("setsid").stream().limit(1).map(Path::toString), command.stream())
+                .toList();
     }
 
     /** Returns each program of that name in the absolute directories of the PATH. */

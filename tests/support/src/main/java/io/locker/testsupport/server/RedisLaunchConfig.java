@@ -108,4 +108,22 @@ public record RedisLaunchConfig(List<String> options) implements ServerLaunchCon
             return false;
         }
     }
+
+    /**
+     * Leaves the record that a long expired session leaves under the default prefix. Each test would otherwise wait 3 s
+     * for a server that may have lost its data. A server that refuses the write, such as a replica, stays empty.
+     */
+    @Override
+    public void afterFirstStart(int port) {
+        int password = options.indexOf("--requirepass") + 1;
+        String login = password == 0 ? "PING" : "AUTH \"" + options.get(password) + "\"";
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout(PATIENCE_MILLIS);
+            String commands = login + "\r\nHSET {locker}:server 0 \"0 0\"\r\nQUIT\r\n";
+            socket.getOutputStream().write(commands.getBytes(StandardCharsets.UTF_8));
+            socket.getInputStream().readAllBytes();
+        } catch (IOException e) {
+            // The first client waits.
+        }
+    }
 }

@@ -111,4 +111,11 @@ public interface ServerLaunchConfig {
      * @param port its port on the loopback address
      */
     record ServerInstance(Path program, Path directory, int port) {}
+
+    /**
+     * Prepares a server that has become ready for the first time. The default implementation does nothing.
+     *
+     * @param port the server's port
+     */
+    default void afterFirstStart(int port) {}
 }

@@ -109,6 +109,15 @@ public final class TestServer implements AutoCloseable {
 
     /** Kills the server, deletes its data, starts it on the same port, and waits until it is ready. */
     public void restartEmpty() {
+        restartPreparedAs(kind);
+    }
+
+    /**
+     * Like {@link #restartEmpty}, but another configuration makes the new data, such as that of a standby.
+     *
+     * @param source the configuration whose preparation runs
+     */
+    public void restartPreparedAs(ServerLaunchConfig source) {
         ServerInstance here = place();
         kill();
         try {
@@ -117,7 +126,7 @@ public final class TestServer implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        kind.prepare(here).forEach(step -> run(here, step));
+        source.prepare(here).forEach(step -> run(here, step));
         restart();
     }
 
@@ -130,7 +139,9 @@ public final class TestServer implements AutoCloseable {
                 return;
             }
             process = logged(here, kind.command(here)).start();
-            guard = TestProcess.command("sh", "-c", GUARD, "guard", Long.toString(process.pid()))
+            // A signal to this process group must not end the guard, because the server may be in another group.
+            guard = TestProcess.command(
+                            Programs.inOwnSession(List.of("sh", "-c", GUARD, "guard", Long.toString(process.pid()))))
                     .pipeOutput()
                     .start();
         } finally {

@@ -111,6 +111,7 @@ public final class TestServers {
                 Path directory = Files.createTempDirectory("locker-" + kind.name() + "-");
                 TestServer server = TestServer.start(kind, new ServerInstance(program, directory, freePort()));
                 STARTED.add(server);
+                kind.afterFirstStart(server.port());
                 return server;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -80,9 +80,20 @@ final class SimTurn implements Turn {
                 (self, method, arguments) -> switch (method.getName()) {
                     case "isValid" -> isValid();
                     case "token" -> token;
-                    case "lost" -> lost;
+                    case "lost" -> lost.copy();
+                    case "check" -> check();
                     default -> throw new UnsupportedOperationException(method.getName());
                 });
+    }
+
+    private boolean check() {
+        if (released) {
+            throw new IllegalStateException("The hold was released.");
+        }
+        if (!isValid()) {
+            throw new LockLostException(lost.getNow(new Loss(Loss.Reason.EXPIRED, name, token, "")), null, null);
+        }
+        return true;
     }
 
     @Override

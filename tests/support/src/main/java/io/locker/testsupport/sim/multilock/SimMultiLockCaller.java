@@ -84,6 +84,9 @@ final class SimMultiLockCaller implements ClaimListener {
             if (!world.isDraining() && rounds++ < workload.rounds()) {
                 names = workload.someNames(dice);
                 progress = new MultiLockProgress(names.size(), dice.pick(MAX_TRIES));
+                if (dice.chance(500)) {
+                    progress.beginWithTries();
+                }
                 proceed();
             }
         });

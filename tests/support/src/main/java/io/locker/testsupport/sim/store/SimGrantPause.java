@@ -13,15 +13,24 @@ import java.util.Set;
 final class SimGrantPause {
     private final StoreWorld world;
     private final StoreClock clock;
+    private final boolean isSkipped;
+    private final SeededRandom dice;
     private final boolean isUsed;
     private long until;
     private long overAt = Long.MIN_VALUE;
 
-    /** Worlds with planted bugs have no pause, so that each bug is found by its own checks. */
+    /** Worlds with other planted bugs have no pause, so that each bug is found by its own checks. */
     SimGrantPause(StoreWorld world, StoreClock clock, long seed, Set<PlantedBug> bugs) {
         this.world = world;
         this.clock = clock;
-        isUsed = bugs.isEmpty() && new SeededRandom(31 * seed + 7).chance(500);
+        dice = new SeededRandom(31 * seed + 7);
+        isSkipped = bugs.contains(PlantedBug.PAUSE_SKIPPED);
+        isUsed = isSkipped || (bugs.isEmpty() && dice.chance(500));
+    }
+
+    /** Decides whether a holder sleeps through the next loss. Any other finishes or learns of it within moments. */
+    boolean needsSleepingHolder() {
+        return isUsed && dice.chance(500);
     }
 
     /** The store has lost data. */
@@ -31,7 +40,7 @@ final class SimGrantPause {
             return;
         }
         long lease = world.lease();
-        until = clock.micros() + lease / 1_000;
+        until = isSkipped ? 0 : clock.micros() + lease / 1_000;
         // The store's clock drifts by less than a fiftieth.
         overAt = world.timeline().now() + lease + lease / 50;
         world.timeline().after(lease - lease / 50, this::forgiveSurvivors);

@@ -56,7 +56,7 @@ final class StoreWorldFaultInjector {
             case RESTART -> restart(world.store()::loseUnflushed);
             case CRASH_BEFORE_FLUSH -> world.store().afterUnflushed(this::crashSoon);
             case ROLL_BACK -> rollBack();
-            case FLUSH -> restart(() -> lose(new SimStore.Disk(java.util.Map.of(), java.util.Map.of(), 0)));
+            case FLUSH -> restartFrom(new SimStore.Disk(java.util.Map.of(), java.util.Map.of(), 0));
             case SET_CLOCK -> world.setClock(dice.between(-2_000, 4_000) * EventScheduler.MICRO);
         }
     }
@@ -130,7 +130,14 @@ final class StoreWorldFaultInjector {
 
     private void rollBack() {
         SimStore.Disk disk = world.store().disk();
-        timeline.after(dice.between(0, 50 * EventScheduler.MILLI), () -> restart(() -> lose(disk)));
+        timeline.after(dice.between(0, 50 * EventScheduler.MILLI), () -> restartFrom(disk));
+    }
+
+    private void restartFrom(SimStore.Disk disk) {
+        if (!world.isHealed() && world.grantPause().needsSleepingHolder()) {
+            freeze(holderOr(world.processes().getFirst()), false);
+        }
+        restart(() -> lose(disk));
     }
 
     private void lose(SimStore.Disk disk) {

@@ -44,6 +44,8 @@ public enum PlantedBug {
     LATE_WAKE_UP_BELIEVED,
     /** Revisions restart when the store loses its data. Tokens must keep increasing. */
     REVISIONS_START_AGAIN,
+    /** A store that has lost data grants at once, although the holder of a forgotten grant is still at work. */
+    PAUSE_SKIPPED,
     /** A read sometimes omits a hold. A client that rewrites a document must have read all of it. */
     READ_FORGETS_A_HOLD,
     /** A write that grants the lock does not wait for the disk. Only a write that grants nothing may skip that. */
