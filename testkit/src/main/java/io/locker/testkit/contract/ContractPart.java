@@ -30,7 +30,8 @@ abstract class ContractPart {
         try {
             return lock.acquire(within(Await.SOON));
         } catch (LockTimeoutException late) {
-            throw new Await.OutOfTime("Timed out acquiring the lock. " + late.getMessage(), late);
+            throw new Await.OutOfTime(
+                    "Timed out acquiring the lock. " + late.getMessage() + " atMost=" + Await.SOON, late);
         }
     }
 

@@ -25,6 +25,8 @@ public final class ParallelTestThrottle implements TestInstancePreConstructCallb
     /** Long enough for a test that has just started to show in the load. */
     private static final Duration STEP = Duration.ofMillis(100);
 
+    private static final OverloadHistory OVERLOAD = new OverloadHistory(STEP);
+
     private static final ParallelTestLimit LIMIT = followingTheLoad();
 
     /** Creates the extension; called by {@link java.util.ServiceLoader}. */
@@ -62,6 +64,16 @@ public final class ParallelTestThrottle implements TestInstancePreConstructCallb
         }
     }
 
+    /**
+     * Returns how long the processors have been overloaded since the given time.
+     *
+     * @param moment the start of the period, from {@link System#nanoTime}
+     * @return the total time; zero where the system does not tell its load
+     */
+    public static Duration overloadSince(long moment) {
+        return OVERLOAD.since(moment);
+    }
+
     /** How many tests of this process have been admitted and have not ended. */
     static int running() {
         return LIMIT.running();
@@ -77,7 +89,11 @@ public final class ParallelTestThrottle implements TestInstancePreConstructCallb
 
     private static void follow(CpuLoadMeter load, ParallelTestLimit limit) {
         while (true) {
-            limit.adjust(load.sample() > MAX_THREADS_PER_PROCESSOR);
+            boolean overloaded = load.sample() > MAX_THREADS_PER_PROCESSOR;
+            limit.adjust(overloaded);
+            if (overloaded) {
+                OVERLOAD.add(System.nanoTime());
+            }
             LockSupport.parkNanos(STEP.toNanos());
         }
     }

@@ -1,6 +1,7 @@
 package io.locker.testsupport.rerun;
 
 import io.locker.testkit.PauseMeter;
+import io.locker.testsupport.load.ParallelTestThrottle;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -20,7 +21,7 @@ import org.junit.platform.launcher.TestPlan;
 
 /**
  * Lets the build rerun a failed test only if it {@linkplain Timeouts timed out} while the machine was measurably
- * stalled. Any other failed test fails again without being run.
+ * stalled or overloaded. Any other failed test fails again without being run.
  *
  * <p>JUnit registers this class as a listener, which records and prints failures, and as an extension, which refuses
  * reruns.
@@ -29,10 +30,14 @@ import org.junit.platform.launcher.TestPlan;
  * adds up how late it is. If a test fails because a wait ran out, and that thread was late by a second in total, the
  * test is run once more. So the rerun can hide a bug that causes only a delay, but only if the machine stalled at the
  * same time.
+ *
+ * <p>That thread wakes in time on an overloaded machine, where a server needs many times longer for its work. So a
+ * second of {@linkplain ParallelTestThrottle overload} also permits the rerun, but only after a short limit, such as a
+ * lease or a request timeout. {@link io.locker.testkit.Await#SOON} and longer limits already allow for overload.
  */
 public final class TestRerunPolicy implements TestExecutionListener, BeforeAllCallback, BeforeEachCallback {
 
-    /** The total of the pauses during a test from which the machine counts as stalled. */
+    /** The total of the pauses, or of the overload, during a test from which its timeout proves nothing. */
     static final Duration MIN_STALL = Duration.ofSeconds(1);
 
     /** The failures that forbid a rerun. They are static, because the listener and the extension are two instances. */
@@ -41,23 +46,25 @@ public final class TestRerunPolicy implements TestExecutionListener, BeforeAllCa
     private static final Map<String, Long> START_TIMES = new ConcurrentHashMap<>();
 
     private final LongFunction<Duration> stallSince;
+    private final LongFunction<Duration> overloadSince;
     private final Consumer<String> console;
 
     private static final class RerunRefused extends AssertionError {
         private static final long serialVersionUID = 1L;
 
         RerunRefused(Throwable failure) {
-            super("The test is not rerun, because its failure was not a timeout on a stalled machine.", failure);
+            super("The test is not rerun, because no stall or overload of the machine explains its failure.", failure);
         }
     }
 
     /** Creates the policy; called by {@link java.util.ServiceLoader}. */
     public TestRerunPolicy() {
-        this(PauseMeter::since, text -> System.out.println(text));
+        this(PauseMeter::since, ParallelTestThrottle::overloadSince, text -> System.out.println(text));
     }
 
-    TestRerunPolicy(LongFunction<Duration> stallSince, Consumer<String> console) {
+    TestRerunPolicy(LongFunction<Duration> stallSince, LongFunction<Duration> overloadSince, Consumer<String> console) {
         this.stallSince = stallSince;
+        this.overloadSince = overloadSince;
         this.console = console;
     }
 
@@ -82,12 +89,16 @@ public final class TestRerunPolicy implements TestExecutionListener, BeforeAllCa
         }
         Throwable failure = result.getThrowable().orElseGet(AssertionError::new);
         Duration stall = started == null ? Duration.ZERO : stallSince.apply(started);
+        Duration overload = started == null ? Duration.ZERO : overloadSince.apply(started);
         boolean timedOut = Timeouts.isTimeout(failure);
         StringWriter trace = new StringWriter();
         failure.printStackTrace(new PrintWriter(trace));
         console.accept("A test failed. test=" + test.getUniqueId() + " timedOut=" + timedOut + " machineStalled="
-                + stall.toMillis() + "ms" + System.lineSeparator() + trace);
-        if (!timedOut || stall.compareTo(MIN_STALL) < 0) {
+                + stall.toMillis() + "ms machineOverloaded=" + overload.toMillis() + "ms" + System.lineSeparator()
+                + trace);
+        boolean machineWasLate = stall.compareTo(MIN_STALL) >= 0
+                || (overload.compareTo(MIN_STALL) >= 0 && !Timeouts.allowedForOverload(failure));
+        if (!timedOut || !machineWasLate) {
             FINAL_FAILURES.putIfAbsent(test.getUniqueIdObject(), failure);
         }
     }

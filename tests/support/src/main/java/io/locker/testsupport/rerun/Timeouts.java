@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.testkit.Await;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -18,6 +19,8 @@ final class Timeouts {
     private static final Pattern TIMEOUT = Pattern.compile(
             "TimeoutException\\b|\\bin time\\b|\\btimed out\\b|\\btime ran out\\b|\\bwithin the request timeout\\b");
 
+    private static final Pattern LIMIT = Pattern.compile("\\batMost=(PT[0-9HMS.]+)");
+
     /** Bounds the search, because causes can form a cycle. */
     private static final int MAX_CAUSES = 50;
 
@@ -29,6 +32,14 @@ final class Timeouts {
                 && !indicatesBug(failure)
                 && Arrays.stream(failure.getSuppressed())
                         .noneMatch(other -> indicatesBug(other) || isFailedAssertion(other));
+    }
+
+    /** Returns whether a wait ran out although its limit was long enough for an overloaded machine. */
+    static boolean allowedForOverload(Throwable failure) {
+        return causes(failure).stream()
+                .filter(Await.OutOfTime.class::isInstance)
+                .flatMap(cause -> LIMIT.matcher(cause.toString()).results())
+                .anyMatch(limit -> Duration.parse(limit.group(1)).compareTo(Await.SOON) >= 0);
     }
 
     /** A test's thread may have seen two holders, and the wait may have run out only because that thread died. */

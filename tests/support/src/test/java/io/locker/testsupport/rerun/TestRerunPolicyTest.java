@@ -1,6 +1,7 @@
 package io.locker.testsupport.rerun;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
@@ -51,7 +52,7 @@ final class TestRerunPolicyTest {
         TestRerunPolicy.forget(FailsOnce.class);
     }
 
-    private static boolean passes(String method, Duration stall) {
+    private static boolean passes(String method, Duration stall, Duration overload) {
         SummaryGeneratingListener summary = new SummaryGeneratingListener();
         LauncherFactory.create(LauncherConfig.builder()
                         .enableTestExecutionListenerAutoRegistration(false)
@@ -62,15 +63,25 @@ final class TestRerunPolicyTest {
                                 .selectors(selectMethod(FailsOnce.class, method))
                                 .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
                                 .build(),
-                        new TestRerunPolicy(since -> stall, text -> {}),
+                        new TestRerunPolicy(_ -> stall, _ -> overload, text -> {}),
                         summary);
         return summary.getSummary().getTotalFailureCount() == 0;
     }
 
     private static boolean rerunPasses(String method, Throwable failure, Duration stall) {
+        return rerunPasses(method, failure, stall, Duration.ZERO);
+    }
+
+    private static boolean rerunPasses(String method, Throwable failure, Duration stall, Duration overload) {
         PLANTED.set(failure);
-        assertThat(passes(method, stall)).isFalse();
-        return passes(method, stall);
+        assertThat(passes(method, stall, overload)).isFalse();
+        return passes(method, stall, overload);
+    }
+
+    /** Returns what a wait with this limit throws. */
+    private static Throwable ranOut(Duration limit) {
+        return catchThrowable(
+                () -> Await.inTime(System.nanoTime() - limit.plusHours(1).toNanos(), limit, "the wait"));
     }
 
     static List<Throwable> timeouts() {
@@ -108,14 +119,28 @@ final class TestRerunPolicyTest {
 
     @ParameterizedTest
     @MethodSource("timeouts")
-    void aTimeoutWithoutAStallIsNotRerun(Throwable failure) {
-        assertThat(rerunPasses("plain", failure, STALLED.minusMillis(1))).isFalse();
+    void aTimeoutWithoutAStallOrOverloadIsNotRerun(Throwable failure) {
+        Duration less = STALLED.minusMillis(1);
+
+        assertThat(rerunPasses("plain", failure, less, less)).isFalse();
+    }
+
+    @Test
+    void aShortWaitOnAnOverloadedMachineIsRerun() {
+        assertThat(rerunPasses("plain", ranOut(Duration.ofMillis(5_500)), Duration.ZERO, STALLED))
+                .isTrue();
+    }
+
+    @Test
+    void aLongWaitOnAnOverloadedMachineIsNotRerun() {
+        assertThat(rerunPasses("plain", ranOut(Await.SOON), Duration.ZERO, STALLED))
+                .isFalse();
     }
 
     @ParameterizedTest
     @MethodSource("otherFailures")
     void anotherFailureIsNotRerunEvenOnAStalledMachine(Throwable failure) {
-        assertThat(rerunPasses("plain", failure, STALLED)).isFalse();
+        assertThat(rerunPasses("plain", failure, STALLED, STALLED)).isFalse();
     }
 
     @Test
