@@ -30,8 +30,7 @@ abstract class ContractPart {
         try {
             return lock.acquire(within(Await.SOON));
         } catch (LockTimeoutException late) {
-            throw new Await.OutOfTime(
-                    "Timed out acquiring the lock. " + late.getMessage() + " atMost=" + Await.SOON, late);
+            throw new Await.OutOfTime("Timed out acquiring the lock. " + late.getMessage(), late);
         }
     }
 

@@ -32,8 +32,8 @@ import org.junit.platform.launcher.TestPlan;
  * same time.
  *
  * <p>That thread wakes in time on an overloaded machine, where a server needs many times longer for its work. So a
- * second of {@linkplain ParallelTestThrottle overload} also permits the rerun, but only after a short limit, such as a
- * lease or a request timeout. {@link io.locker.testkit.Await#SOON} and longer limits already allow for overload.
+ * second of {@linkplain ParallelTestThrottle overload} also permits the rerun, but only if a request timed out, or a
+ * wait with a limit below {@link io.locker.testkit.Await#SOON}. Longer limits already allow for overload.
  */
 public final class TestRerunPolicy implements TestExecutionListener, BeforeAllCallback, BeforeEachCallback {
 
@@ -97,7 +97,7 @@ public final class TestRerunPolicy implements TestExecutionListener, BeforeAllCa
                 + stall.toMillis() + "ms machineOverloaded=" + overload.toMillis() + "ms" + System.lineSeparator()
                 + trace);
         boolean machineWasLate = stall.compareTo(MIN_STALL) >= 0
-                || (overload.compareTo(MIN_STALL) >= 0 && !Timeouts.allowedForOverload(failure));
+                || (overload.compareTo(MIN_STALL) >= 0 && Timeouts.isShortTimeout(failure));
         if (!timedOut || !machineWasLate) {
             FINAL_FAILURES.putIfAbsent(test.getUniqueIdObject(), failure);
         }

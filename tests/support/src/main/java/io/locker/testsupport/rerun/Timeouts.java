@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -34,12 +35,16 @@ final class Timeouts {
                         .noneMatch(other -> indicatesBug(other) || isFailedAssertion(other));
     }
 
-    /** Returns whether a wait ran out although its limit was long enough for an overloaded machine. */
-    static boolean allowedForOverload(Throwable failure) {
-        return causes(failure).stream()
-                .filter(Await.OutOfTime.class::isInstance)
-                .flatMap(cause -> LIMIT.matcher(cause.toString()).results())
-                .anyMatch(limit -> Duration.parse(limit.group(1)).compareTo(Await.SOON) >= 0);
+    /** Returns whether a request timed out, or a wait whose stated limit is too short for an overloaded machine. */
+    static boolean isShortTimeout(Throwable failure) {
+        return causes(failure).stream().anyMatch(cause -> isLateResponse(cause) || isShortWait(cause));
+    }
+
+    private static boolean isShortWait(Throwable failure) {
+        Matcher limit = LIMIT.matcher(failure.toString());
+        return failure instanceof Await.OutOfTime
+                && limit.find()
+                && Duration.parse(limit.group(1)).compareTo(Await.SOON) < 0;
     }
 
     /** A test's thread may have seen two holders, and the wait may have run out only because that thread died. */

@@ -132,6 +132,20 @@ final class TestRerunPolicyTest {
     }
 
     @Test
+    void aWaitWithoutAStatedLimitIsNotRerunForOverload() {
+        Throwable starved = new Await.OutOfTime("A client never got its turn.", null);
+
+        assertThat(rerunPasses("plain", starved, Duration.ZERO, STALLED)).isFalse();
+    }
+
+    @Test
+    void aLateResponseOnAnOverloadedMachineIsRerun() {
+        Throwable late = new OutcomeUnknownException("The backend did not respond in time.", null);
+
+        assertThat(rerunPasses("plain", late, Duration.ZERO, STALLED)).isTrue();
+    }
+
+    @Test
     void aLongWaitOnAnOverloadedMachineIsNotRerun() {
         assertThat(rerunPasses("plain", ranOut(Await.SOON), Duration.ZERO, STALLED))
                 .isFalse();
