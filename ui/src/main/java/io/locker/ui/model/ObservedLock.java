@@ -187,10 +187,10 @@ public record ObservedLock(
     /**
      * Returns whether this lock serves only the bookkeeping of a job, which listings omit. A history is not such a
      * lock, because it stands for its job. A lock without a record is known by the purposes of its claims, so one that
-     * has no claims counts as internal too.
+     * has no claims counts as internal too, unless it is remembered as an election.
      */
     boolean isInternal() {
-        if (name.value().indexOf('~') < 0) {
+        if (name.value().indexOf('~') < 0 || kind() == Kind.ELECTION) {
             return false;
         }
         if (value == null) {

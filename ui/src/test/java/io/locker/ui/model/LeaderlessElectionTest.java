@@ -40,6 +40,16 @@ final class LeaderlessElectionTest {
     }
 
     @Test
+    void anElectionNamedLikeAJobsLockRaisesTheAlarmToo() {
+        source.elect("trains~schedule", "a");
+        rounds.next();
+        source.remove("trains~schedule");
+        rounds.next();
+
+        assertThat(Rounds.names(rounds.persisted().leaderless())).containsExactly("trains~schedule");
+    }
+
+    @Test
     void anElectionWithoutCandidatesIsRememberedForAWhile() {
         source.elect("x", "a");
         rounds.next();
