@@ -133,18 +133,19 @@ final class ServiceOutbox {
 
     /** Queues a call again, unless it has been completed or abandoned. */
     void again(CallSubject subject) {
-        if (subject instanceof SessionResumption resuming) {
-            resumes.add(resuming.session());
-        } else if (subject instanceof AwaitedRequest awaited) {
-            if (awaitedRequests.containsKey(awaited.ticket)) {
-                unsent.put(awaited.ticket, awaited);
+        switch (subject) {
+            case SessionResumption(String session) -> resumes.add(session);
+            case AwaitedRequest awaited -> {
+                if (awaitedRequests.containsKey(awaited.ticket)) {
+                    unsent.put(awaited.ticket, awaited);
+                }
             }
-        } else if (subject instanceof PendingBreak breaking) {
-            if (!isDone(breaking)) {
-                breaksToSend.add(breaking);
+            case PendingBreak breaking -> {
+                if (!isDone(breaking)) {
+                    breaksToSend.add(breaking);
+                }
             }
-        } else if (subject instanceof ClaimRequest requesting) {
-            requests.again(requesting.pending());
+            case ClaimRequest(PendingRequest pending) -> requests.again(pending);
         }
     }
 
