@@ -79,6 +79,8 @@ final class TestJvm {
                 "-XX:ReservedCodeCacheSize=200m",
                 "-XX:MetaspaceSize=256m",
                 "-XX:+UseSerialGC",
+                // As under Maven. A starting application would remove the log handlers of the tests beside it.
+                "-Dorg.springframework.boot.logging.LoggingSystem=none",
                 "-D" + TestMain.DIRECTORY + "=" + directory,
                 "-cp",
                 Checkout.join(Stream.concat(own.stream(), jars)),

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.logging.Logger;
+import java.util.logging.StreamHandler;
 import java.util.stream.Stream;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.FilterResult;
@@ -61,6 +63,8 @@ final class TestMain {
     }
 
     private void run(String[] classes) throws IOException {
+        Logger witness = Logger.getLogger(TestMain.class.getName());
+        witness.addHandler(new StreamHandler());
         TestExecutionSummary first = execute(Stream.of(classes).map(DiscoverySelectors::selectClass), true);
         if (first.getTestsFoundCount() == 0 && matched.isEmpty()) {
             throw new IllegalStateException("JUnit found no tests. classes=" + List.of(classes));
@@ -74,6 +78,9 @@ final class TestMain {
                         matched.size(),
                         (first.getTimeFinished() - first.getTimeStarted()) / 1000));
         List<String> failures = new ArrayList<>();
+        if (witness.getHandlers().length == 0) {
+            failures.add("JUnit\tA test has reset java.util.logging, so the tests beside it may have missed warnings.");
+        }
         for (Failure failure : first.getFailures()) {
             failure.getException().printStackTrace();
             if (!isFailedAssertion(failure.getException()) && passesAlone(failure)) {
