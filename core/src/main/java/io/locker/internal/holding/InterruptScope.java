@@ -6,26 +6,33 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 public final class InterruptScope implements AutoCloseable {
     private final Thread thread = Thread.currentThread();
 
-    @GuardedBy("this")
+    /** HotSpot can remove the monitor of {@code this} if only a lambda passes the object to another thread. */
+    private final Object mutex = new Object();
+
+    @GuardedBy("mutex")
     private boolean closed;
 
-    @GuardedBy("this")
+    @GuardedBy("mutex")
     private boolean interrupted;
 
     /** Interrupts the thread, unless the scope is closed or an interrupt is already pending. */
-    public synchronized void interrupt() {
-        if (!closed && !thread.isInterrupted()) {
-            interrupted = true;
-            thread.interrupt();
+    public void interrupt() {
+        synchronized (mutex) {
+            if (!closed && !thread.isInterrupted()) {
+                interrupted = true;
+                thread.interrupt();
+            }
         }
     }
 
     /** Clears an interrupt that this scope has caused, so that it does not reach the caller's later work. */
     @Override
-    public synchronized void close() {
-        closed = true;
-        if (interrupted) {
-            Thread.interrupted();
+    public void close() {
+        synchronized (mutex) {
+            closed = true;
+            if (interrupted) {
+                Thread.interrupted();
+            }
         }
     }
 }

@@ -37,15 +37,18 @@ public final class WorkRunner {
     private final boolean isEndless;
     private final Consumer<Loss> onLoss;
 
+    /** HotSpot can remove the monitor of {@code this} if only a lambda passes the object to another thread. */
+    private final Object mutex = new Object();
+
     /** Null before and after the work, and when it is exempt from interrupts. */
-    @GuardedBy("this")
+    @GuardedBy("mutex")
     private @Nullable Thread target;
 
-    @GuardedBy("this")
+    @GuardedBy("mutex")
     private boolean stopped;
 
     /** Whether this runner has set the thread's interrupt status, which it must then clear. */
-    @GuardedBy("this")
+    @GuardedBy("mutex")
     private boolean interrupted;
 
     private volatile boolean stopsApplication;
@@ -156,18 +159,24 @@ public final class WorkRunner {
         return unanswered;
     }
 
-    private synchronized boolean awaitsInterrupt() {
-        return Thread.currentThread().equals(target)
-                && (!stopped || Thread.currentThread().isInterrupted());
+    private boolean awaitsInterrupt() {
+        synchronized (mutex) {
+            return Thread.currentThread().equals(target)
+                    && (!stopped || Thread.currentThread().isInterrupted());
+        }
     }
 
-    private synchronized boolean isStopped() {
-        return stopped;
+    private boolean isStopped() {
+        synchronized (mutex) {
+            return stopped;
+        }
     }
 
-    private synchronized void begin(Thread thread) {
-        target = thread;
-        interruptIfStopped();
+    private void begin(Thread thread) {
+        synchronized (mutex) {
+            target = thread;
+            interruptIfStopped();
+        }
     }
 
     private void innerWorkEnded(boolean interruptIsPassedOn) {
@@ -178,10 +187,12 @@ public final class WorkRunner {
     }
 
     /** Leaves an interrupt from elsewhere alone, so that it outlasts the work. */
-    private synchronized void interruptIfStopped() {
-        if (stopped && target != null && !target.isInterrupted()) {
-            interrupted = true;
-            target.interrupt();
+    private void interruptIfStopped() {
+        synchronized (mutex) {
+            if (stopped && target != null && !target.isInterrupted()) {
+                interrupted = true;
+                target.interrupt();
+            }
         }
     }
 
@@ -202,19 +213,23 @@ public final class WorkRunner {
      * Interrupts the work, also if it has yet to begin. Only the first call has an effect. It may wait for the work's
      * I/O on a channel, so a timer must not call it.
      */
-    public synchronized void stop() {
-        if (!stopped) {
-            stopped = true;
-            interruptIfStopped();
+    public void stop() {
+        synchronized (mutex) {
+            if (!stopped) {
+                stopped = true;
+                interruptIfStopped();
+            }
         }
     }
 
     /** Clears this runner's interrupt, and sends no further one. Only the work's thread may call it. */
-    public synchronized void endInterrupts() {
-        target = null;
-        if (interrupted) {
-            interrupted = false;
-            Thread.interrupted();
+    public void endInterrupts() {
+        synchronized (mutex) {
+            target = null;
+            if (interrupted) {
+                interrupted = false;
+                Thread.interrupted();
+            }
         }
     }
 

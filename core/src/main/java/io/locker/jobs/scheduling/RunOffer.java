@@ -36,7 +36,10 @@ public final class RunOffer {
     private final JobBacklog backlog;
     private final boolean usesBackground;
 
-    @GuardedBy("this")
+    /** HotSpot can remove the monitor of {@code this} if only a lambda passes the object to another thread. */
+    private final Object mutex = new Object();
+
+    @GuardedBy("mutex")
     private final OfferLifecycle lifecycle;
 
     /** What the scheduler's next call finds: a claimed run, or a failure for its error handler. */
@@ -356,11 +359,15 @@ public final class RunOffer {
         return scheduled.timetable().now();
     }
 
-    private synchronized <T> T decide(Function<OfferLifecycle, T> question) {
-        return question.apply(lifecycle);
+    private <T> T decide(Function<OfferLifecycle, T> question) {
+        synchronized (mutex) {
+            return question.apply(lifecycle);
+        }
     }
 
-    private synchronized void tell(Consumer<OfferLifecycle> event) {
-        event.accept(lifecycle);
+    private void tell(Consumer<OfferLifecycle> event) {
+        synchronized (mutex) {
+            event.accept(lifecycle);
+        }
     }
 }

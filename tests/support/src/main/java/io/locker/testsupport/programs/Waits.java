@@ -91,24 +91,34 @@ final class Waits {
     /** Interrupts the thread that created it, but only during one call. */
     private static final class Interrupter {
         private final Thread caller = Thread.currentThread();
+
+        /** HotSpot can remove the monitor of {@code this} if only a lambda passes the object to another thread. */
+        private final Object mutex = new Object();
+
         private boolean isArmed;
 
-        synchronized void arm(int micros) {
-            isArmed = true;
-            TimeSource time = TimeSource.system();
-            time.at(time.nanos() + TimeUnit.MICROSECONDS.toNanos(micros), this::fire);
-        }
-
-        private synchronized void fire() {
-            if (isArmed) {
-                caller.interrupt();
+        void arm(int micros) {
+            synchronized (mutex) {
+                isArmed = true;
+                TimeSource time = TimeSource.system();
+                time.at(time.nanos() + TimeUnit.MICROSECONDS.toNanos(micros), this::fire);
             }
         }
 
-        synchronized void disarm() {
-            if (isArmed) {
-                isArmed = false;
-                Thread.interrupted();
+        private void fire() {
+            synchronized (mutex) {
+                if (isArmed) {
+                    caller.interrupt();
+                }
+            }
+        }
+
+        void disarm() {
+            synchronized (mutex) {
+                if (isArmed) {
+                    isArmed = false;
+                    Thread.interrupted();
+                }
             }
         }
     }
