@@ -8,28 +8,30 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sets the lock timeout of H2 or SQLite through the public method that the database's own statement would call. Two
  * such statements cost about as much as the check between them, and on H2 the check must then be compiled again.
  *
  * @param driver the driver's class of connections
- * @param getEngine returns the object that has the setting
+ * @param getEngine returns the object that has the setting; null if the connection has it
  * @param setMillis changes the setting of that object
  */
-record EmbeddedLockTimeout(Class<?> driver, Method getEngine, Method setMillis) {
+record EmbeddedLockTimeout(Class<?> driver, @Nullable Method getEngine, Method setMillis) {
     private static final Map<Key, Optional<EmbeddedLockTimeout>> FOUND = new ConcurrentHashMap<>();
 
     private record Key(SqlProduct product, Class<?> connection) {
         Optional<EmbeddedLockTimeout> find() {
-            boolean isH2 = product == SqlProduct.H2;
             try {
-                Class<?> driver = load(isH2 ? "org.h2.jdbc.JdbcConnection" : "org.sqlite.SQLiteConnection");
-                Class<?> engine = load(isH2 ? "org.h2.engine.SessionLocal" : "org.sqlite.core.DB");
-                return Optional.of(new EmbeddedLockTimeout(
-                        driver,
-                        driver.getMethod(isH2 ? "getSession" : "getDatabase"),
-                        engine.getMethod(isH2 ? "setLockTimeout" : "busy_timeout", int.class)));
+                if (product == SqlProduct.H2) {
+                    Class<?> h2 = load("org.h2.jdbc.JdbcConnection");
+                    Method setMillis = load("org.h2.engine.SessionLocal").getMethod("setLockTimeout", int.class);
+                    return Optional.of(new EmbeddedLockTimeout(h2, h2.getMethod("getSession"), setMillis));
+                }
+                Class<?> sqlite = load("org.sqlite.SQLiteConnection");
+                return Optional.of(
+                        new EmbeddedLockTimeout(sqlite, null, sqlite.getMethod("setBusyTimeout", int.class)));
             } catch (ReflectiveOperationException otherDriver) {
                 return Optional.empty();
             }
@@ -48,7 +50,11 @@ record EmbeddedLockTimeout(Class<?> driver, Method getEngine, Method setMillis) 
 
     private boolean trySet(Connection connection, int millis) throws SQLException {
         try {
-            Object engine = connection.isWrapperFor(driver) ? getEngine.invoke(connection.unwrap(driver)) : null;
+            if (!connection.isWrapperFor(driver)) {
+                return false;
+            }
+            Object own = connection.unwrap(driver);
+            Object engine = getEngine == null ? own : getEngine.invoke(own);
             if (!setMillis.getDeclaringClass().isInstance(engine)) {
                 return false;
             }
