@@ -11,7 +11,7 @@ import java.nio.file.Path;
 final class FirstLock {
     private FirstLock() {}
 
-    public static void main(String[] args) throws InterruptedException, IOException {
+    static void main(String[] args) throws InterruptedException, IOException {
         Path directory = Path.of(args[0]);
         byte[] report = "All is well.".getBytes(StandardCharsets.UTF_8);
         // region first-lock

@@ -10,13 +10,7 @@ import java.nio.file.Path;
 final class QuickStart {
     private QuickStart() {}
 
-    /**
-     * Runs the example.
-     *
-     * @param args none
-     * @throws Exception if the lock or the table cannot be used
-     */
-    public static void main(String[] args) throws Exception {
+    static void main() throws Exception {
         Path table = Files.createTempFile("orders", ".db");
         try (GuardedOrders orders = GuardedOrders.open(table)) {
             orders.add("42");
