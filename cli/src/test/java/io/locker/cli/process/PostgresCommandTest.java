@@ -83,6 +83,11 @@ final class PostgresCommandTest extends ServerBackendCommandTest {
         assertLoadedOnlyHere("org.postgresql.");
     }
 
+    @Test
+    void aFreeLockNeedsNoGeneratedSwitchOrEquals() throws IOException {
+        assertGeneratesNoCode();
+    }
+
     private static void assertFails(TestProcess run, int code, String sentence) {
         assertThat(run.exitCode()).isEqualTo(code);
         assertThat(run.err().lines())

@@ -80,6 +80,13 @@ abstract class ServerBackendCommandTest extends CommandTest {
         assertThat(loaded("ls", "--at", at())).anyMatch(line -> line.contains(prefix));
     }
 
+    /** Checks that a run needs none of the code that Java generates for a pattern switch or a record's equality. */
+    final void assertGeneratesNoCode() throws IOException {
+        assertThat(loaded("run", "--at", at(), "free", "--", "true"))
+                .anyMatch(line -> line.contains("io.locker.driver.StoreAdapter "))
+                .noneMatch(line -> line.contains("$$TypeSwitch") || line.contains("java.lang.runtime.ObjectMethods"));
+    }
+
     private List<String> loaded(String... words) throws IOException {
         Path log = file("loaded");
         List<String> command = new ArrayList<>(Installation.shared().command());

@@ -220,7 +220,7 @@ public final class FailoverPause implements ServerConditions {
                     ? null
                     : before.record;
             ServerRecord record = recordAfter(reading, former);
-            if (ServerRecord.decode(reading.stored()).filter(record::equals).isEmpty()) {
+            if (!record.isStoredAs(reading.stored())) {
                 database.replace(reading, record.encode());
                 requireTimeLeft(start);
                 continue;

@@ -33,6 +33,12 @@ record ServerRecord(Server server, long since, long length) {
                 + since + " " + length;
     }
 
+    /** Returns whether a text decodes to this record. The first call of a record's {@code equals} would be slow. */
+    boolean isStoredAs(String text) {
+        Optional<ServerRecord> stored = decode(text);
+        return stored.isPresent() && stored.get().encode().equals(encode());
+    }
+
     /** Returns the record for the present server, with a new pause of at least a lease if commits may be lost. */
     ServerRecord movedTo(Server present, long now, long lease) {
         return present.mayLackCommitsOf(server)

@@ -116,12 +116,16 @@ final class PostgresStatementRunner {
         return rows;
     }
 
+    @SuppressWarnings("IfChainToSwitch") // a pattern switch would slow the first lock down
     private void set(PreparedStatement statement, int at, @Nullable Object value) throws SQLException {
-        switch (value) {
-            case null -> statement.setNull(at, Types.VARCHAR);
-            case String[] texts -> statement.setArray(at, connection.createArrayOf("text", texts));
-            case Long[] numbers -> statement.setArray(at, connection.createArrayOf("int8", numbers));
-            default -> statement.setObject(at, value);
+        if (value == null) {
+            statement.setNull(at, Types.VARCHAR);
+        } else if (value instanceof String[] texts) {
+            statement.setArray(at, connection.createArrayOf("text", texts));
+        } else if (value instanceof Long[] numbers) {
+            statement.setArray(at, connection.createArrayOf("int8", numbers));
+        } else {
+            statement.setObject(at, value);
         }
     }
 
